@@ -1,14 +1,14 @@
-// What the pages of all nodes do alike. Everything that an API says is foreign: it reaches a page as text alone
-// (textContent), never as markup.
+// Helpers shared by the web UIs of all nodes. API responses are untrusted: insert them only as text (textContent),
+// never as markup.
 
 export const byId = (id) => document.getElementById(id);
 
-/* A text for people: what would turn the words around it, or hide, is spelled out (as in engine/base/visible.cpp). */
-const steering =
+/* visible() escapes characters that are invisible or reorder the surrounding text, like engine/base/visible.cpp. */
+const controlCharacters =
   /[\0-\x08\x0b-\x1f\x7f-\x9f\xad\u061c\u180e\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]/g;
-export const visible = (text) => text.replace(steering, (one) => '\\u' + one.charCodeAt(0).toString(16).padStart(4, '0'));
+export const visible = (text) => text.replace(controlCharacters, (char) => '\\u' + char.charCodeAt(0).toString(16).padStart(4, '0'));
 
-/* Elements: make('p', {class: 'note'}, 'text', otherElement …) */
+/* Creates an element: make('p', {class: 'note'}, 'text', otherElement …). Attributes named on… add event listeners. */
 export function make(name, attributes, ...children) {
   const element = document.createElement(name);
   for (const [key, value] of Object.entries(attributes || {})) {
@@ -17,33 +17,34 @@ export function make(name, attributes, ...children) {
       element.setAttribute(key, ['title', 'aria-label', 'placeholder'].includes(key) ? visible(String(value)) : value);
   }
   element.append(...children.filter((child) => child !== null && child !== undefined)
-    .map(asNode));
+    .map(escapeChild));
   return element;
 }
 
-/* What stands in the page for a child: an element, or a text that is seen as it is. */
-const asNode = (child) => typeof child === 'string' ? visible(child) : child;
+/* Applies visible() to a string child. Elements pass through unchanged. */
+const escapeChild = (child) => typeof child === 'string' ? visible(child) : child;
 
-/* Puts `children` in the place of what an element holds; who had the focus keeps it, known by data-key or as a link. */
+/* Replaces the children of `element`, and restores focus to the descendant with the same data-key or href. */
 export function fill(element, ...children) {
-  const keyOf = (one) => one.dataset.key ?? one.getAttribute('href') ?? undefined;
+  const keyOf = (node) => node.dataset.key ?? node.getAttribute('href') ?? undefined;
   const focused = element.contains(document.activeElement) ? keyOf(document.activeElement) : undefined;
-  element.replaceChildren(...children.map(asNode));
+  element.replaceChildren(...children.map(escapeChild));
   if (focused === undefined) return;
   for (const candidate of element.querySelectorAll('[data-key], a'))
     if (keyOf(candidate) === focused) return candidate.focus({preventScroll: true});
 }
 
-/* Terms and what they mean, in a <dl>. */
+/* Fills a <dl> with [term, description] pairs. */
 export function fillList(element, pairs) {
   fill(element, ...pairs.flatMap(([term, value]) => [make('dt', {}, term), make('dd', {}, value)]));
 }
 
-const shown = {}; // what each list shows, so that nothing is built anew without need
-export function changed(what, value) {
+const lastRenderedJson = {}; // by view name
+/* Returns true if `value` differs from that of the last call for `view`. Used to skip needless re-rendering. */
+export function changed(view, value) {
   const text = JSON.stringify(value);
-  if (shown[what] === text) return false;
-  shown[what] = text;
+  if (lastRenderedJson[view] === text) return false;
+  lastRenderedJson[view] = text;
   return true;
 }
 
@@ -52,7 +53,7 @@ export function setProblem(text) {
   byId('problem').hidden = !text;
 }
 
-/* Does some work; what goes wrong is told at the top of the page. */
+/* Runs `work` and shows its error at the top of the page. Clears the error on success. */
 export async function attempt(work) {
   try {
     await work();
@@ -62,9 +63,10 @@ export async function attempt(work) {
   }
 }
 
-/* Times */
+/* Time formatting */
 export const localTime = (iso) => new Date(iso).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'medium'});
 
+/* Formats a duration with its two largest non-zero units, such as "1h 30m". */
 export function span(milliseconds) {
   let seconds = Math.max(0, Math.round(milliseconds / 1000));
   const parts = [];
@@ -82,7 +84,7 @@ export function timeElement(iso) {
 
 export const quote = (text) => '"' + text.replace(/\\/g, '\\\\').replace(/\n/g, '\\n').replace(/"/g, '\\"') + '"';
 
-/* Only http and https lead anywhere: a URL may be anything that somebody told the node. */
+/* Returns true if `url` is safe to link to. URLs are untrusted input, so only http and https are allowed. */
 export const leadsSomewhere = (url) => /^https?:\/\//i.test(url);
 export const linkTo = (url, text) => leadsSomewhere(url)
   ? make('a', {href: url, rel: 'noreferrer noopener', target: '_blank'}, text || url) : make('span', {}, url);

@@ -1,28 +1,28 @@
-// Alerts and rules.
+// The Alerts and Rules pages, and the list components that they share with targets.js.
 import {changed, fill, make, quote, span} from './page.js';
 import {ask} from './api.js';
 import {ago, formatSpan, formatTime, queryAddress, tookText} from './values.js';
 
-/* What somebody has opened or closed stays so while the page is made anew. */
-const toggled = new Map();
+/* The open state of each <details> element by key, so that it survives re-rendering. */
+const openStates = new Map();
 export function foldable(key, isOpen, summary, ...content) {
-  const details = make('details', {ontoggle: () => toggled.set(key, details.open)},
+  const details = make('details', {ontoggle: () => openStates.set(key, details.open)},
     make('summary', {'data-key': key}, ...summary), ...content);
-  details.open = toggled.has(key) ? toggled.get(key) : isOpen;
+  details.open = openStates.has(key) ? openStates.get(key) : isOpen;
   return details;
 }
 
 export const labelChips = (labels) => make('ul', {class: 'chips'}, ...Object.entries(labels).map(([name, value]) =>
   make('li', {}, make('span', {class: 'chip'}, name + '=' + quote(value)))));
 
-const texts = (annotations) => Object.entries(annotations).map(([name, value]) =>
+const annotationItems = (annotations) => Object.entries(annotations).map(([name, value]) =>
   make('p', {class: 'note'}, make('b', {}, name + ': '), value));
 
 const expression = (query) => make('p', {class: 'expression'}, make('a', {href: queryAddress(query)}, query));
 
-const faultOf = ({lastError}) => lastError ? make('p', {class: 'fault'}, lastError) : null;
+const errorElement = ({lastError}) => lastError ? make('p', {class: 'fault'}, lastError) : null;
 
-/* A bar of boxes that choose what is shown, and a field to search in. */
+/* Creates a filter bar with checkboxes and a search field. Calls `update` when either changes. */
 export function makeFilter(boxes, update) {
   const fields = boxes.map(({name, isOn}) => {
     const box = make('input', {type: 'checkbox', value: name, onchange: update});
@@ -35,11 +35,11 @@ export function makeFilter(boxes, update) {
       make('label', {class: 'check'}, box, name + ' ', count)), make('span', {class: 'grow'}), search),
     isOn: (name) => fields.find((field) => field.name === name).box.checked,
     setCount: (name, count) => { fields.find((field) => field.name === name).count.textContent = count; },
-    finds: (...what) => JSON.stringify(what).toLowerCase().includes(JSON.stringify(search.value.toLowerCase()).slice(1, -1)),
+    finds: (...values) => JSON.stringify(values).toLowerCase().includes(JSON.stringify(search.value.toLowerCase()).slice(1, -1)),
   };
 }
 
-/* Made once in `content`, then filled anew: {filter, list} */
+/* Returns the {filter, list} of `content`, creating them on the first call. */
 export function prepare(content, boxes, update) {
   if (!content.parts) {
     const filter = makeFilter(boxes, () => update(content));
@@ -55,7 +55,7 @@ function activeAlert(alert) {
     make('span', {class: 'state ' + alert.state}, alert.state), ' ',
     make('span', {class: 'quiet', title: alert.activeAt}, 'since ' + formatTime(Date.parse(alert.activeAt)) + ' ('
       + span(Date.now() - Date.parse(alert.activeAt)) + '), value ' + Number(alert.value.replace('Inf', 'Infinity'))),
-    labelChips(alert.labels), ...texts(alert.annotations)));
+    labelChips(alert.labels), ...annotationItems(alert.annotations)));
 }
 
 function alertingRule(rule, key) {
@@ -65,7 +65,7 @@ function alertingRule(rule, key) {
   expression(rule.query),
   make('p', {class: 'quiet'}, 'fires ' + (rule.duration ? 'after ' + formatSpan(rule.duration) : 'at once')
     + (rule.keepFiringFor ? ', and goes on for ' + formatSpan(rule.keepFiringFor) : '')),
-  Object.keys(rule.labels).length ? labelChips(rule.labels) : null, faultOf(rule), ...rule.alerts.map(activeAlert));
+  Object.keys(rule.labels).length ? labelChips(rule.labels) : null, errorElement(rule), ...rule.alerts.map(activeAlert));
 }
 
 export async function showAlerts(content) {
@@ -78,9 +78,9 @@ export async function showAlerts(content) {
   const shown = groups.map((group) => ({...group, rules: group.rules.filter((rule) =>
     filter.isOn(rule.state) && filter.finds(rule.name, rule.labels, rule.alerts.map(({labels}) => labels)))}))
     .filter((group) => group.rules.length);
-  const lasting = shown.map(({name, file, rules}) => [name, file, rules.map((rule) =>
+  const withoutTimings = shown.map(({name, file, rules}) => [name, file, rules.map((rule) =>
     ({...rule, evaluationTime: 0, lastEvaluation: ''}))]);
-  if (!changed('alerts', [lasting, Math.floor(Date.now() / 15000)])) return;
+  if (!changed('alerts', [withoutTimings, Math.floor(Date.now() / 15000)])) return;
   fill(list, ...shown.map((group) => make('article', {class: 'card'},
     make('h2', {}, group.name), make('p', {class: 'quiet path'}, group.file),
     ...group.rules.map((rule, i) => alertingRule(rule, [group.file, group.name, rule.name, i].join(' '))))));
@@ -95,7 +95,7 @@ function ruleItem(rule) {
     make('span', {class: 'quiet'}, rule.type === 'alerting' ? ' alert' : ' recorded'),
     expression(rule.query), rule.duration ? make('p', {class: 'quiet'}, 'for ' + formatSpan(rule.duration)) : null,
     rule.labels && Object.keys(rule.labels).length ? labelChips(rule.labels) : null,
-    ...texts(rule.annotations || {}), faultOf(rule)),
+    ...annotationItems(rule.annotations || {}), errorElement(rule)),
   make('p', {class: 'quiet when'}, ago(rule.lastEvaluation, span) + ', took ' + tookText(rule.evaluationTime)));
 }
 

@@ -1,7 +1,7 @@
-// Questions to API v1.
+// Client for the Prometheus HTTP API v1.
 
-/* What a server says that is still reading its log. */
-async function startingText() {
+/* Returns the error message for a server that is not ready, with the WAL replay progress if available. */
+async function notReadyMessage() {
   try {
     const {data} = await (await fetch('api/v1/status/walreplay', {cache: 'no-store'})).json();
     return 'This Prometheus is starting: it reads its log, segment ' + data.current + ' of ' + data.max + '.';
@@ -10,8 +10,8 @@ async function startingText() {
   }
 }
 
-/* The whole answer: {data, warnings, infos}. Parameters go in the body where they may be long.
-   Fails with an Error in the server's words, or with an AbortError of `signal`. */
+/* Sends a request and returns the full response body: {data, warnings, infos}. With `isLong`, the parameters go in a
+   POST body. Rejects with the server's error message, or with an AbortError if `signal` is aborted. */
 export async function askFully(path, parameters, {isLong, signal} = {}) {
   const form = new URLSearchParams(parameters || {});
   const options = {cache: 'no-store', signal};
@@ -23,15 +23,16 @@ export async function askFully(path, parameters, {isLong, signal} = {}) {
     throw error.name === 'AbortError' ? error : new Error('This Prometheus does not answer.');
   }
   const text = await response.text();
-  if (response.status === 503 && !text.startsWith('{')) throw new Error(await startingText());
-  let answer;
+  if (response.status === 503 && !text.startsWith('{')) throw new Error(await notReadyMessage());
+  let body;
   try {
-    answer = JSON.parse(text);
+    body = JSON.parse(text);
   } catch {
     throw new Error(text.trim() || response.status + ' ' + response.statusText);
   }
-  if (answer.status !== 'success') throw new Error(answer.error);
-  return answer;
+  if (body.status !== 'success') throw new Error(body.error);
+  return body;
 }
 
+/* Like askFully(), but returns only `data`. */
 export const ask = async (path, parameters, options) => (await askFully(path, parameters, options)).data;

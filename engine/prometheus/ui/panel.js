@@ -1,5 +1,5 @@
-// Expressions with their answers as table and chart, and the address that says the same: g0.expr, g0.tab …, as the pages
-// of Prometheus 2.x write it and those of 3.x read it.
+// The Query page: panels that show the result of an expression as a table or chart. Their state is stored in the URL
+// (g0.expr, g0.tab …), in the format that Prometheus 2.x writes and 3.x reads.
 import {fill, make, visible} from './page.js';
 import {askFully} from './api.js';
 import {drawChart} from './chart.js';
@@ -7,15 +7,15 @@ import {offerCompletions} from './completion.js';
 import {formatClock, formatSpan, formatTime, parseSpan, parseTime, seriesElement, useLocalTime, usesLocalTime}
   from './values.js';
 
-const rowsMax = 1000;   // of a table, until somebody wants all
-const pointsMax = 250;  // of a line, where no step is given
+const rowsMax = 1000;   // table rows shown until the user expands the table
+const pointsMax = 250;  // target points per series if no step is given
 const rangeDefault = 3600;
-/* What the buttons beside a range go through. */
+/* The presets that the − and + buttons step through, in seconds. */
 const ranges = ['1s', '10s', '1m', '5m', '15m', '30m', '1h', '2h', '6h', '12h', '1d', '2d', '1w', '2w', '4w', '8w', '1y']
   .map(parseSpan);
 
-/* The address */
-function readAddress() {
+/* Parses the state of each panel from the URL. */
+function readUrlState() {
   const states = [];
   for (const [key, value] of new URLSearchParams(location.search)) {
     const parts = /^g(\d{1,3})\.(\w+)$/.exec(key);
@@ -34,7 +34,7 @@ function readAddress() {
   return states.filter(Boolean);
 }
 
-function writeAddress(states, isNew) {
+function writeUrlState(states, addToHistory) {
   const parameters = new URLSearchParams();
   states.forEach((state, i) => {
     const set = (name, value) => parameters.set('g' + i + '.' + name, value);
@@ -48,42 +48,42 @@ function writeAddress(states, isNew) {
   });
   const address = '?' + parameters;
   if (address === location.search) return;
-  if (isNew) history.pushState(null, '', address);
+  if (addToHistory) history.pushState(null, '', address);
   else history.replaceState(null, '', address);
 }
 
-/* Answers as tables */
+/* Result tables */
 function valueCell(result) {
-  if (result.values) // of a range: each sample with its time
+  if (result.values) // range vector: show each sample with its timestamp
     return make('td', {}, ...result.values.map(([time, value]) =>
       make('div', {}, value + ' ', make('span', {class: 'quiet'}, '@ ' + formatClock(time * 1000)))));
   return make('td', {}, result.histogram ? JSON.stringify(result.histogram[1]) : result.value[1]);
 }
 
-function answerTable({resultType, result}) {
+function resultTable({resultType, result}) {
   if (resultType === 'scalar' || resultType === 'string') result = [{metric: null, value: result}];
   if (!result.length) return make('p', {class: 'empty'}, 'No series matches, or none has a value at this time.');
   const body = make('tbody', {});
-  const show = (rows) => body.replaceChildren(...rows.map((one) =>
-    make('tr', {}, make('td', {}, one.metric ? seriesElement(one.metric) : resultType), valueCell(one))));
+  const show = (rows) => body.replaceChildren(...rows.map((row) =>
+    make('tr', {}, make('td', {}, row.metric ? seriesElement(row.metric) : resultType), valueCell(row))));
   show(result.slice(0, rowsMax));
   const table = make('table', {class: 'answer'},
     make('thead', {}, make('tr', {}, make('th', {}, 'Series'), make('th', {}, 'Value'))), body);
   if (result.length <= rowsMax) return table;
-  const all = make('button', {type: 'button', onclick: () => { show(result); all.remove(); }},
+  const expandButton = make('button', {type: 'button', onclick: () => { show(result); expandButton.remove(); }},
     'Show all ' + result.length + ' rows');
-  return make('div', {}, table, all);
+  return make('div', {}, table, expandButton);
 }
 
-/* One expression. `page`: {changed(isNew), remove(panel)} */
+/* Creates the panel for one expression. `page`: {changed(addToHistory), remove(panel)} */
 function makePanel(state, number, page) {
   const editor = make('textarea', {rows: '1', spellcheck: 'false', autocomplete: 'off', autocapitalize: 'off',
     'aria-label': 'Expression', placeholder: 'Expression: up, rate(http_requests_total[5m]) …'});
   editor.value = state.expr;
-  const offers = make('ul', {class: 'offers', role: 'listbox', id: 'offers-' + number, hidden: ''});
-  const facts = make('p', {class: 'quiet', role: 'status'});
-  const fault = make('p', {class: 'fault', role: 'alert', hidden: ''});
-  const remarks = make('ul', {class: 'remarks'});
+  const suggestions = make('ul', {class: 'offers', role: 'listbox', id: 'offers-' + number, hidden: ''});
+  const stats = make('p', {class: 'quiet', role: 'status'});
+  const errorMessage = make('p', {class: 'fault', role: 'alert', hidden: ''});
+  const warnings = make('ul', {class: 'remarks'});
   const output = make('div', {class: 'output', role: 'tabpanel', 'aria-label': 'Answer'});
 
   const time = (label) => make('input', {class: 'time', 'aria-label': label, placeholder: 'now', spellcheck: 'false',
@@ -92,44 +92,44 @@ function makePanel(state, number, page) {
   const range = make('input', {class: 'short', 'aria-label': 'Range', spellcheck: 'false'});
   const step = make('input', {class: 'short', 'aria-label': 'Step', placeholder: 'auto', spellcheck: 'false'});
   const stacked = make('input', {type: 'checkbox'});
-  const button = (text, label, press) =>
-    make('button', {type: 'button', 'aria-label': label, title: label, onclick: press}, text);
-  const tab = (text, isChart) => make('button', {type: 'button', role: 'tab', onclick: () => choose(isChart)}, text);
+  const button = (text, label, onClick) =>
+    make('button', {type: 'button', 'aria-label': label, title: label, onclick: onClick}, text);
+  const tab = (text, isChart) => make('button', {type: 'button', role: 'tab', onclick: () => selectTab(isChart)}, text);
   const tabs = [tab('Table', false), tab('Graph', true)];
 
-  const ofTable = make('div', {class: 'fields'}, make('label', {}, 'Evaluated at', moment));
-  const ofChart = make('div', {class: 'fields'},
-    make('label', {}, 'Range', make('span', {class: 'joined'}, button('−', 'Shorter range', () => turnRange(-1)), range,
-      button('+', 'Longer range', () => turnRange(1)))),
-    make('label', {}, 'Until', make('span', {class: 'joined'}, button('‹', 'Earlier', () => move(-1)), end,
-      button('›', 'Later', () => move(1)))),
+  const tableFields = make('div', {class: 'fields'}, make('label', {}, 'Evaluated at', moment));
+  const chartFields = make('div', {class: 'fields'},
+    make('label', {}, 'Range', make('span', {class: 'joined'}, button('−', 'Shorter range', () => stepRange(-1)), range,
+      button('+', 'Longer range', () => stepRange(1)))),
+    make('label', {}, 'Until', make('span', {class: 'joined'}, button('‹', 'Earlier', () => shiftEndTime(-1)), end,
+      button('›', 'Later', () => shiftEndTime(1)))),
     make('label', {}, 'Step', step),
     make('label', {class: 'check'}, stacked, 'stacked'));
 
   const form = make('form', {onsubmit: (event) => { event.preventDefault(); execute(true); }},
     make('div', {class: 'question'},
-      make('div', {class: 'editor'}, editor, offers),
+      make('div', {class: 'editor'}, editor, suggestions),
       make('button', {type: 'submit', class: 'primary'}, 'Execute'),
       button('✕', 'Remove this expression', () => page.remove(panel))),
     make('div', {class: 'bar'}, make('div', {class: 'joined', role: 'tablist', 'aria-label': 'Answer as'}, ...tabs),
-      ofTable, ofChart));
-  const panel = make('article', {class: 'card panel'}, form, facts, fault, remarks, output);
+      tableFields, chartFields));
+  const panel = make('article', {class: 'card panel'}, form, stats, errorMessage, warnings, output);
 
-  /* From the state to the fields, and back */
+  /* Synchronisation between `state` and the input fields */
   const timeValue = (milliseconds) => milliseconds ? formatTime(milliseconds) : '';
-  const timeFrom = (field, before) => field.value.trim() ? parseTime(field.value) || before : null;
+  const timeFrom = (field, fallback) => field.value.trim() ? parseTime(field.value) || fallback : null;
   function showFields() {
     moment.value = timeValue(state.moment);
     end.value = timeValue(state.end);
     range.value = formatSpan(state.range);
     step.value = state.step ? formatSpan(state.step) : '';
     stacked.checked = !!state.isStacked;
-    tabs.forEach((one, i) => {
-      one.setAttribute('aria-selected', String(!!state.isChart === (i === 1)));
-      one.tabIndex = !!state.isChart === (i === 1) ? 0 : -1;
+    tabs.forEach((tabButton, i) => {
+      tabButton.setAttribute('aria-selected', String(!!state.isChart === (i === 1)));
+      tabButton.tabIndex = !!state.isChart === (i === 1) ? 0 : -1;
     });
-    ofTable.hidden = !!state.isChart;
-    ofChart.hidden = !state.isChart;
+    tableFields.hidden = !!state.isChart;
+    chartFields.hidden = !state.isChart;
   }
   function readFields() {
     state.expr = editor.value;
@@ -144,85 +144,86 @@ function makePanel(state, number, page) {
     editor.style.height = editor.scrollHeight + 2 + 'px';
   };
 
-  function choose(isChart) {
+  function selectTab(isChart) {
     state.isChart = isChart;
     execute(true);
   }
-  function turnRange(direction) {
+  function stepRange(direction) {
     readFields();
-    const next = direction > 0 ? ranges.find((one) => one > state.range) : ranges.findLast((one) => one < state.range);
+    const next = direction > 0 ? ranges.find((size) => size > state.range) : ranges.findLast((size) => size < state.range);
     state.range = next || state.range;
     state.isRangeChosen = true;
     showFields();
     execute(false);
   }
-  function move(direction) {
+  function shiftEndTime(direction) {
     readFields();
     const next = (state.end || Date.now()) + direction * state.range * 500;
-    state.end = next < Date.now() ? Math.round(next / 1000) * 1000 : null; // never into the future: that is now
+    state.end = next < Date.now() ? Math.round(next / 1000) * 1000 : null; // a future time becomes null (now)
     showFields();
     execute(false);
   }
 
-  /* The answer */
-  let running = null, redraw = null;
-  async function execute(isNew) {
+  /* Query execution */
+  let lastController = null, redraw = null;
+  async function execute(addToHistory) {
     readFields();
     showFields();
-    page.changed(isNew);
-    if (running) running.abort();
-    fault.hidden = true;
+    page.changed(addToHistory);
+    if (lastController) lastController.abort();
+    errorMessage.hidden = true;
     if (!state.expr.trim()) {
       redraw = null;
-      facts.textContent = '';
-      fill(remarks);
+      stats.textContent = '';
+      fill(warnings);
       return fill(output, make('p', {class: 'empty'}, 'Write an expression, and press Enter.'));
     }
-    const own = running = new AbortController();
+    const controller = lastController = new AbortController();
     output.setAttribute('aria-busy', 'true');
-    const began = performance.now();
+    const startedAt = performance.now();
     try {
-      const asked = state.isChart ? rangeQuestion() : {query: state.expr, time: (state.moment || Date.now()) / 1000};
-      const answer = await askFully(state.isChart ? 'query_range' : 'query', asked, {isLong: true, signal: own.signal});
-      if (state.isChart && isYoung(answer.data.result, asked)) return execute(false);
-      const count = answer.data.result.length;
-      const isList = ['vector', 'matrix'].includes(answer.data.resultType);
-      facts.textContent = [isList ? count + ' series' : answer.data.resultType,
-        state.isChart ? 'a point each ' + formatSpan(asked.step) : '', Math.round(performance.now() - began) + ' ms']
+      const request = state.isChart ? rangeRequest() : {query: state.expr, time: (state.moment || Date.now()) / 1000};
+      const response = await askFully(state.isChart ? 'query_range' : 'query', request, {isLong: true, signal: controller.signal});
+      if (state.isChart && shrinkRangeToData(response.data.result, request)) return execute(false);
+      const count = response.data.result.length;
+      const isList = ['vector', 'matrix'].includes(response.data.resultType);
+      stats.textContent = [isList ? count + ' series' : response.data.resultType,
+        state.isChart ? 'a point each ' + formatSpan(request.step) : '', Math.round(performance.now() - startedAt) + ' ms']
         .filter(Boolean).join(' · ');
-      fill(remarks, ...[...(answer.warnings || []), ...(answer.infos || [])].map((text) => make('li', {}, text)));
-      redraw = state.isChart ? () => showChart(answer.data.result, asked) : null;
+      fill(warnings, ...[...(response.warnings || []), ...(response.infos || [])].map((text) => make('li', {}, text)));
+      redraw = state.isChart ? () => showChart(response.data.result, request) : null;
       if (redraw) redraw();
-      else fill(output, answerTable(answer.data));
+      else fill(output, resultTable(response.data));
     } catch (error) {
-      if (own.signal.aborted) return;
+      if (controller.signal.aborted) return;
       redraw = null;
-      facts.textContent = '';
-      fault.textContent = visible(error.message.replace(/^invalid parameter "query": /, ''));
-      fault.hidden = false;
-      fill(remarks);
+      stats.textContent = '';
+      errorMessage.textContent = visible(error.message.replace(/^invalid parameter "query": /, ''));
+      errorMessage.hidden = false;
+      fill(warnings);
       fill(output);
     }
     output.removeAttribute('aria-busy');
   }
-  function rangeQuestion() {
+  function rangeRequest() {
     const until = (state.end || Date.now()) / 1000;
     const width = state.step || Math.max(Math.floor(state.range / pointsMax), 1);
     return {query: state.expr, start: until - state.range, end: until, step: width};
   }
-  /* Where nobody has chosen a range, and there is nothing yet to fill an hour with, a shorter one shows more. */
-  function isYoung(result, asked) {
+  /* Shrinks the default range of one hour to fit the data, unless the user has chosen a range. Returns whether the
+     range changed, in which case the query must run again. */
+  function shrinkRangeToData(result, request) {
     const first = Math.min(...result.map(({values}) => values[0][0]));
-    const fitting = ranges.find((one) => one >= 10 && one >= asked.end - first);
+    const fitting = ranges.find((size) => size >= 10 && size >= request.end - first);
     const isShorter = !state.isRangeChosen && result.length && fitting < state.range;
     state.isRangeChosen = true;
     if (isShorter) state.range = fitting;
     if (isShorter) showFields();
     return isShorter;
   }
-  function showChart(result, asked) {
+  function showChart(result, request) {
     if (!result.length) return fill(output, make('p', {class: 'empty'}, 'No series has a value in this time.'));
-    drawChart(output, result, {...asked, isStacked: state.isStacked, zoom(start, until) {
+    drawChart(output, result, {...request, isStacked: state.isStacked, zoom(start, until) {
       state.range = Math.max(1, Math.round(until - start));
       state.end = Math.round(until) * 1000;
       showFields();
@@ -230,9 +231,9 @@ function makePanel(state, number, page) {
     }});
   }
 
-  /* Keys: Enter asks, Shift+Enter makes a line; arrows go from tab to tab. */
+  /* Enter runs the query, Shift+Enter inserts a newline, and the arrow keys switch tabs. */
   editor.addEventListener('input', growEditor);
-  offerCompletions(editor, offers);
+  offerCompletions(editor, suggestions);
   editor.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter' || event.shiftKey || event.defaultPrevented) return;
     event.preventDefault();
@@ -240,7 +241,7 @@ function makePanel(state, number, page) {
   });
   tabs[0].parentElement.addEventListener('keydown', (event) => {
     if (!['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
-    choose(!state.isChart);
+    selectTab(!state.isChart);
     tabs[state.isChart ? 1 : 0].focus();
   });
   range.addEventListener('change', () => { state.isRangeChosen = true; });
@@ -255,8 +256,8 @@ function makePanel(state, number, page) {
   return Object.assign(panel, {
     state, execute,
     focusEditor: () => editor.focus(),
-    opened: () => growEditor(),
-    clockChanged: () => { showFields(); if (state.expr) execute(false); },
+    onAttached: () => growEditor(),
+    onTimeZoneChanged: () => { showFields(); if (state.expr) execute(false); },
   });
 }
 
@@ -265,7 +266,7 @@ export async function showQueries(content) {
   const panels = () => [...list.children];
   let lastNumber = 0;
   const page = {
-    changed: (isNew) => writeAddress(panels().map((panel) => panel.state), isNew),
+    changed: (addToHistory) => writeUrlState(panels().map((panel) => panel.state), addToHistory),
     remove(panel) {
       panel.remove();
       if (!panels().length) add({expr: '', range: rangeDefault});
@@ -276,12 +277,12 @@ export async function showQueries(content) {
   function add(state) {
     const panel = makePanel(state, ++lastNumber, page);
     list.append(panel);
-    panel.opened();
+    panel.onAttached();
     return panel;
   }
-  function open() {
+  function loadPanels() {
     list.replaceChildren();
-    const states = readAddress();
+    const states = readUrlState();
     for (const state of states.length ? states : [{expr: '', range: rangeDefault}]) add(state);
     for (const panel of panels()) panel.execute(false);
   }
@@ -290,13 +291,13 @@ export async function showQueries(content) {
   isLocal.checked = usesLocalTime();
   isLocal.addEventListener('change', () => {
     useLocalTime(isLocal.checked);
-    for (const panel of panels()) panel.clockChanged();
+    for (const panel of panels()) panel.onTimeZoneChanged();
   });
   content.replaceChildren(list, make('div', {class: 'bar'},
     make('button', {type: 'button', id: 'add-panel', onclick: () => add({expr: '', range: rangeDefault}).focusEditor()},
       'Add an expression'),
     make('label', {class: 'check'}, isLocal, 'local time instead of UTC')));
-  open();
+  loadPanels();
   panels()[0].focusEditor();
-  addEventListener('popstate', open);
+  addEventListener('popstate', loadPanels);
 }

@@ -1,4 +1,4 @@
-// The pages of one Prometheus. Each address has its own; all of them talk to API v1 and to nothing else.
+// Entry point of the Prometheus web UI: selects the page by its URL and refreshes it. The pages use only API v1.
 import {attempt, byId, make, visible} from './page.js';
 import {ask} from './api.js';
 import {showAlerts, showRules} from './alerting.js';
@@ -8,7 +8,7 @@ import {showDiscovery, showTargets} from './targets.js';
 
 const refreshMilliseconds = 5000;
 
-/* By the last part of the address, in the words of 2.x and of 3.x. Only what `isLive` is asked again. */
+/* Pages by last path segment, as named in Prometheus 2.x and 3.x. Only pages with `isLive` are refreshed. */
 const pages = {
   graph: {title: 'Query', show: showQueries},
   alerts: {title: 'Alerts', show: showAlerts, isLive: true},
@@ -23,12 +23,12 @@ const pages = {
 };
 const aliases = {query: 'graph'};
 
-const address = location.pathname.split('/').pop();
-const name = aliases[address] || address;
+const lastSegment = location.pathname.split('/').pop();
+const name = aliases[lastSegment] || lastSegment;
 const page = pages[name] || pages.graph;
 
-/* Who this is: of a pair, the external labels tell one from the other. */
-async function showNode() {
+/* Shows the host, the number of firing alerts, and the external labels, which identify a replica of an HA pair. */
+async function updateHeader() {
   const [{yaml}, {alerts}] = await Promise.all([ask('status/config'), ask('alerts')]);
   const block = /^ {2}external_labels:\n((?: {4}.*\n)+)/m.exec(yaml);
   const labels = block ? block[1].trimEnd().split('\n').map((line) => line.trim().replace(': ', '=')) : [];
@@ -37,8 +37,8 @@ async function showNode() {
 }
 
 for (const link of document.querySelectorAll('nav a')) {
-  const leadsTo = link.getAttribute('href');
-  if (leadsTo === name || (leadsTo === 'status' && page.isStatus && link.closest('header')))
+  const href = link.getAttribute('href');
+  if (href === name || (href === 'status' && page.isStatus && link.closest('header')))
     link.setAttribute('aria-current', 'page');
 }
 byId('status-pages').hidden = !page.isStatus;
@@ -51,10 +51,10 @@ main.replaceChildren(content);
 
 let isBusy = false;
 async function refresh(isFirst) {
-  // What somebody is about to copy stays.
+  // Don't re-render while text is selected: the user may be about to copy it.
   if (isBusy || (!isFirst && (document.hidden || String(getSelection())))) return;
   isBusy = true;
-  await attempt(() => Promise.all([showNode(), isFirst || page.isLive ? page.show(content) : null]));
+  await attempt(() => Promise.all([updateHeader(), isFirst || page.isLive ? page.show(content) : null]));
   isBusy = false;
 }
 refresh(true);

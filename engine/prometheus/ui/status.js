@@ -1,4 +1,4 @@
-// What a server says of itself.
+// The status pages: server, storage, Alertmanagers, flags and configuration.
 import {byId, changed, fill, fillList, linkTo, make, span} from './page.js';
 import {ask} from './api.js';
 import {formatTime, timeOf} from './values.js';
@@ -23,19 +23,19 @@ function alertmanagerCards({activeAlertmanagers, droppedAlertmanagers}) {
 }
 
 export async function showAlertmanagers(content) {
-  const answer = await ask('alertmanagers');
-  if (changed('alertmanagers', answer)) fill(content, ...alertmanagerCards(answer));
+  const response = await ask('alertmanagers');
+  if (changed('alertmanagers', response)) fill(content, ...alertmanagerCards(response));
 }
 
 export async function showServer(content) {
-  const [run, build, alertmanagers] =
+  const [runtime, build, alertmanagers] =
     await Promise.all(['status/runtimeinfo', 'status/buildinfo', 'alertmanagers'].map((path) => ask(path)));
-  const loaded = run.reloadConfigSuccess ? 'loaded' : 'the last reload failed: the one before is in force';
+  const loaded = runtime.reloadConfigSuccess ? 'loaded' : 'the last reload failed: the one before is in force';
   fill(content, make('div', {class: 'columns'},
-    card('Server', list([['Up since', timeOf(run.startTime)], ['For', span(Date.now() - Date.parse(run.startTime))],
-      ['Configuration', make('span', {class: run.reloadConfigSuccess ? '' : 'fault'}, loaded)],
-      ['Loaded', timeOf(run.lastConfigTime)], ['Keeps samples', run.storageRetention],
-      ['Repairs of the log', String(run.corruptionCount)], ...(run.CWD ? [['Folder', run.CWD]] : [])])),
+    card('Server', list([['Up since', timeOf(runtime.startTime)], ['For', span(Date.now() - Date.parse(runtime.startTime))],
+      ['Configuration', make('span', {class: runtime.reloadConfigSuccess ? '' : 'fault'}, loaded)],
+      ['Loaded', timeOf(runtime.lastConfigTime)], ['Keeps samples', runtime.storageRetention],
+      ['Repairs of the log', String(runtime.corruptionCount)], ...(runtime.CWD ? [['Folder', runtime.CWD]] : [])])),
     card('Build', list([['Speaks as', 'Prometheus ' + build.version], ['Is', build.revision]])),
     ...alertmanagerCards(alertmanagers)));
 }
@@ -44,8 +44,8 @@ export async function showStorage(content) {
   const status = await ask('status/tsdb');
   const {numSeries, numLabelPairs, chunkCount, minTime, maxTime} = status.headStats;
   const isEmpty = minTime > maxTime;
-  const counts = (title, what, entries) => card(title,
-    table(['Name', what], entries.map(({name, value}) => row(name, value.toLocaleString('en')))));
+  const counts = (title, heading, entries) => card(title,
+    table(['Name', heading], entries.map(({name, value}) => row(name, value.toLocaleString('en')))));
   if (!changed('storage', status)) return;
   fill(content, card('In memory', list([['Series', numSeries.toLocaleString('en')], ['Chunks', chunkCount.toLocaleString('en')],
     ['Pairs of labels', numLabelPairs.toLocaleString('en')], ['Oldest sample', isEmpty ? 'none' : formatTime(minTime)],
@@ -62,8 +62,8 @@ export async function showFlags(content) {
   const body = make('tbody', {});
   const search = make('input', {type: 'search', placeholder: 'Name or value', 'aria-label': 'Search', oninput: update});
   function update() {
-    const fits = flags.filter((pair) => pair.join(' ').toLowerCase().includes(search.value.toLowerCase()));
-    fill(body, ...fits.map(([name, value]) => row('--' + name, value)));
+    const matches = flags.filter((pair) => pair.join(' ').toLowerCase().includes(search.value.toLowerCase()));
+    fill(body, ...matches.map(([name, value]) => row('--' + name, value)));
   }
   update();
   fill(content, make('div', {class: 'bar'}, search),

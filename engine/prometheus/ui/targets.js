@@ -1,10 +1,10 @@
-// What is scraped, and what discovery knows.
+// The Targets and Service discovery pages.
 import {fill, linkTo, make, quote, span} from './page.js';
 import {ask} from './api.js';
 import {foldable, labelChips, prepare} from './alerting.js';
 import {ago, tookText} from './values.js';
 
-const byPool = (targets) => targets.reduce((pools, target) =>
+const groupByPool = (targets) => targets.reduce((pools, target) =>
   pools.set(target.scrapePool, [...(pools.get(target.scrapePool) || []), target]), new Map());
 
 function targetItem(target) {
@@ -21,13 +21,13 @@ export async function showTargets(content) {
   const {activeTargets} = await ask('targets', {state: 'active'});
   for (const health of ['up', 'down', 'unknown'])
     filter.setCount(health, activeTargets.filter((target) => target.health === health).length);
-  const fits = (target) => filter.isOn(target.health) && filter.finds(target.scrapeUrl, target.labels);
-  const pools = [...byPool(activeTargets)].filter(([, targets]) => targets.some(fits));
+  const matchesFilter = (target) => filter.isOn(target.health) && filter.finds(target.scrapeUrl, target.labels);
+  const pools = [...groupByPool(activeTargets)].filter(([, targets]) => targets.some(matchesFilter));
   fill(list, ...pools.map(([pool, targets]) => {
     const up = targets.filter((target) => target.health === 'up').length;
     return make('article', {class: 'card'}, foldable('pool ' + pool, true, [make('b', {}, pool), ' ',
       make('span', {class: up === targets.length ? 'count' : 'state down'}, up + ' of ' + targets.length + ' up')],
-    ...targets.filter(fits).map(targetItem)));
+    ...targets.filter(matchesFilter).map(targetItem)));
   }));
   if (!pools.length)
     fill(list, make('p', {class: 'empty'}, activeTargets.length ? 'No target fits.'
@@ -39,7 +39,7 @@ const lines = (labels) => Object.entries(labels).map(([name, value]) => make('di
 export async function showDiscovery(content) {
   const {activeTargets, droppedTargets} = await ask('targets');
   const dropped = droppedTargets.map((target) => ({...target, scrapePool: target.scrapePool || target.discoveredLabels.job}));
-  const pools = [...byPool([...activeTargets, ...dropped])];
+  const pools = [...groupByPool([...activeTargets, ...dropped])];
   fill(content, ...pools.map(([pool, targets]) => {
     const active = targets.filter((target) => target.labels).length;
     return make('article', {class: 'card'}, foldable('discovered ' + pool, pools.length < 5, [make('b', {}, pool), ' ',
