@@ -1,6 +1,6 @@
-# What web/build.sh makes of the program for browsers.
+# Targets of the web build, which web/build.sh runs.
 
-# The window, in the page of web/page. The labs, their configurations, the time zones and the fonts are its files.
+# The GUI, loaded by web/page. Labs, their configurations, time zones and fonts are preloaded into its file system.
 qt_add_executable(halab ${CMAKE_SOURCE_DIR}/app/window_main.cpp places.cpp reader.cpp)
 target_link_libraries(halab PRIVATE halab_app)
 set(files labs@/share/halab/labs conf@/share/halab/conf)
@@ -10,18 +10,18 @@ foreach(weight Regular SemiBold)
     list(APPEND files /usr/share/fonts/opentype/inter/Inter-${weight}.otf@/fonts/Inter-${weight}.otf)
 endforeach()
 list(TRANSFORM files PREPEND "SHELL:--preload-file ")
-target_link_options(halab PRIVATE ${files} ${HALAB_PAGE_LINK}) # -Os, or -O1 by --quick
-if(HALAB_PAGE_LINK STREQUAL -O1) # what -Os does anyway, in no time
+target_link_options(halab PRIVATE ${files} ${HALAB_PAGE_LINK}) # -Os, or -O1 with --quick
+if(HALAB_PAGE_LINK STREQUAL -O1) # cheap size reductions that -Os already includes
     target_link_options(halab PRIVATE -Wl,--compress-relocations -Wl,--strip-debug)
 endif()
 set_target_properties(halab PROPERTIES QT_WASM_EXTRA_EXPORTED_METHODS "addRunDependency,removeRunDependency")
 file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
 set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents}")
 
-# `halab grade` for node.js, which reads labs from the disk, as on a desktop.
+# `halab grade` for Node.js. It reads labs from the real file system, like the desktop build.
 add_executable(grade grade.cpp)
 target_link_libraries(grade PRIVATE halab_commands embind)
-target_link_options(grade PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1) # -O1: linked in seconds
+target_link_options(grade PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1) # -O1 links in seconds
 
 # The page is optimised for size, except for these small modules, which run for every sample or message.
 foreach(module base host model exposition tsdb promql memberlist)

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Makes HA Lab as a web page: a folder of static files for any web server.
+# Builds HA Lab as a web page: a folder of static files for any web server.
 #
 #   web/build.sh [--quick] [FOLDER]
 #
 #   FOLDER     by default build/web/page
-#   --quick    links in seconds and leaves the page large: for tests, not for a server
+#   --quick    links in seconds but produces larger files: for tests, not for deployment
 #
-# Installs the packages that it needs. The compiler is Debian 13's: on another release this script makes a Debian 13
-# system below /var/tmp and builds in it, which needs root or sudo. The first time it also compiles Qt and a few libraries
-# for WebAssembly, which takes half an hour on two cores, and keeps them. HALAB_QT_WASM names a Qt that is built already,
-# as a folder or as a .tar.zst of one: Debian's 6.8.2, with one thread and -fwasm-exceptions.
+# Installs the packages that it needs. Uses Debian 13's compiler: on other releases it builds in a Debian 13 chroot
+# under /var/tmp, which needs root or sudo. The first run also compiles and caches Qt and a few libraries for
+# WebAssembly, which takes half an hour on two cores. HALAB_QT_WASM names a prebuilt Qt, as a folder or a .tar.zst of
+# one. It must be Debian's 6.8.2, single-threaded and built with -fwasm-exceptions.
 set -euo pipefail
 link=-Os quick=()
 [ "${1:-}" != --quick ] || { link=-O1 quick=(--quick) && shift; }
@@ -53,9 +53,9 @@ libraries=$cache/libraries
 qt=${built_qt:-$cache/qt}
 packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tools qt6-l10n-tools qt6-translations-l10n
     protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
-export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # what Qt and emscripten ask for
+export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # read by Qt and Emscripten
 
-# fetch_source PACKAGE [RELEASE]: Debian's source, unpacked into sources/PACKAGE.
+# fetch_source PACKAGE [RELEASE]: downloads a Debian source package and unpacks it into sources/PACKAGE.
 fetch_source() {
     local package=$1 release=${2:-trixie} apt=$cache/apt
     [ ! -d "$cache/sources/$package" ] || return 0
@@ -73,7 +73,7 @@ CONF
     rm -rf "$cache/download" && mkdir -p "$cache/download" "$cache/sources"
     (
         cd "$cache/download"
-        # A mirror may lack Debian's changes; the original alone will do.
+        # A mirror may lack Debian's patches. The upstream tarball alone is enough.
         apt-get -c "$apt/apt.conf" source -qq --download-only "$package/$release" >apt.log 2>&1 || true
         if ! dpkg-source --no-check -x "$package"_*.dsc unpacked >/dev/null 2>&1; then
             rm -rf unpacked && mkdir unpacked
@@ -83,7 +83,7 @@ CONF
     mv "$cache/download/unpacked" "$cache/sources/$package"
 }
 
-# compile FOLDER [TARGET...]: with a line that says how far it is.
+# compile FOLDER [TARGET...]: runs ninja with a progress line.
 compile() {
     local folder=$1 pieces
     shift
@@ -94,7 +94,7 @@ compile() {
 make_libraries() {
     [ web/libraries/CMakeLists.txt -nt "$libraries/made" ] || return 0
     for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzstd; do fetch_source $package; done
-    fetch_source re2 bookworm # later ones want all of Abseil
+    fetch_source re2 bookworm # later versions depend on all of Abseil
     echo "Compiling the libraries for WebAssembly"
     emcmake cmake -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \
         -D CMAKE_BUILD_TYPE=Release -D CMAKE_C_FLAGS_RELEASE=-O2 -D CMAKE_CXX_FLAGS_RELEASE=-O2 \
@@ -139,7 +139,7 @@ make_page() {
     web/make_page.sh build/web/bin "$page"
 }
 
-# Ours, and those of all that is compiled into the page or lies in its data.
+# Prints the licence notices of HA Lab and of everything in the page's code and data.
 notices() {
     local file
     cat resources/copyright LICENSE

@@ -1,12 +1,12 @@
-# The libraries below HA Lab as WebAssembly, for web/build.sh. SOURCES has a folder for each, as Debian's source packages
-# are unpacked. What they install is found by cmake/HalabBrowser.cmake.
+# Builds HA Lab's dependencies for WebAssembly; run by web/build.sh. SOURCES contains one unpacked Debian source
+# package per library. cmake/HalabBrowser.cmake imports the installed files.
 cmake_minimum_required(VERSION 3.25)
 project(halab-libraries LANGUAGES C CXX)
 set(CMAKE_CXX_STANDARD 17)
 add_compile_options(-fwasm-exceptions -w)
 add_compile_definitions(NDEBUG)
 
-# halab_library(NAME FOLDER PATTERN...): lib/libNAME.a of the sources in FOLDER.
+# halab_library(NAME FOLDER PATTERN...): builds and installs lib/libNAME.a from the matching sources in FOLDER.
 function(halab_library name folder)
     list(TRANSFORM ARGN PREPEND ${SOURCES}/${folder}/ OUTPUT_VARIABLE patterns)
     file(GLOB sources ${patterns})
@@ -14,7 +14,7 @@ function(halab_library name folder)
     install(TARGETS ${name} ARCHIVE DESTINATION lib)
 endfunction()
 
-# halab_headers(FOLDER DESTINATION PATTERN...)
+# halab_headers(FOLDER DESTINATION PATTERN...): installs the matching headers into include/DESTINATION.
 function(halab_headers folder destination)
     list(TRANSFORM ARGN PREPEND ${SOURCES}/${folder}/ OUTPUT_VARIABLE patterns)
     file(GLOB headers ${patterns})
@@ -52,7 +52,7 @@ target_compile_definitions(snappy PRIVATE HAVE_BUILTIN_EXPECT=1 HAVE_BUILTIN_CTZ
 halab_headers(snappy . snappy.h snappy-sinksource.h)
 install(FILES ${CMAKE_BINARY_DIR}/snappy/snappy-stubs-public.h DESTINATION include)
 
-# Debian leaves out the tables that RE2's scripts make of Unicode's data.
+# Debian's source package omits RE2's generated Unicode tables, so regenerate them.
 set(re2 ${SOURCES}/re2/re2)
 foreach(table unicode_casefold unicode_groups)
     execute_process(COMMAND python3 make_${table}.py WORKING_DIRECTORY ${re2} OUTPUT_FILE ${re2}/${table}.cc COMMAND_ERROR_IS_FATAL ANY)
@@ -69,4 +69,4 @@ halab_library(protobuf-lite protobuf ${files})
 target_include_directories(protobuf-lite PRIVATE ${protobuf})
 install(DIRECTORY ${protobuf}/google DESTINATION include FILES_MATCHING PATTERN "*.h" PATTERN "*.inc")
 
-install(DIRECTORY /usr/include/tl DESTINATION include) # libexpected-dev: headers alone
+install(DIRECTORY /usr/include/tl DESTINATION include) # libexpected-dev is header-only

@@ -1,11 +1,11 @@
-// The page's address, its history, and what the tab keeps over a reload. The program decides what they say:
-// app/gui/kit/platform/address.h and app/gui/kit/platform/tab_storage.h describe these two objects. They are declared with `var`, since
-// the program looks for them in the global object.
+// Gives the C++ code access to the URL, the browser history, and per-tab storage that survives a reload. The two
+// objects are documented in app/gui/kit/platform/address.h and app/gui/kit/platform/tab_storage.h. They are declared
+// with `var` because the C++ code looks them up on the global object.
 'use strict';
 
 var addressBar = (() => {
   const isFramed = window.top !== window;
-  let isUsed = false, isRefused = false;
+  let hasInteracted = false, wasRejected = false;
 
   /** @returns {{query: string, fragment: string, note: string}} */
   function current() {
@@ -14,47 +14,47 @@ var addressBar = (() => {
   }
 
   /**
-   * A frame keeps the address that the outer page has given it.
-   * @param {'pushState'|'replaceState'} how
+   * Adds or replaces a history entry. In an iframe, the URL set by the parent page is left unchanged.
+   * @param {'pushState'|'replaceState'} method
    * @param {string} query
    * @param {string} fragment
    * @param {string} note
    * @param {string} title
-   * @returns {boolean} whether the browser has done it
+   * @returns {boolean} whether the browser accepted the change
    */
-  function write(how, query, fragment, note, title) {
+  function write(method, query, fragment, note, title) {
     const url = Object.assign(new URL(location.href), {search: query, hash: fragment}).href;
     try {
       if (!isFramed && (url !== location.href || note !== current().note))
-        history[how]({halab: note}, '', url);
+        history[method]({halab: note}, '', url);
     } catch (error) {
       console.warn('HA Lab cannot change the address:', error);
     }
-    document.title = title; // afterwards, or the entry before would get it
-    const isDone = current().note === note;
-    isRefused ||= !isDone;
-    return isDone;
+    document.title = title; // set last, or the previous history entry would get this title
+    const isAccepted = current().note === note;
+    wasRejected ||= !isAccepted;
+    return isAccepted;
   }
 
   /**
-   * @param {() => void} changed
-   * @param {() => void} used
+   * @param {() => void} onChange called when another history entry becomes current
+   * @param {() => void} onFirstInput called on the user's first interaction with the page
    */
-  function watch(changed, used) {
-    addEventListener('popstate', () => changed()); // also comes before each hashchange
+  function watch(onChange, onFirstInput) {
+    addEventListener('popstate', () => onChange()); // also fires before each hashchange
     /** @param {Event} event */
-    const use = (event) => {
+    const onInput = (event) => {
       const isForBrowser = event instanceof KeyboardEvent
         ? event.altKey || event.ctrlKey || event.metaKey || /^(F\d+|Browser.*|Escape)$/.test(event.key)
         : event.button > 0;
-      if (isUsed || isForBrowser)
+      if (hasInteracted || isForBrowser)
         return;
-      isUsed = true;
-      used();
+      hasInteracted = true;
+      onFirstInput();
     };
     for (const type of ['pointerup', 'click', 'keydown', 'drop'])
-      addEventListener(type, use, true);
-    // Qt would swallow the mouse's buttons for Back and Forward, and Alt+Left where its own way back ends.
+      addEventListener(type, onInput, true);
+    // Stop Qt from consuming the Back and Forward mouse buttons, and Alt+Left at the start of the app's own history.
     addEventListener('keydown', (event) => {
       const isAtStart = !isFramed && !location.hash && !/[?&](lab|page)=/.test(location.search);
       if (isAtStart && event.altKey && event.key === 'ArrowLeft' && !navigator.platform.startsWith('Mac'))
@@ -64,16 +64,16 @@ var addressBar = (() => {
       addEventListener(type, (event) => event.button > 2 && event.stopPropagation(), true);
   }
 
-  return {current, write, watch, isFramed, canAdd: () => isUsed && !isFramed && !isRefused};
+  return {current, write, watch, isFramed, canAdd: () => hasInteracted && !isFramed && !wasRejected};
 })();
 
 var tabStorage = (() => {
-  // Pages of one server share the storage of a tab, and so do the frames of one page.
+  // Within a tab, all pages and iframes of an origin share sessionStorage, so keys need a prefix.
   const folder = new URL('.', location.href).pathname;
   const prefix = `halab ${folder}${addressBar.isFramed ? location.search : ''} `;
   /** @type {Map<string, string>} */
   const memory = new Map();
-  const storage = () => keepsNothing ? null : sessionStorage; // asking for it may throw
+  const storage = () => keepsNothing ? null : sessionStorage; // accessing it may throw
 
   /** @param {string} key */
   function read(key) {
@@ -88,12 +88,12 @@ var tabStorage = (() => {
    * @param {string} key
    * @param {string} text
    * @param {boolean} fits whether it is small enough to be stored
-   * @returns {boolean} whether it outlives a reload
+   * @returns {boolean} whether the text will survive a reload
    */
   function write(key, text, fits) {
     memory.set(key, text);
     try {
-      storage().removeItem(prefix + key); // an older text must not come back in its place
+      storage().removeItem(prefix + key); // so that a failed write does not leave a stale value
       if (text && fits)
         storage().setItem(prefix + key, text);
       return Boolean(fits);
@@ -105,7 +105,7 @@ var tabStorage = (() => {
   return {read, write};
 })();
 
-hooks.beforeStart.push((config, place) => {
-  if (place)
-    config.arguments.push(`--class=${place}`);
+hooks.beforeStart.push((config, classAddress) => {
+  if (classAddress)
+    config.arguments.push(`--class=${classAddress}`);
 });

@@ -1,96 +1,103 @@
-// The keyboard. In a frame, the program gets it only by a click or by Tab, and Tab leads out again at both ends.
-// The program looks for `keyboard` in the global object (app/gui/kit/platform/frame.h).
+// Keyboard focus handling. In an iframe, the app takes focus only on a click or Tab, and Tab leaves it at either end.
+// The C++ code looks up `keyboard` on the global object (app/gui/kit/platform/frame.h).
 'use strict';
 
 var keyboard = (() => {
   const isFramed = window.top !== window;
-  const focus = HTMLElement.prototype.focus;
+  const nativeFocus = HTMLElement.prototype.focus;
   /** @type {(isForward: boolean) => void} */
-  let enter = () => {};
-  /** @type {?{leaves: boolean}} the Tab that is being pressed */
-  let tab = null;
+  let onEnter = () => {};
+  /** @type {?{leaves: boolean}} set while a Tab key press is being dispatched */
+  let tabPress = null;
 
-  /** Keys reach the program through a text field that Qt has put into the page. */
-  const field = () => document.querySelector('body > input[type=text]');
+  /** Returns the hidden input through which Qt receives key events. */
+  const qtInput = () => document.querySelector('body > input[type=text]');
 
   /**
+   * Dispatches a copy of `event` to `target`.
    * @param {KeyboardEvent} event
    * @param {EventTarget} target
-   * @returns {boolean} whether the target has used a copy of it
+   * @returns {boolean} whether the target consumed it
    */
-  const pass = (event, target) => !target.dispatchEvent(new KeyboardEvent('keydown', event));
+  const forwardKey = (event, target) => !target.dispatchEvent(new KeyboardEvent('keydown', event));
 
-  /** After a menu was closed, or a click beside a dialog, the page itself has the focus. No key is lost then. */
-  function keepKeys() {
+  /** Forwards keys to Qt while the body has focus, as it does after a menu closes or after a click outside a dialog. */
+  function forwardBodyKeys() {
     document.addEventListener('keydown', (event) => {
       if ((event.ctrlKey || event.metaKey) && event.key === 's')
-        event.preventDefault(); // this page as a file is of no use
+        event.preventDefault(); // the browser's "Save page" would produce a useless file
     }, true);
     document.addEventListener('keydown', (event) => {
-      if (event.target !== document.body || !field())
+      if (event.target !== document.body || !qtInput())
         return;
-      field().focus();
-      if (pass(event, field()))
+      qtInput().focus();
+      if (forwardKey(event, qtInput()))
         event.preventDefault();
     });
   }
 
-  /** Qt focuses its elements whenever it likes. That would take the outer page's keyboard, and scroll it. */
-  function waitForClick() {
+  /**
+   * Ignores focus() until the iframe has focus. Qt calls it at any time, which would steal focus from the parent page
+   * and scroll it.
+   */
+  function preventFocusStealing() {
     HTMLElement.prototype.focus = function () {
       if (document.hasFocus())
-        focus.call(this, {preventScroll: true});
+        nativeFocus.call(this, {preventScroll: true});
     };
-    const take = () => !document.hasFocus() && field() && focus.call(field(), {preventScroll: true});
-    addEventListener('pointerdown', (event) => event.pointerType === 'mouse' && take(), true);
-    addEventListener('pointerup', (event) => event.pointerType !== 'mouse' && take(), true); // a swipe has none
+    const takeFocus = () => !document.hasFocus() && qtInput() && nativeFocus.call(qtInput(), {preventScroll: true});
+    addEventListener('pointerdown', (event) => event.pointerType === 'mouse' && takeFocus(), true);
+    addEventListener('pointerup', (event) => event.pointerType !== 'mouse' && takeFocus(), true); // not fired for a swipe
   }
 
   /**
-   * The first or the last stop of the browser's Tab in this frame. It stands outside of the body, which grows.
+   * Creates the first or last tab stop of the iframe. It sits outside the body, to which more elements are appended.
    * @param {boolean} isFirst
    */
-  function makeEnd(isFirst) {
-    const end = Object.assign(document.createElement('span'), {tabIndex: 0});
-    end.style.cssText = 'position: fixed; inset: 0; pointer-events: none; outline: none';
-    end.addEventListener('focus', () => {
-      if (tab)
+  function makeFocusSentinel(isFirst) {
+    const sentinel = Object.assign(document.createElement('span'), {tabIndex: 0});
+    sentinel.style.cssText = 'position: fixed; inset: 0; pointer-events: none; outline: none';
+    sentinel.addEventListener('focus', () => {
+      if (tabPress)
         return;
-      focus.call(field(), {preventScroll: true});
-      enter(isFirst);
+      nativeFocus.call(qtInput(), {preventScroll: true});
+      onEnter(isFirst);
     });
-    document.documentElement[isFirst ? 'prepend' : 'append'](end);
-    return end;
+    document.documentElement[isFirst ? 'prepend' : 'append'](sentinel);
+    return sentinel;
   }
 
-  /** Qt swallows each Tab, so it gets a copy. From an end of the frame, the browser takes the real one further. */
+  /**
+   * Lets Tab leave the iframe. Qt consumes every Tab, so it gets a copy. At the end of Qt's tab order, a sentinel is
+   * focused and the browser's default action continues from there.
+   */
   function letTabLeave() {
-    const first = makeEnd(true), last = makeEnd(false);
+    const first = makeFocusSentinel(true), last = makeFocusSentinel(false);
     addEventListener('keydown', (event) => {
       if (event.key !== 'Tab' || !event.isTrusted)
         return;
       event.stopImmediatePropagation();
-      tab = {leaves: false};
-      const isUsed = pass(event, event.composedPath()[0]);
-      if (tab.leaves)
-        focus.call(event.shiftKey ? first : last, {preventScroll: true});
-      else if (isUsed)
+      tabPress = {leaves: false};
+      const isConsumed = forwardKey(event, event.composedPath()[0]);
+      if (tabPress.leaves)
+        nativeFocus.call(event.shiftKey ? first : last, {preventScroll: true});
+      else if (isConsumed)
         event.preventDefault();
-      tab = null;
+      tabPress = null;
     }, true);
   }
 
   if (isFramed)
-    waitForClick();
+    preventFocusStealing();
   hooks.afterStart.push(() => {
-    keepKeys();
+    forwardBodyKeys();
     if (isFramed)
       letTabLeave();
   });
 
   return {
-    leave: () => tab !== null && (tab.leaves = true),
-    /** @param {(isForward: boolean) => void} then */
-    whenEntered: (then) => { enter = then; },
+    leave: () => tabPress !== null && (tabPress.leaves = true),
+    /** @param {(isForward: boolean) => void} callback */
+    whenEntered: (callback) => { onEnter = callback; },
   };
 })();

@@ -1,5 +1,6 @@
-// A page that `halab pack` has written declares `pack` in its head. The program looks for `packing` in the global
-// object (app/gui/kit/platform/packing.h). In a SCORM package, progress is the platform's, and none stays in the browser.
+// Supports pages written by `halab pack`, which declare `pack` in their head. In a SCORM package, progress is stored
+// only in the learning platform (LMS), not in the browser. The C++ code looks up `packing` on the global object
+// (app/gui/kit/platform/packing.h).
 'use strict';
 
 var packing = (() => {
@@ -24,34 +25,37 @@ var packing = (() => {
     },
   };
 
-  /** A line below the program: Qt wants to begin at the top. @returns {(what: string, why?: string) => void} */
+  /**
+   * Creates a notice bar and returns its setter. The bar goes below the app because Qt expects to start at the top.
+   * @returns {(kind: string, detail?: string) => void}
+   */
   function makeNotice() {
-    const line = Object.assign(document.createElement('div'), {id: 'platform'});
-    line.setAttribute('role', 'alert');
-    line.style.cssText = 'position: relative; z-index: 1; background: #fde68a; color: #1f2937; font-size: 14px';
+    const noticeBar = Object.assign(document.createElement('div'), {id: 'platform'});
+    noticeBar.setAttribute('role', 'alert');
+    noticeBar.style.cssText = 'position: relative; z-index: 1; background: #fde68a; color: #1f2937; font-size: 14px';
     document.body.style.cssText += 'display: flex; flex-direction: column';
     document.getElementById('screen').style.minHeight = '0';
-    document.getElementById('screen').after(line);
-    new ResizeObserver(() => dispatchEvent(new Event('resize'))).observe(line); // Qt measures only then
-    return (what, why) => {
-      line.textContent = what && notices[language][what] + (why ? ` (${why.slice(0, 200)})` : '');
-      line.style.padding = what && '6px 16px';
+    document.getElementById('screen').after(noticeBar);
+    new ResizeObserver(() => dispatchEvent(new Event('resize'))).observe(noticeBar); // Qt re-measures only on resize
+    return (kind, detail) => {
+      noticeBar.textContent = kind && notices[language][kind] + (detail ? ` (${detail.slice(0, 200)})` : '');
+      noticeBar.style.padding = kind && '6px 16px';
     };
   }
 
-  /** Language, colours and the size of the text are no progress: these stay with the browser. */
-  function keepLooks() {
-    const isLook = (/** @type {string} */ key) => /^qt-[^/]*-(language|theme|textSize)$/.test(key);
-    const real = localStorage;
-    hooks.beforeStart.push(() => { // storage.js has put its own in that place by then
-      Object.keys(real).filter(isLook).forEach((key) => localStorage.setItem(key, real.getItem(key)));
+  /** Persists language, theme and text size in the browser, since they are not course progress. */
+  function persistAppearance() {
+    const isAppearanceKey = (/** @type {string} */ key) => /^qt-[^/]*-(language|theme|textSize)$/.test(key);
+    const nativeStorage = localStorage;
+    hooks.beforeStart.push(() => { // by now storage.js has replaced localStorage
+      Object.keys(nativeStorage).filter(isAppearanceKey).forEach((key) => localStorage.setItem(key, nativeStorage.getItem(key)));
       for (const name of ['setItem', 'removeItem']) {
         const inMemory = localStorage[name];
         localStorage[name] = (key, value) => {
           inMemory(key, value);
           try {
-            isLook(key) && real[name](key, value);
-          } catch {} // it is full
+            isAppearanceKey(key) && nativeStorage[name](key, value);
+          } catch {} // quota exceeded
         };
       }
     });
@@ -62,13 +66,13 @@ var packing = (() => {
   if (isPacked && pack.scorm && !embedding.isOn) {
     keepsNothing = true;
     try {
-      keepLooks();
+      persistAppearance();
     } catch {} // storage is denied
-    document.addEventListener('DOMContentLoaded', () => { // long before the program: a platform does not wait for it
-      const visit = beginScormVisit(findScormApi(window), makeNotice(), () => performance.now());
-      Object.assign(self, visit);
-      addEventListener('pagehide', visit.finish);
-      addEventListener('pageshow', (event) => event.persisted && location.reload()); // that visit is over
+    document.addEventListener('DOMContentLoaded', () => { // an LMS won't wait for the app to load, so connect early
+      const session = beginScormVisit(findScormApi(window), makeNotice(), () => performance.now());
+      Object.assign(self, session);
+      addEventListener('pagehide', session.finish);
+      addEventListener('pageshow', (event) => event.persisted && location.reload()); // the restored session has ended
     });
   }
   return self;

@@ -1,19 +1,19 @@
-// One visit of a learner to a SCORM 1.2 package: finds the learning platform, reads what it has kept, and reports.
+// A SCORM 1.2 session: finds the API of the learning platform (LMS), reads the saved state, and reports progress.
 'use strict';
 
 /**
- * The platform's interface, in a window above this one or above the one that has opened it.
- * @param {Window} own
+ * Searches a window, its opener and their ancestors for the LMS API. Returns null if there is none.
+ * @param {Window} startWindow
  * @returns {?object}
  */
-function findScormApi(own) {
+function findScormApi(startWindow) {
   const framesMax = 20;
-  for (let frame of [own, own.opener, own.top.opener]) {
-    for (let climbed = 0; frame && climbed <= framesMax; ++climbed) {
+  for (let frame of [startWindow, startWindow.opener, startWindow.top.opener]) {
+    for (let depth = 0; frame && depth <= framesMax; ++depth) {
       try {
         if (frame.API?.LMSInitialize)
           return frame.API;
-      } catch {} // of another origin; the one above may be ours again
+      } catch {} // cross-origin frame; its parent may still be same-origin
       frame = frame.parent === frame ? null : frame.parent;
     }
   }
@@ -21,36 +21,48 @@ function findScormApi(own) {
 }
 
 /**
+ * Starts a session. Returns the saved state (`earlier`) and the functions report() and finish().
  * @param {?object} api
- * @param {(what: ''|'alone'|'unread'|'unsaved'|'review', why?: string) => void} tell what the student has to know now
- * @param {() => number} now milliseconds
+ * @param {(kind: ''|'alone'|'unread'|'unsaved'|'review', detail?: string) => void} notify sets the student's notice
+ * @param {() => number} now returns the time in milliseconds
  */
-function beginScormVisit(api, tell, now) {
+function beginScormVisit(api, notify, now) {
   const ranks = ['not attempted', 'browsed', 'incomplete', 'failed', 'completed', 'passed'];
-  const notImplemented = '401', began = now();
+  const notImplemented = '401', startedAt = now();
   const earlier = {location: '', data: ''};
-  /** What the platform has not taken yet, by element. @type {Map<string, string>} */
+  /**
+   * Values that the LMS has not accepted yet, by data model element.
+   * @type {Map<string, string>}
+   */
   const unsent = new Map();
-  let isOpen = false, isCounted = false, status = '', score = -1;
+  let isOpen = false, isForCredit = false, status = '', score = -1;
 
-  /** A platform need not have all elements. @param {string} name @param {...string} values @returns {string} */
+  /**
+   * Calls an LMS function and throws if it fails. Returns '' for an optional element that the LMS does not implement.
+   * @param {string} name
+   * @param {...string} values
+   * @returns {string}
+   */
   function call(name, ...values) {
-    const answer = String(api[name](...values) ?? ''), code = String(api.LMSGetLastError());
+    const result = String(api[name](...values) ?? ''), code = String(api.LMSGetLastError());
     if (code === notImplemented && /\.(lesson_mode|min|max)$/.test(values[0]))
       return '';
-    if (name === 'LMSGetValue' ? Number(code) !== 0 : answer !== 'true')
+    if (name === 'LMSGetValue' ? Number(code) !== 0 : result !== 'true')
       throw new Error(`${name}(${values[0]}): ${code} ${api.LMSGetErrorString(code)}`);
-    return answer;
+    return result;
   }
 
-  /** As CMITimespan: 0000:12:03.50 */
+  /** Returns the session duration as a CMITimespan, such as 0000:12:03.50. */
   function sessionTime() {
-    const hundredths = Math.min(Math.round((now() - began) / 10), 9999 * 360000);
+    const hundredths = Math.min(Math.round((now() - startedAt) / 10), 9999 * 360000);
     const part = (/** @type {number} */ number, digits = 2) => String(Math.floor(number)).padStart(digits, '0');
     return `${part(hundredths / 360000, 4)}:${part(hundredths / 6000 % 60)}:${part(hundredths / 100 % 60)}.${part(hundredths % 100)}`;
   }
 
-  /** With time and exit, since a tab may be gone without a last word. What fails is sent again the next time. */
+  /**
+   * Sends the unsent values; after a failure the next call retries them. Always includes the session time and exit
+   * mode, because the tab may close without an event.
+   */
   function commit() {
     unsent.set('cmi.core.session_time', sessionTime()).set('cmi.core.exit', status === 'passed' ? '' : 'suspend');
     const errors = [];
@@ -62,15 +74,15 @@ function beginScormVisit(api, tell, now) {
       }
     }
     if (errors.length > 0)
-      return tell('unsaved', errors[0].message);
+      return notify('unsaved', errors[0].message);
     unsent.clear();
-    tell('');
+    notify('');
   }
 
-  /** @param {string} reached a lower one than the platform has is not sent */
-  function raiseStatus(reached) {
-    if (ranks.indexOf(reached) > ranks.indexOf(status))
-      unsent.set('cmi.core.lesson_status', status = reached);
+  /** @param {string} newStatus ignored unless it ranks above the current status */
+  function raiseStatus(newStatus) {
+    if (ranks.indexOf(newStatus) > ranks.indexOf(status))
+      unsent.set('cmi.core.lesson_status', status = newStatus);
   }
 
   function begin() {
@@ -81,23 +93,26 @@ function beginScormVisit(api, tell, now) {
     score = parseFloat(read('core.score.raw'));
     Object.assign(earlier, {location: read('core.lesson_location'), data: read('suspend_data')});
     const mode = read('core.lesson_mode');
-    isCounted = mode !== 'review' && mode !== 'browse' && read('core.credit') !== 'no-credit';
+    isForCredit = mode !== 'review' && mode !== 'browse' && read('core.credit') !== 'no-credit';
     if (mode !== 'review')
-      raiseStatus(isCounted ? 'incomplete' : 'browsed');
-    if (isCounted)
+      raiseStatus(isForCredit ? 'incomplete' : 'browsed');
+    if (isForCredit)
       return commit();
     unsent.forEach((value, element) => call('LMSSetValue', element, value));
-    tell('review');
+    notify('review');
   }
 
-  /** app/gui/kit/platform/packing.h. @param {string} reached @param {number} points @param {string} place @param {string} data */
-  function report(reached, points, place, data) {
-    if (!isOpen || !isCounted)
+  /**
+   * Reports progress to the LMS. See app/gui/kit/platform/packing.h.
+   * @param {string} newStatus @param {number} points @param {string} lessonLocation @param {string} data
+   */
+  function report(newStatus, points, lessonLocation, data) {
+    if (!isOpen || !isForCredit)
       return;
-    unsent.set('cmi.suspend_data', data).set('cmi.core.lesson_location', place);
-    if (!(points <= score)) // also where it has none yet
+    unsent.set('cmi.suspend_data', data).set('cmi.core.lesson_location', lessonLocation);
+    if (!(points <= score)) // also true if there is no score yet (NaN)
       unsent.set('cmi.core.score.min', '0').set('cmi.core.score.max', '100').set('cmi.core.score.raw', String(score = points));
-    raiseStatus(reached); // after the score, by which a platform may judge it
+    raiseStatus(newStatus); // after the score, from which an LMS may derive the status
     commit();
   }
 
@@ -105,20 +120,20 @@ function beginScormVisit(api, tell, now) {
     if (!isOpen)
       return;
     isOpen = false;
-    if (isCounted)
+    if (isForCredit)
       commit();
     try {
       call('LMSFinish', '');
     } catch (error) {
-      tell('unsaved', error.message);
+      notify('unsaved', error.message);
     }
   }
 
   try {
-    api ? begin() : tell('alone');
+    api ? begin() : notify('alone');
   } catch (error) {
-    isCounted = false; // what could not be read must not be written over
-    tell('unread', error.message);
+    isForCredit = false; // don't overwrite state that could not be read
+    notify('unread', error.message);
   }
   return {earlier, report, finish};
 }

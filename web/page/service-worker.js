@@ -1,24 +1,28 @@
-// Sends index.html where the server does not. The page finds its other files by itself (offline.js), so no other
-// request passes through here: not those of a class, nor those of a page in a folder below this one.
+// Serves index.html and the icon from the cache when the server is unavailable. The page loads its other cached files
+// itself (offline.js), so no other request is intercepted, including class requests and pages in subfolders.
 'use strict';
 
 const folder = new URL(registration.scope).pathname;
-/** What is answered, and its name among the copies. */
-const copyNames = new Map([[folder, folder], [`${folder}index.html`, folder], [`${folder}icon.png`, `${folder}icon.png`]]);
-const serverWaitMax = 4000;
+/** Maps each intercepted path to its cache key. */
+const cacheKeys = new Map([[folder, folder], [`${folder}index.html`, folder], [`${folder}icon.png`, `${folder}icon.png`]]);
+const serverTimeoutMs = 4000;
 
-/** The server's file comes first, since it may be of a new release. @param {Request} request @param {string} name */
-async function answer(request, name) {
-  const fresh = fetch(request, {cache: 'no-cache'});
-  const soon = await Promise.race([fresh.catch(() => null), new Promise((done) => setTimeout(done, serverWaitMax))]);
-  if (soon && soon.status < 500)
-    return soon;
-  return await caches.match(name, {cacheName: `halab ${folder}`}).catch(() => null) ?? fresh;
+/**
+ * Tries the network first, since the server may have a new release, and falls back to the cache.
+ * @param {Request} request
+ * @param {string} name
+ */
+async function networkFirst(request, name) {
+  const pending = fetch(request, {cache: 'no-cache'});
+  const response = await Promise.race([pending.catch(() => null), new Promise((done) => setTimeout(done, serverTimeoutMs))]);
+  if (response && response.status < 500)
+    return response;
+  return await caches.match(name, {cacheName: `halab ${folder}`}).catch(() => null) ?? pending;
 }
 
 addEventListener('install', () => skipWaiting());
 addEventListener('fetch', (event) => {
   const {origin, pathname} = new URL(event.request.url);
-  if (event.request.method === 'GET' && origin === location.origin && copyNames.has(pathname))
-    event.respondWith(answer(event.request, copyNames.get(pathname)));
+  if (event.request.method === 'GET' && origin === location.origin && cacheKeys.has(pathname))
+    event.respondWith(networkFirst(event.request, cacheKeys.get(pathname)));
 });

@@ -1,14 +1,17 @@
-// Starts HA Lab in this page: fetches the program and its files with a progress bar, and says what is wrong where it
-// cannot run. web/make_page.sh puts this script into index.html, and all others of this folder after it.
+// Starts HA Lab in the browser: downloads the app and its data with a progress bar, and shows an error if it cannot
+// run. web/make_page.sh inlines this script into index.html, followed by the other page scripts.
 'use strict';
 
-/** How other scripts take part in the start. */
+/** Startup hooks for the other scripts. */
 const hooks = {
-  /** @type {((config: object, place: ?string) => void | Promise<void>)[]} with qtLoad's settings, and ownClass() */
+  /**
+   * Called with the qtLoad() configuration and the result of findClassAddress().
+   * @type {((config: object, classAddress: ?string) => void | Promise<void>)[]}
+   */
   beforeStart: [],
   /** @type {((program: object) => void)[]} */
   afterStart: [],
-  /** Files of earlier visits (offline.js). */
+  /** The cache of files from earlier visits, implemented by offline.js. */
   copies: {find: async (name) => undefined, keep(name, bytes) {}, async forget() {}},
 };
 
@@ -56,129 +59,148 @@ const texts = {
     ended: 'HA Lab s’est arrêté à cause d’une erreur. Rechargez la page pour continuer.',
   },
 };
-const asked = new URLSearchParams(location.search);
-const language = [asked.get('language'), ...navigator.languages].map((one) => String(one).slice(0, 2).toLowerCase())
-  .find((one) => one in texts) ?? 'en';
+const urlParameters = new URLSearchParams(location.search);
+const language = [urlParameters.get('language'), ...navigator.languages].map((tag) => String(tag).slice(0, 2).toLowerCase())
+  .find((tag) => tag in texts) ?? 'en';
 document.documentElement.lang = language;
 
-/** As the page was asked for: the program changes the address. */
+/** The URL at load time. The app changes `location` later. */
 const pageAddress = new URL(location.href);
 const loading = document.getElementById('loading');
 const bar = document.getElementById('bar');
 
 /** @param {string} text */
-function say(text) {
+function showStatus(text) {
   document.getElementById('says').textContent = text;
 }
 
 /** @param {string} text @param {*} error */
-function stopWith(text, error) {
+function showFatalError(text, error) {
   console.error(error);
-  say(text);
+  showStatus(text);
   bar.hidden = true;
   loading.hidden = false;
 }
 
-/** Why a file cannot be used. Streams put an error of their own in its place, so the first one is noted. */
+/** A failure to load a file. Streams replace it with their own error, so the first instance is recorded. */
 class FileError extends Error {
   /** @type {?FileError} */
   static first = null;
 
-  /** @param {string} why one of the texts @param {string} file @param {number} [status] */
-  constructor(why, file, status) {
-    super(texts[language][why].replace('%1', file).replace('%2', status));
-    Object.assign(this, {why, file});
+  /** @param {string} reason a key of texts[language] @param {string} file @param {number} [status] */
+  constructor(reason, file, status) {
+    super(texts[language][reason].replace('%1', file).replace('%2', status));
+    Object.assign(this, {reason, file});
     FileError.first ??= this;
   }
 }
 
-/** WebAssembly with exceptions, which the program uses: a function with an empty `try`. */
-function canRun() {
+/** Checks for DecompressionStream and WebAssembly exceptions. The test module has one function with an empty `try`. */
+function isBrowserSupported() {
   return typeof WebAssembly === 'object' && typeof DecompressionStream === 'function' &&
     WebAssembly.validate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 10, 8, 1, 6, 0, 6, 64, 25, 11, 11]));
 }
 
-/** @param {ReadableStream} stream @returns {Promise<[string, ReadableStream]>} its first bytes as letters, and all of it */
+/**
+ * @param {ReadableStream} stream
+ * @returns {Promise<[string, ReadableStream]>} the first bytes as a string, and the complete stream
+ */
 async function peek(stream) {
-  const wanted = 64, [beginning, whole] = stream.tee(), reader = beginning.getReader();
+  const peekBytes = 64, [beginning, fullStream] = stream.tee(), reader = beginning.getReader();
   let first = '';
-  for (let piece; first.length < wanted && !(piece = await reader.read()).done;)
-    first += String.fromCharCode(...piece.value.subarray(0, wanted));
+  for (let chunk; first.length < peekBytes && !(chunk = await reader.read()).done;)
+    first += String.fromCharCode(...chunk.value.subarray(0, peekBytes));
   reader.cancel().catch(() => {});
-  return [first, whole];
+  return [first, fullStream];
 }
 
 /**
- * The same bytes. `seen` gets each piece, and nothing at the end.
- * @param {ReadableStream} stream @param {() => Error} failure @param {(piece?: Uint8Array) => void} seen
+ * Returns a pass-through stream that calls `onChunk` with each chunk, and with undefined at the end.
+ * @param {ReadableStream} stream
+ * @param {() => Error} makeError creates the error to report if a read fails
+ * @param {(chunk?: Uint8Array) => void} onChunk
  */
-function watched(stream, failure, seen) {
+function tapStream(stream, makeError, onChunk) {
   const reader = stream.getReader();
   return new ReadableStream({
     async pull(out) {
-      const {done, value} = await reader.read().catch(() => Promise.reject(failure()));
-      seen(value);
+      const {done, value} = await reader.read().catch(() => Promise.reject(makeError()));
+      onChunk(value);
       return done ? out.close() : out.enqueue(value);
     },
   });
 }
 
 /**
- * A file beside the page, whatever the server calls its type. Some servers answer a name that they do not know with a
- * page, and some send the page of the folder /lab/ for /lab, too.
- * @param {string} name @returns {Promise<ReadableStream>}
+ * Downloads a file from the page's folder, ignoring its Content-Type. Handles servers that respond to unknown paths
+ * with an HTML page, and servers that serve /lab/ at /lab without a redirect.
+ * @param {string} name
+ * @returns {Promise<ReadableStream>}
  */
 async function download(name) {
-  const lost = () => new FileError(globalThis.origin === 'null' ? 'frame' : 'connection', name);
+  const networkError = () => new FileError(globalThis.origin === 'null' ? 'frame' : 'connection', name);
   const folders = /(\/|\.html?)$/.test(pageAddress.pathname) ? [''] : [`${pageAddress.origin}${pageAddress.pathname}/`, ''];
   let status;
   for (const folder of folders) {
-    const response = await fetch(new URL(folder + name, pageAddress), {cache: 'no-cache'}).catch(() => Promise.reject(lost()));
+    const response = await fetch(new URL(folder + name, pageAddress), {cache: 'no-cache'}).catch(() => Promise.reject(networkError()));
     status = response.ok ? 404 : response.status;
     if (!response.ok || !response.body)
       continue;
-    const [first, whole] = await peek(watched(response.body, lost, () => {}));
+    const [first, fullStream] = await peek(tapStream(response.body, networkError, () => {}));
     if (!/^(\xef\xbb\xbf)?\s*<(!|html|head)/i.test(first))
-      return whole;
+      return fullStream;
   }
   throw new FileError(status === 404 || status === 410 ? 'missing' : 'refused', name, status);
 }
 
 /**
- * A file of the program. Its name has a hash of its content, so a copy is as good as the server's. Content-Encoding
- * does not say whether the browser has unpacked it, or only a second layer that the server added. Its first bytes do.
- * @param {string} name @param {string} [type] @returns {Promise<Response>}
+ * Loads and decompresses a file of the app. Its name contains a content hash, so a cached copy is never stale.
+ *
+ * Gzip is detected by its magic bytes: Content-Encoding does not show whether the browser has decompressed the file
+ * itself, or only a second layer that the server added.
+ * @param {string} name
+ * @param {string} [type]
+ * @returns {Promise<Response>}
  */
 async function fetchPacked(name, type = 'application/octet-stream') {
-  const layersMax = 2, damaged = () => new FileError('damaged', name), pieces = [];
-  const copy = await hooks.copies.find(name);
-  let stream = watched(copy?.body ?? await download(name), damaged, (piece) => {
-    bar.value += piece?.length ?? 0;
-    if (piece && !copy)
-      pieces.push(piece);
+  const layersMax = 2, damaged = () => new FileError('damaged', name), chunks = [];
+  const cached = await hooks.copies.find(name);
+  let stream = tapStream(cached?.body ?? await download(name), damaged, (chunk) => {
+    bar.value += chunk?.length ?? 0;
+    if (chunk && !cached)
+      chunks.push(chunk);
   });
   for (let layer = 0, first; layer < layersMax; ++layer) {
     [first, stream] = await peek(stream);
     if (first.startsWith('\x1f\x8b')) // RFC 1952
-      stream = watched(stream.pipeThrough(new DecompressionStream('gzip')), damaged, () => {});
+      stream = tapStream(stream.pipeThrough(new DecompressionStream('gzip')), damaged, () => {});
   }
-  const whole = watched(stream, damaged, (piece) => piece || copy || hooks.copies.keep(name, new Blob(pieces)));
-  return new Response(whole, {headers: {'Content-Type': type}});
+  const fullStream = tapStream(stream, damaged, (chunk) => chunk || cached || hooks.copies.keep(name, new Blob(chunks)));
+  return new Response(fullStream, {headers: {'Content-Type': type}});
 }
 
-/** The class that has sent this page, such as 192.168.178.23:7410; none where it is any other web server. */
-async function ownClass() {
-  const answer = await fetch('class/1').catch(() => null);
-  const about = answer?.ok ? await answer.json().catch(() => null) : null;
-  return about?.class === 1 ? location.host : null;
+/**
+ * Returns the address of the class server that served this page, such as 192.168.178.23:7410, or null for any other web
+ * server.
+ */
+async function findClassAddress() {
+  const response = await fetch('class/1').catch(() => null);
+  const info = response?.ok ? await response.json().catch(() => null) : null;
+  return info?.class === 1 ? location.host : null;
 }
 
-/** @param {number} milliseconds @returns {Promise<null>} */
+/**
+ * Resolves to null after a delay.
+ * @param {number} milliseconds
+ * @returns {Promise<null>}
+ */
 function after(milliseconds) {
   return new Promise((done) => setTimeout(done, milliseconds, null));
 }
 
-/** Qt's and Emscripten's scripts, unless the page has them. As text, since a server may give scripts a wrong type. */
+/**
+ * Loads the Qt and Emscripten scripts if they are missing. Inlines them because a server may send a wrong MIME type.
+ */
 async function loadRuntime() {
   if (typeof qtLoad === 'function')
     return;
@@ -197,14 +219,14 @@ async function loadProgram() {
 }
 
 async function start() {
-  const classWaitMax = 5000; // for a network that neither answers nor refuses
-  say(texts[language].loading);
-  if (document.readyState === 'loading') // the other scripts follow
+  const classTimeoutMs = 5000; // in case the network silently drops the request
+  showStatus(texts[language].loading);
+  if (document.readyState === 'loading') // let the other scripts register their hooks
     await new Promise((done) => document.addEventListener('DOMContentLoaded', done));
-  const asksForClass = ownClass();
+  const classLookup = findClassAddress();
   const [module, files] = await Promise.all(
     [loadProgram(), fetchPacked('halab.data.gz').then((file) => file.arrayBuffer()), loadRuntime()]);
-  say(texts[language].starting);
+  showStatus(texts[language].starting);
   const config = {
     arguments: [],
     getPreloadedPackage: () => files,
@@ -213,13 +235,13 @@ async function start() {
       entryFunction: halab_entry,
       module,
       containerElements: [document.getElementById('screen')],
-      onExit: ({crashed, text}) => crashed && stopWith(texts[language].ended, text),
+      onExit: ({crashed, text}) => crashed && showFatalError(texts[language].ended, text),
     },
   };
-  const place = await Promise.race([asksForClass, after(classWaitMax)]);
+  const classAddress = await Promise.race([classLookup, after(classTimeoutMs)]);
   for (const hook of hooks.beforeStart)
-    await hook(config, place);
-  await after(0); // the text is seen before the program takes the thread
+    await hook(config, classAddress);
+  await after(0); // let the status text render before the app blocks the main thread
   window.halab = await qtLoad(config);
   for (const hook of hooks.afterStart)
     hook(window.halab);
@@ -230,30 +252,31 @@ async function start() {
 }
 
 /**
- * Whether this page is of an earlier release, and loading it again will bring the server's. Never twice in a row.
- * @param {string} missing a file that this page names
+ * Returns whether this page is from an earlier release, so that a reload would fetch the current one. Returns false
+ * after a reload, to prevent a loop.
+ * @param {string} missing a file that this page refers to and could not load
  */
 async function isOutdated(missing) {
   if (performance.getEntriesByType('navigation')[0]?.type === 'reload')
     return false;
-  const answer = await fetch(pageAddress, {cache: 'reload'});
-  return answer.ok && !(await answer.text()).includes(missing);
+  const response = await fetch(pageAddress, {cache: 'reload'});
+  return response.ok && !(await response.text()).includes(missing);
 }
 
 /** @param {*} error */
-async function giveUp(error) {
+async function handleStartFailure(error) {
   const cause = FileError.first;
-  if (cause?.why === 'damaged')
+  if (cause?.reason === 'damaged')
     await hooks.copies.forget();
   else if (cause && await isOutdated(cause.file).catch(() => false))
     return location.reload();
-  const why = cause?.message ?? texts[language].other.replace('%1', () => error?.message ?? error);
-  stopWith(`${texts[language].failed} ${why}`, cause ?? error);
+  const reason = cause?.message ?? texts[language].other.replace('%1', () => error?.message ?? error);
+  showFatalError(`${texts[language].failed} ${reason}`, cause ?? error);
 }
 
 if (pageAddress.protocol === 'file:')
-  stopWith(texts[language].file, 'there is no web server');
-else if (!canRun())
-  stopWith(texts[language].old, 'WebAssembly with exceptions is missing');
+  showFatalError(texts[language].file, 'there is no web server');
+else if (!isBrowserSupported())
+  showFatalError(texts[language].old, 'WebAssembly with exceptions is missing');
 else
-  start().catch(giveUp);
+  start().catch(handleStartFailure);

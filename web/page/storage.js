@@ -1,79 +1,83 @@
-// What the browser keeps for the program (app/gui/kit/platform/storage.h): settings in localStorage, and the files of the home
-// folder in IndexedDB. Several tabs share both. Where the browser refuses, all stays in this tab's memory.
+// Persistent storage for the app (app/gui/kit/platform/storage.h): settings in localStorage, and the home folder in
+// IndexedDB. Both are shared between tabs. If the browser denies access, data stays in this tab's memory.
 'use strict';
 
-/** Set by a script, as it loads, for a page that is to leave the browser's storage alone. */
+/** Disables the use of browser storage. Other scripts set it at load time. */
 let keepsNothing = false;
 
 (() => {
-  const denied = 1, failed = 2; // StorageTrouble
-  let trouble = 0, listener = null, hasAskedToKeep = false;
+  const denied = 1, failed = 2; // must match the enum in storage.h
+  let firstErrorKind = 0, listener = null, hasRequestedPersistence = false;
 
-  /** Only the first trouble is told. @param {number} kind @param {*} error */
-  function note(kind, error) {
-    if (trouble || keepsNothing)
+  /**
+   * Reports a storage error to the app, unless one was reported before.
+   * @param {number} kind
+   * @param {*} error
+   */
+  function reportStorageError(kind, error) {
+    if (firstErrorKind || keepsNothing)
       return;
     console.warn('HA Lab cannot use the storage of this browser:', error);
-    trouble = kind;
+    firstErrorKind = kind;
     listener?.(kind);
   }
 
-  /** Puts a localStorage in the place of the browser's that never throws, since Qt would end the program. */
-  function guardSettings() {
-    const unkept = new Map();
-    let real = null;
+  /** Replaces localStorage with a wrapper that falls back to memory and never throws. An exception would abort Qt. */
+  function wrapLocalStorage() {
+    const unsaved = new Map();
+    let nativeStorage = null;
     try {
-      real = keepsNothing ? null : localStorage;
-      real.getItem('halab');
+      nativeStorage = keepsNothing ? null : localStorage;
+      nativeStorage.getItem('halab');
     } catch (error) {
-      note(denied, error);
+      reportStorageError(denied, error);
     }
-    const stored = (use) => { try { return use(real); } catch { return null; } };
-    const count = () => stored((all) => all.length) ?? 0;
+    const tryNative = (use) => { try { return use(nativeStorage); } catch { return null; } };
+    const count = () => tryNative((store) => store.length) ?? 0;
     Object.defineProperty(window, 'localStorage', {configurable: true, value: {
-      get length() { return count() + unkept.size; },
-      key: (index) => (index < count() ? stored((all) => all.key(index)) : [...unkept.keys()][index - count()]) ?? '',
-      getItem: (key) => unkept.get(key) ?? stored((all) => all.getItem(key)),
+      get length() { return count() + unsaved.size; },
+      key: (index) => (index < count() ? tryNative((store) => store.key(index)) : [...unsaved.keys()][index - count()]) ?? '',
+      getItem: (key) => unsaved.get(key) ?? tryNative((store) => store.getItem(key)),
       setItem(key, value) {
         try {
-          real.setItem(key, value);
-          unkept.delete(key);
+          nativeStorage.setItem(key, value);
+          unsaved.delete(key);
         } catch (error) {
-          unkept.set(key, String(value));
-          note(failed, error);
+          unsaved.set(key, String(value));
+          reportStorageError(failed, error);
         }
       },
       removeItem(key) {
-        unkept.delete(key);
-        stored((all) => all.removeItem(key));
+        unsaved.delete(key);
+        tryNative((store) => store.removeItem(key));
       },
     }});
-    if (!navigator.cookieEnabled) // Qt would go past localStorage, with a warning for each setting
+    if (!navigator.cookieEnabled) // Qt would bypass localStorage and log a warning for each setting
       Object.defineProperty(navigator, 'cookieEnabled', {value: true});
   }
 
-  // The database is that of Emscripten's IDBFS, which earlier releases used: {timestamp, mode, contents} by path.
+  // The schema is that of Emscripten's IDBFS, which earlier releases used: {timestamp, mode, contents} by path.
   const home = '/home/web_user', version = 21, table = 'FILE_DATA';
-  /** @type {Map<string, number>} the stamp of each path when this tab and the database last agreed on it */
-  const agreed = new Map();
+  /** @type {Map<string, number>} the modification time of each path at its last sync; -1 for a folder */
+  const syncedStamps = new Map();
   const stampOf = (entry) => entry && (entry.contents ? entry.timestamp.getTime() : -1);
 
   /** @returns {Promise<IDBDatabase>} */
   function openDatabase() {
-    return new Promise((done, fail) => {
+    return new Promise((resolve, reject) => {
       const request = indexedDB.open(home, version);
       request.onupgradeneeded = () => {
         if (!request.result.objectStoreNames.contains(table))
           request.result.createObjectStore(table).createIndex('timestamp', 'timestamp');
       };
-      request.onsuccess = () => done(request.result);
-      request.onerror = () => fail(request.error);
+      request.onsuccess = () => resolve(request.result);
+      request.onerror = () => reject(request.error);
     });
   }
 
-  /** @returns {Map<string, object>} all files and folders below `folder`, as the database has them */
+  /** @returns {Map<string, object>} all files and folders under `folder`, as database records */
   function entriesIn(FS, folder, found = new Map()) {
-    for (const name of FS.readdir(folder).filter((one) => one !== '.' && one !== '..')) {
+    for (const name of FS.readdir(folder).filter((entry) => entry !== '.' && entry !== '..')) {
       const path = `${folder}/${name}`, {mode, mtime: timestamp} = FS.lstat(path);
       if (FS.isFile(mode))
         found.set(path, {timestamp, mode, contents: FS.readFile(path)});
@@ -83,8 +87,12 @@ let keepsNothing = false;
     return found;
   }
 
-  /** Does here what another tab has done. @param {string} path @param {object} [entry] none: it was deleted */
-  function follow(FS, path, entry) {
+  /**
+   * Applies another tab's change to this tab's file system.
+   * @param {string} path
+   * @param {object} [entry] undefined if the path was deleted
+   */
+  function applyRemoteChange(FS, path, entry) {
     if (entry?.contents) {
       FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
       FS.writeFile(path, new Uint8Array(entry.contents));
@@ -100,81 +108,89 @@ let keepsNothing = false;
   }
 
   /**
-   * Writes what this tab has changed, and takes what others have changed.
-   * @param {IDBObjectStore} store @param {Map<string, object>} stored @returns {Map<string, ?number>} what was written
+   * Writes local changes to the database and applies the changes of other tabs.
+   * @param {IDBObjectStore} store
+   * @param {Map<string, object>} stored
+   * @returns {Map<string, ?number>} the modification times of the written paths
    */
   function merge(FS, store, stored) {
-    const here = entriesIn(FS, home), written = new Map();
-    for (const path of [...new Set([...here.keys(), ...stored.keys(), ...agreed.keys()])].sort().reverse()) {
-      const own = here.get(path), other = stored.get(path);
-      if (stampOf(own) !== agreed.get(path)) {
-        own ? store.put(own, path) : store.delete(path);
-        written.set(path, stampOf(own));
-      } else if (stampOf(other) !== agreed.get(path)) {
-        follow(FS, path, other);
-        agreed.set(path, stampOf(other));
+    const localEntries = entriesIn(FS, home), written = new Map();
+    for (const path of [...new Set([...localEntries.keys(), ...stored.keys(), ...syncedStamps.keys()])].sort().reverse()) {
+      const local = localEntries.get(path), remote = stored.get(path);
+      if (stampOf(local) !== syncedStamps.get(path)) {
+        local ? store.put(local, path) : store.delete(path);
+        written.set(path, stampOf(local));
+      } else if (stampOf(remote) !== syncedStamps.get(path)) {
+        applyRemoteChange(FS, path, remote);
+        syncedStamps.set(path, stampOf(remote));
       }
     }
     return written;
   }
 
-  /** One transaction, so that no other tab comes between. @returns {Promise<boolean>} whether it has written */
-  async function exchange(FS) {
+  /**
+   * Runs merge() in a single transaction, so that no other tab can interleave.
+   * @returns {Promise<boolean>} whether anything was written
+   */
+  async function syncDatabase(FS) {
     const database = await openDatabase();
-    return new Promise((done, fail) => {
+    return new Promise((resolve, reject) => {
       const transaction = database.transaction(table, 'readwrite'), store = transaction.objectStore(table);
       const paths = store.getAllKeys(), entries = store.getAll();
       let written;
       entries.onsuccess = () => { // an exception here aborts the transaction
         written = merge(FS, store, new Map(paths.result.map((path, index) => [path, entries.result[index]])));
       };
-      transaction.onabort = () => fail(transaction.error);
+      transaction.onabort = () => reject(transaction.error);
       transaction.oncomplete = () => {
-        written.forEach((stamp, path) => agreed.set(path, stamp));
-        done(written.size > 0);
+        written.forEach((stamp, path) => syncedStamps.set(path, stamp));
+        resolve(written.size > 0);
       };
     }).finally(() => database.close());
   }
 
-  function askToKeep() {
-    if (window === top && !keepsNothing && !hasAskedToKeep)
+  function requestPersistence() {
+    if (window === top && !keepsNothing && !hasRequestedPersistence)
       navigator.storage?.persist?.().catch(() => {});
-    hasAskedToKeep = true;
+    hasRequestedPersistence = true;
   }
 
-  /** @param {object} program before its main() */
-  function keepFiles(program) {
-    const readWaitMax = 10000;
-    let tabs = null, last = Promise.resolve();
-    const sync = (kind) => last = last.then(() => !keepsNothing && exchange(program.FS))
-      .then((hasWritten) => hasWritten && tabs?.postMessage(null), (error) => note(kind, error));
+  /**
+   * Installs `program.storage`, and delays main() until the stored files are loaded.
+   * @param {object} program the Emscripten module, before main() runs
+   */
+  function setUpFileSync(program) {
+    const readTimeoutMs = 10000;
+    let channel = null, queue = Promise.resolve();
+    const sync = (kind) => queue = queue.then(() => !keepsNothing && syncDatabase(program.FS))
+      .then((hasWritten) => hasWritten && channel?.postMessage(null), (error) => reportStorageError(kind, error));
     try {
-      tabs = new BroadcastChannel('halab files');
-      tabs.onmessage = () => sync(failed).then(() => program.storage.onArrival());
-    } catch {} // where storage is denied
+      channel = new BroadcastChannel('halab files');
+      channel.onmessage = () => sync(failed).then(() => program.storage.onArrival());
+    } catch {} // storage is denied
     program.storage = {
-      askToKeep,
+      askToKeep: requestPersistence,
       onArrival() {},
       sync() {
-        askToKeep();
+        requestPersistence();
         return sync(failed);
       },
-      watch(told) {
-        listener = told;
-        if (trouble)
-          told(trouble);
+      watch(callback) {
+        listener = callback;
+        if (firstErrorKind)
+          callback(firstErrorKind);
       },
     };
     program.addRunDependency('storage');
-    Promise.race([sync(denied).then(() => true), after(readWaitMax)]).then((hasEnded) => {
+    Promise.race([sync(denied).then(() => true), after(readTimeoutMs)]).then((hasEnded) => {
       if (!hasEnded)
-        note(denied, 'IndexedDB does not answer');
+        reportStorageError(denied, 'IndexedDB does not answer');
       program.removeRunDependency('storage');
     });
   }
 
   hooks.beforeStart.push((config) => {
-    guardSettings();
-    config.preRun.push(keepFiles);
+    wrapLocalStorage();
+    config.preRun.push(setUpFileSync);
   });
 })();
