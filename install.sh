@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Builds HA Lab and installs it. The sources are not needed any more afterwards:
+# Builds and installs HA Lab. The sources are not needed afterwards.
 #
 #     ./install.sh [--with-page] [--prefix DIR]
 #
-# makes a Debian package of it and installs that, as root or through sudo; `apt-get remove halab` takes it away again.
-# With `--prefix DIR` it is put into a folder of yours, such as ~/.local, without root if what it is built with is there.
-# `--with-page` also builds the page for browsers (web/build.sh), so that students can join a class with a browser.
+# By default, builds a Debian package and installs it as root or through sudo. `apt-get remove halab` uninstalls it.
+# `--prefix DIR` installs into a folder such as ~/.local, and needs no root if the build dependencies are present.
+# `--with-page` also makes the web build (web/build.sh), so that students can join a class with a browser.
 set -euo pipefail
 
 usage() {
@@ -33,7 +33,7 @@ done
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
-[ -n "$prefix" ] || require_supported_system # a folder of one's own can be built with any system's packages
+[ -n "$prefix" ] || require_supported_system # with --prefix, any distribution's packages may be used
 
 if $with_page; then
     web/build.sh
@@ -44,17 +44,17 @@ fi
 if [ -n "$prefix" ]; then
     (require_supported_system && install_packages "${build_packages[@]}") || echo "Trying with the packages that are there." >&2
     build_preset release product
-    [ ! -e build/web/page/index.html ] || rm -f "$prefix"/share/halab/web/{halab.*,qtloader.js} # of an earlier page
+    [ ! -e build/web/page/index.html ] || rm -f "$prefix"/share/halab/web/{halab.*,qtloader.js} # stale web build
     cmake --install build/release --strip --prefix "$prefix" >/dev/null
     echo "Installed: $prefix/bin/halab"
     exit
 fi
 
-install_packages "${build_packages[@]}" dpkg-dev file # the last two find out which libraries the package needs
+install_packages "${build_packages[@]}" dpkg-dev file # cpack needs the last two to detect library dependencies
 build_preset release product
 packages=$(mktemp -d)
 trap 'rm -rf "$packages"' EXIT
-chmod 755 "$packages" # apt reads it as a user of its own
+chmod 755 "$packages" # apt reads the package as the user _apt
 cpack --config build/release/CPackConfig.cmake -G DEB -B "$packages" >/dev/null
 as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y --reinstall --allow-downgrades "$packages"/halab_*.deb
 echo "Installed: type halab, or find HA Lab among your programs."

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Makes the files of a release from a clean clone, on Debian 12, as root or through sudo:
+# Builds the release files from a clean clone. Run it on Debian 12, as root or with sudo available.
 #
 #   ./release.sh [FOLDER]    by default build/dist
 #
 #   halab_VERSION_ARCH.deb             the package for Debian 12 and later
-#   halab-VERSION-linux-ARCH.tar.gz    the same with its own Qt, libraries and fonts, to unpack anywhere
-#   halab-VERSION-web.tar.gz           the page for browsers, which the other two contain as well
+#   halab-VERSION-linux-ARCH.tar.gz    a relocatable archive with bundled Qt, libraries and fonts
+#   halab-VERSION-web.tar.gz           the web build, which the two above also contain
 #   halab-VERSION.tar.gz               the sources
 #   SHA256SUMS
 #
-# HALAB_MAINTAINER='Name <address>' is the contact in the package; by default who made the commit.
+# HALAB_MAINTAINER='Name <address>' sets the package's contact. The default is the committer of HEAD.
 set -euo pipefail
 case ${1:-} in -*)
     sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
@@ -22,17 +22,17 @@ source cmake/setup.sh
 source cmake/bundle.sh
 umask 022
 
-refuse() {
+fail() {
     echo "$1" >&2
     exit 1
 }
 [ "$(system_release)" = bookworm ] ||
-    refuse "Make a release on Debian 12. Programs from a later system would not start on that one."
-[ -e .git ] || refuse "Make a release from a clone, so that it can name its commit."
+    fail "Make a release on Debian 12. Programs from a later system would not start on that one."
+[ -e .git ] || fail "Make a release from a clone, so that it can name its commit."
 changed=$(git status --porcelain)
-[ -z "$changed" ] || refuse "Commit or remove these changes first:"$'\n'"$changed"
+[ -z "$changed" ] || fail "Commit or remove these changes first:"$'\n'"$changed"
 
-# pack FOLDER: FOLDER of the stage, as FOLDER.tar.gz.
+# pack FOLDER: archives FOLDER of the staging directory as FOLDER.tar.gz.
 pack() {
     tar -c -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$1" |
         gzip -9n >"$stage/files/$1.tar.gz"

@@ -1,9 +1,9 @@
-# The libraries of a browser's page, from where web/build.sh has put them: Qt by CMAKE_PREFIX_PATH, the others in the
-# folder HALAB_LIBRARIES, under the names that a desktop's have.
-set(QT_SKIP_AUTO_PLUGIN_INCLUSION OFF) # as Debian has it: the page would find no platform plugin
+# Finds the dependencies of the web build, which web/build.sh has compiled: Qt through CMAKE_PREFIX_PATH, the others in
+# HALAB_LIBRARIES. The targets have the same names as in the desktop build.
+set(QT_SKIP_AUTO_PLUGIN_INCLUSION OFF) # with Debian's default, the platform plugin would be missing
 find_package(Qt6 6.8 REQUIRED COMPONENTS Core Network Gui Widgets)
 
-# halab_library(TARGET [NAME]): lib/libNAME.a with the headers of all.
+# halab_library(TARGET [NAME]): imports the shared include directory and, if NAME is given, lib/libNAME.a.
 function(halab_library target)
     add_library(${target} INTERFACE IMPORTED)
     target_include_directories(${target} INTERFACE ${HALAB_LIBRARIES}/include)
@@ -19,7 +19,7 @@ halab_library(PkgConfig::ZSTD zstd)
 halab_library(ZLIB::ZLIB z)
 halab_library(Snappy::snappy snappy)
 halab_library(tl::expected)
-halab_library(crypt) # is a part of emscripten's C library
+halab_library(crypt) # part of Emscripten's C library
 
 set(Protobuf_INCLUDE_DIR ${HALAB_LIBRARIES}/include)
 set(Protobuf_LIBRARY ${HALAB_LIBRARIES}/lib/libprotobuf-lite.a)

@@ -1,5 +1,5 @@
-# halab_name_commit(TARGET): TARGET can include "commit.h", which defines HALAB_COMMIT. Each build looks at the commit
-# again, and compiles only the files that include it.
+# halab_name_commit(TARGET): lets TARGET include "commit.h", which defines HALAB_COMMIT. Every build checks the commit,
+# and a change recompiles only the files that include the header.
 function(halab_name_commit target)
     set(folder ${CMAKE_BINARY_DIR}/commit)
     add_custom_target(commit

@@ -1,20 +1,20 @@
-# What is installed, by `cmake --install` and in packages (HalabPackage.cmake).
+# Install rules for `cmake --install` and for the packages (HalabPackage.cmake).
 #
-# The programs find their labs from their own place (HALAB_DATA_FROM_PROGRAMS in app/CMakeLists.txt), so that an
-# installation can be unpacked and moved anywhere.
+# An installation is relocatable: the executables find the labs relative to their own path (HALAB_DATA_FROM_PROGRAMS in
+# app/CMakeLists.txt).
 
 set(HALAB_PAGE ${CMAKE_SOURCE_DIR}/build/web/page CACHE PATH "The page for browsers (web/build.sh), installed if it is there")
-set(HALAB_RELEASED 2026-12-26) # the day of this version, and as Debian's change log writes it
+set(HALAB_RELEASED 2026-12-26) # release date, repeated below in Debian's changelog format
 set(HALAB_RELEASED_LONG "Sat, 26 Dec 2026")
 set(share ${CMAKE_INSTALL_DATAROOTDIR})
 set(data ${CMAKE_INSTALL_DATADIR}/halab)
 set(doc ${CMAKE_INSTALL_DOCDIR})
 set(halab_id io.github.halab.HALab)
 set(desktop ${CMAKE_SOURCE_DIR}/resources/desktop)
-set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS # whatever the umask: other users run it, too
+set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS # independent of the umask, so that other users can run HA Lab
     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 
-# `product`: all that has to be built for an installation, and no tests.
+# The `product` target builds everything that is installed, and no tests.
 file(GLOB manual_texts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/manual/*.roff)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/man1/halab.1.gz
     COMMAND ${CMAKE_COMMAND} -DBIN=${CMAKE_BINARY_DIR}/bin -DTEXTS=${CMAKE_SOURCE_DIR}/resources/manual
@@ -23,7 +23,7 @@ add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/man1/halab.1.gz
     COMMENT "Writing the manual pages" VERBATIM)
 add_custom_target(product ALL DEPENDS ${CMAKE_BINARY_DIR}/man1/halab.1.gz)
 
-set_target_properties(halab halab-window PROPERTIES INSTALL_RPATH "") # all libraries are the system's
+set_target_properties(halab halab-window PROPERTIES INSTALL_RPATH "") # only system libraries are loaded
 install(TARGETS halab halab-window RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(DIRECTORY labs conf DESTINATION ${data})
 install(DIRECTORY ${HALAB_PAGE}/ DESTINATION ${data}/web OPTIONAL)
@@ -37,18 +37,18 @@ install(FILES ${desktop}/${halab_id}.desktop DESTINATION ${share}/applications)
 configure_file(${desktop}/${halab_id}.metainfo.xml.in ${CMAKE_BINARY_DIR}/${halab_id}.metainfo.xml @ONLY)
 install(FILES ${CMAKE_BINARY_DIR}/${halab_id}.metainfo.xml DESTINATION ${share}/metainfo)
 install(FILES ${desktop}/${halab_id}.svg DESTINATION ${share}/icons/hicolor/scalable/apps)
-foreach(size 16 32 48 128 256) # from the drawing: rsvg-convert -w SIZE -o icons/SIZE.png
+foreach(size 16 32 48 128 256) # generated from the SVG: rsvg-convert -w SIZE -o icons/SIZE.png
     install(FILES ${desktop}/icons/${size}.png DESTINATION ${share}/icons/hicolor/${size}x${size}/apps RENAME ${halab_id}.png)
 endforeach()
 
 install(FILES resources/completion/halab.bash DESTINATION ${share}/bash-completion/completions RENAME halab)
 install(FILES resources/completion/halab.fish DESTINATION ${share}/fish/vendor_completions.d)
-# zsh looks into the first folder below /usr/local, Debian's below /usr into the second.
+# zsh searches site-functions under /usr/local. Debian's zsh searches vendor-completions under /usr.
 foreach(folder site-functions vendor-completions)
     install(FILES resources/completion/_halab DESTINATION ${share}/zsh/${folder})
 endforeach()
 
-# With the folders that the pages' links expect.
+# The documentation keeps its directory layout so that relative links work.
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE resources/copyright DESTINATION ${doc})
 install(DIRECTORY docs DESTINATION ${doc} OPTIONAL)
 install(FILES resources/screenshot.png DESTINATION ${doc}/resources)

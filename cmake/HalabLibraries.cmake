@@ -1,7 +1,7 @@
-# The libraries of a desktop; a browser has those of HalabBrowser.cmake.
+# Finds the dependencies of the desktop build. HalabBrowser.cmake does the same for the web build.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Gui Widgets Charts)
 find_package(yaml-cpp 0.7 REQUIRED)
-if(NOT TARGET yaml-cpp::yaml-cpp) # its name since 0.8
+if(NOT TARGET yaml-cpp::yaml-cpp) # the target name since yaml-cpp 0.8
     add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
 endif()
 find_package(Protobuf REQUIRED)

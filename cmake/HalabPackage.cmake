@@ -1,7 +1,7 @@
-# cpack --config build/release/CPackConfig.cmake: a Debian package, and an archive of the same files.
-# cpack --config build/release/CPackSourceConfig.cmake: the sources, from which run.sh and install.sh work.
+# cpack --config build/release/CPackConfig.cmake: creates a Debian package and an archive of the same files.
+# cpack --config build/release/CPackSourceConfig.cmake: creates a source archive in which run.sh and install.sh work.
 #
-# Build the target `product` first. release.sh does all of it, and gives the archive its own libraries.
+# Build the `product` target first. release.sh creates all three, and bundles the libraries into the binary archive.
 
 set(CPACK_PACKAGE_NAME halab)
 set(CPACK_PACKAGE_VENDOR "HA Lab maintainers")
@@ -23,7 +23,7 @@ string(TOLOWER "halab-${PROJECT_VERSION}-${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PRO
 
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON) # the libraries; Qt's brings the plugin for X11
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON) # detects library dependencies; Qt's package includes the X11 plugin
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-inter, fonts-dejavu-core, tzdata, ca-certificates")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland, qt6-translations-l10n")
 configure_file(resources/changelog.in ${CMAKE_BINARY_DIR}/changelog @ONLY)
@@ -33,7 +33,7 @@ install(FILES ${CMAKE_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDI
 set(CPACK_SOURCE_GENERATOR TGZ)
 set(CPACK_SOURCE_PACKAGE_FILE_NAME halab-${PROJECT_VERSION})
 set(CPACK_SOURCE_IGNORE_FILES "/\\.git(/|$)" "/\\.cache/" "/\\.vscode/" "/\\.idea/" "\\.user$")
-foreach(folder build data) # at the top only
+foreach(folder build data) # top-level folders only
     string(REGEX REPLACE "([][+.*()^$?|\\\\])" "\\\\\\1" top "${CMAKE_SOURCE_DIR}")
     list(APPEND CPACK_SOURCE_IGNORE_FILES "^${top}/${folder}/")
 endforeach()

@@ -1,8 +1,8 @@
-# -DHALAB_PORTABLE=ON: links in those libraries whose names change from one release of Debian to the next, so that a
-# package or an archive that was made on the oldest also works on the later ones. Only Qt and the system's own remain.
+# -DHALAB_PORTABLE=ON statically links the libraries whose sonames change between Debian releases, so that a package or
+# archive built on the oldest release also runs on later ones. Only Qt and the system libraries stay dynamic.
 option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy and xxhash statically" OFF)
 
-# halab_link_statically(LIBRARY TARGET...): where the imported targets name LIBRARY's .so, they name its .a.
+# halab_link_statically(LIBRARY TARGET...): replaces LIBRARY's .so with its .a in the imported targets.
 function(halab_link_statically library)
     find_library(HALAB_STATIC_${library} lib${library}.a REQUIRED)
     foreach(target ${ARGN})
@@ -24,7 +24,7 @@ if(HALAB_PORTABLE)
     halab_link_statically(xxhash PkgConfig::XXHASH)
     halab_link_statically(snappy Snappy::snappy)
     halab_link_statically(protobuf-lite protobuf::libprotobuf-lite)
-    foreach(package libyaml-cpp-dev libre2-dev libxxhash-dev libsnappy-dev libprotobuf-dev) # their notices go with them
+    foreach(package libyaml-cpp-dev libre2-dev libxxhash-dev libsnappy-dev libprotobuf-dev) # ship their licences
         install(FILES /usr/share/doc/${package}/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR}/linked
             RENAME ${package}.copyright OPTIONAL)
     endforeach()

@@ -2,8 +2,8 @@
 # if its file ends with HALAB_REAL_TIME_TEST (tests/support/real_time.h).
 
 # halab_test_class(FOLDER FILE [LIKE release] [FUNCTIONS function...]): adds the class in FILE as the test FOLDER.NAME,
-# which runs in a network of its own. With LIKE it is FOLDER.NAME_RELEASE, and compares with that release of the real
-# programs. With FUNCTIONS it is FOLDER.NAME.quick, and runs only these test functions.
+# which runs in its own network namespace. With LIKE it is FOLDER.NAME_RELEASE, and compares with that upstream
+# release. With FUNCTIONS it is FOLDER.NAME.quick, and runs only these test functions.
 function(halab_test_class folder file)
     cmake_parse_arguments(ARG "" "LIKE" "FUNCTIONS" ${ARGN})
     string(REGEX REPLACE ".*/([^/]+)_test\\.cpp$" "\\1" class ${file})
@@ -25,7 +25,7 @@ function(halab_test_class folder file)
     endif()
     add_test(NAME ${name}
         COMMAND ${CMAKE_SOURCE_DIR}/tests/support/own_network.sh $<TARGET_FILE:test_${folder}> ${class} ${ARG_FUNCTIONS})
-    # The limit only ends a test that hangs.
+    # The timeout is only meant to stop a test that hangs.
     set_tests_properties(${name} PROPERTIES
         TIMEOUT 900 LABELS "${labels}" SKIP_RETURN_CODE 77 ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=900000")
 endfunction()
@@ -36,10 +36,10 @@ function(halab_tests name)
     cmake_parse_arguments(ARG "" "" "DEPENDS;PRECOMPILE" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS
         ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.h)
-    set(classes ${CMAKE_CURRENT_BINARY_DIR}/moc/${name})
-    halab_moc(sources ${classes})
+    set(moc_folder ${CMAKE_CURRENT_BINARY_DIR}/moc/${name})
+    halab_moc(sources ${moc_folder})
     add_executable(test_${name} ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/support/main.cpp)
-    target_include_directories(test_${name} PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR}/tests ${classes})
+    target_include_directories(test_${name} PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR}/tests ${moc_folder})
     target_link_libraries(test_${name} PRIVATE halab_options Qt6::Test ${ARG_DEPENDS})
     if(ARG_PRECOMPILE)
         halab_precompile(test_${name} ${ARG_PRECOMPILE})
@@ -62,7 +62,7 @@ function(halab_find_test_source variable folder class)
     set(${variable} ${source} PARENT_SCOPE)
 endfunction()
 
-# halab_test_like(FOLDER RELEASES release... CLASSES class...): these classes once more for each of these releases.
+# halab_test_like(FOLDER RELEASES release... CLASSES class...): adds a test for each combination of class and release.
 function(halab_test_like folder)
     cmake_parse_arguments(ARG "" "" "RELEASES;CLASSES" ${ARGN})
     foreach(class ${ARG_CLASSES})

@@ -1,15 +1,15 @@
-# The program's texts in other languages: the files of resources/translations, which people and models fill in, become part
-# of the program. docs/translating.md says how.
+# Compiles the files in resources/translations and embeds them in the program. People and models fill them in; see
+# docs/translating.md.
 #
-# Each language has one file, such as halab_de.ts. Debian has Qt's tools for them in qt6-l10n-tools. Without these the program
-# is built, and speaks English.
+# Each language has one file, such as halab_de.ts. Debian ships the Qt tools in qt6-l10n-tools. Without them the
+# program still builds, but only in English.
 
 set(halab_qt_tools /usr/lib/qt6/bin ${Qt6_DIR}/../../../libexec ${Qt6_DIR}/../../../bin)
 find_program(HALAB_LRELEASE NAMES lrelease lrelease-qt6 HINTS ${halab_qt_tools})
 find_program(HALAB_LUPDATE NAMES lupdate lupdate-qt6 HINTS ${halab_qt_tools})
 set(halab_translations ${CMAKE_SOURCE_DIR}/resources/translations)
 
-# halab_add_translations(TARGET): they are there as ":/translations/halab_de.qm".
+# halab_add_translations(TARGET): embeds the translations as resources, such as ":/translations/halab_de.qm".
 function(halab_add_translations target)
     if(NOT HALAB_LRELEASE)
         message(WARNING "There is no lrelease (package qt6-l10n-tools): the program will speak English only")
@@ -28,8 +28,8 @@ function(halab_add_translations target)
     qt_add_resources(${target} translations BASE ${folder} PREFIX /translations FILES ${compiled})
 endfunction()
 
-# `translations`: takes the texts of the program into all files again. What was translated stays, what is new is
-# unfinished, what is gone leaves. English has a file for plurals alone.
+# The `translations` target updates all .ts files from the sources: it keeps existing translations, adds new strings as
+# unfinished and removes obsolete ones. The English file holds only plural forms.
 if(HALAB_LUPDATE)
     # All of app/ and engine/. lupdate follows includes into the folders that it is given. If it found base/words.h that way,
     # it would put the engine's texts into the context "halab::Words", and the program asks for "Words". So engine/base is

@@ -1,22 +1,22 @@
 # cmake -DBIN=folder -DTEXTS=resources/manual -DOUT=folder -DDATE=2026-01-31 -P manual_pages.cmake
 #
-# halab(1) and a page for each of its subcommands. The flags are printed by the programs themselves (--help-man); what a
-# table of flags does not know (exit codes, files, examples) is in TEXTS, a file a page.
-set(ENV{XDG_CONFIG_HOME} ${OUT}/none) # a default that somebody has saved is not the program's
+# Generates halab(1) and a man page for each subcommand. The programs print their own flags (--help-man). The other
+# sections (exit codes, files, examples) come from TEXTS, one file per page.
+set(ENV{XDG_CONFIG_HOME} ${OUT}/none) # keep the user's saved settings out of the documented defaults
 file(REMOVE_RECURSE ${OUT})
 
 function(print_page out)
     execute_process(COMMAND ${ARGN} --help-man OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
     string(REPLACE " 1 \"\" " " 1 \"${DATE}\" " text "${text}")
-    string(REPLACE ".SH NAME" ".ad l\n.SH NAME" text "${text}") # long words would tear a justified line apart
+    string(REPLACE ".SH NAME" ".ad l\n.SH NAME" text "${text}") # left-align: long words leave gaps in justified text
     set(${out} "${text}" PARENT_SCOPE)
 endfunction()
 
 function(write_page name text)
     if(EXISTS ${TEXTS}/${name}.roff)
-        file(READ ${TEXTS}/${name}.roff more)
+        file(READ ${TEXTS}/${name}.roff extra_sections)
     endif()
-    file(WRITE ${OUT}/${name}.1 "${text}${more}")
+    file(WRITE ${OUT}/${name}.1 "${text}${extra_sections}")
     execute_process(COMMAND gzip -9n ${OUT}/${name}.1 COMMAND_ERROR_IS_FATAL ANY)
 endfunction()
 
@@ -27,11 +27,11 @@ string(REGEX MATCH "\nSubcommands:\n(  [^\n]*\n)+" table "${help}")
 string(REGEX MATCHALL "\n  [a-z]+" commands "${table}")
 foreach(command ${commands})
     string(STRIP ${command} command)
-    string(REGEX MATCH "\n  ${command} +([^\n]+)" about "${table}")
-    string(REPLACE "'" "\\(aq" about "${CMAKE_MATCH_1}")
+    string(REGEX MATCH "\n  ${command} +([^\n]+)" summary "${table}")
+    string(REPLACE "'" "\\(aq" summary "${CMAKE_MATCH_1}")
     print_page(text ${BIN}/halab ${command})
     string(REGEX MATCH "\\.SH NAME\n([^ ]+) " name "${text}") # halab-test-rules is the page of `test`
-    string(APPEND main ".TP\n.BR ${CMAKE_MATCH_1} (1)\n${about}\n")
+    string(APPEND main ".TP\n.BR ${CMAKE_MATCH_1} (1)\n${summary}\n")
     string(REPLACE "\\-" "-" name ${CMAKE_MATCH_1})
     write_page(${name} "${text}")
 endforeach()

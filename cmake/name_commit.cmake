@@ -1,13 +1,13 @@
-# cmake -DSOURCES=FOLDER -DHEADER=FILE -P name_commit.cmake: writes which commit SOURCES are into a header.
+# cmake -DSOURCES=FOLDER -DHEADER=FILE -P name_commit.cmake: writes the commit hash of SOURCES to a header.
 #
-# A clone asks git. An archive of the sources has the answer in cmake/commit.txt. `git archive` puts it there
-# (.gitattributes), and so does cpack, which runs this script before it packs.
+# In a clone the hash comes from git, and in a source archive from cmake/commit.txt. That file is filled in by `git
+# archive` (see .gitattributes), or by cpack, which runs this script before packing.
 
 if(CPACK_HALAB_SOURCES)
     set(SOURCES ${CPACK_HALAB_SOURCES})
 endif()
 file(STRINGS ${SOURCES}/cmake/commit.txt commit REGEX "^[0-9a-f]+(-changed)?$")
-if(EXISTS ${SOURCES}/.git) # not the repository of some folder above
+if(EXISTS ${SOURCES}/.git) # ignore a repository in a parent directory
     execute_process(COMMAND git describe --always --abbrev=8 --exclude=* --dirty=-changed
         WORKING_DIRECTORY ${SOURCES} OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 endif()

@@ -2,7 +2,7 @@
 # file names.
 
 _halab() {
-    # From the line, because bash also splits words at "=" and ":".
+    # Split the line here, because COMP_WORDS is also split at "=" and ":".
     local words line=${COMP_LINE:0:COMP_POINT}
     read -ra words <<<"$line"
     [[ $line == *[[:space:]] ]] && words+=("")
