@@ -1,5 +1,5 @@
-// A plugin of clang-tidy for .ci/lint. With the check `halab-own-code`, all other checks look only at what is declared
-// outside the system's headers. Findings in those are never shown, and walking through them takes most of the time.
+// A clang-tidy plugin for .ci/lint. Enabling `halab-own-code` restricts all other checks to declarations outside system
+// headers. Findings in system headers are never shown, yet traversing them takes most of the time.
 
 #include <clang-tidy/ClangTidyCheck.h>
 #include <clang-tidy/ClangTidyModule.h>
@@ -16,16 +16,16 @@ public:
 
     void registerMatchers(ast_matchers::MatchFinder* finder) override
     {
-        finder->addMatcher(ast_matchers::translationUnitDecl(), this); // it is matched before all that it holds
+        finder->addMatcher(ast_matchers::translationUnitDecl(), this); // matched before any of its children
     }
 
     void check(const ast_matchers::MatchFinder::MatchResult& result) override
     {
-        std::vector<Decl*> own;
+        std::vector<Decl*> projectDeclarations;
         for (auto* declaration : result.Context->getTranslationUnitDecl()->decls())
             if (!result.SourceManager->isInSystemHeader(declaration->getLocation()))
-                own.push_back(declaration);
-        result.Context->setTraversalScope(own);
+                projectDeclarations.push_back(declaration);
+        result.Context->setTraversalScope(projectDeclarations);
     }
 };
 

@@ -1,7 +1,7 @@
 # Assigns each test to a tier. ./test.sh runs the tests with the label `quick`, which is every test that no list below
 # names. ./test.sh --all runs the others, too. Each entry is a regular expression for a whole test name.
 
-# These need the recorded answers of the real programs, which are not part of the project.
+# These need recorded responses of the upstream programs, which are not part of the project.
 halab_exclude_from_quick_tier(vectors ".*_vector")
 
 # These need a program that the quick tier does not install, or a privilege such as creating a network device.
@@ -11,7 +11,7 @@ halab_exclude_from_quick_tier(external
     deploy.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.namespaces scripts.test_run)
 
-# These compute for more than about five seconds, or wait for more than about twenty.
+# These use more than about five seconds of CPU time, or wait for more than about twenty.
 halab_exclude_from_quick_tier(slow
     app.accessibility app.accessibility_menu app.by_ear app.calm app.class app.class_labs app.cluster_page
     app.configuration app.controls app.course app.course_by_hand app.drill_page app.editor_room app.embed

@@ -1,4 +1,4 @@
-# For a tag such as v1.1.0: runs the tests, attaches the files of release.sh to the tag, and publishes the page.
+# On a tag such as v1.1.0: runs the tests, attaches the output of release.sh to a release, and publishes the web build.
 name: Release
 on:
   push:
@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 150
     container:
       image: debian:12
-      options: --privileged # the page is built in a Debian 13 system inside
+      options: --privileged # the web build runs in a Debian 13 chroot
     steps:
       - name: Install git
         run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'

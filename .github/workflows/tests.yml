@@ -1,4 +1,4 @@
-# What every change has to pass. The tests make networks and mounts of their own, hence --privileged.
+# The checks that every change must pass. The tests create network and mount namespaces, hence --privileged.
 name: Tests
 on:
   push:
@@ -10,7 +10,7 @@ permissions:
 jobs:
   tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150 # Qt for WebAssembly is compiled here, too
+    timeout-minutes: 150 # includes compiling Qt for WebAssembly
     container:
       image: debian:12
       options: --privileged
@@ -19,6 +19,6 @@ jobs:
         run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the lint asks which files are new since the first release
+          fetch-depth: 0 # .ci/lint needs the history to find the files added since the first release
           persist-credentials: false
       - run: .ci/run

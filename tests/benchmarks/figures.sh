@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Measures all that docs/figures.md says of the servers and the lab, in one run of the optimised build. Let nothing else
-# run meanwhile. The real programs are those that test.sh --all has unpacked.
+# Measures all server and lab figures in docs/figures.md with the release build. Run it on an otherwise idle machine.
+# Uses the upstream binaries that test.sh --all has unpacked.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 source cmake/setup.sh

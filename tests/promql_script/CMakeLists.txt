@@ -1,4 +1,4 @@
-# The runner of PromQL test scripts as a program, and as a library for the tests of the runner itself.
+# Builds the PromQL test script runner as an executable, and as a library for the runner's own tests.
 add_library(halab_promql_script STATIC at_rewrite.cpp compare.cpp grammar.cpp runner.cpp)
 target_include_directories(halab_promql_script PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(halab_promql_script PUBLIC halab_options halab::promql)

@@ -1,20 +1,19 @@
 #!/usr/bin/env bash
-# Grades exercises with the real Prometheus and Alertmanager, beside the simulated ones, and prints a table:
+# Grades exercises with both the real and the simulated Prometheus and Alertmanager, and prints a comparison table.
 #
 #   tests/real_programs/grade.sh [--binaries=FOLDER]... [--jobs=N] [EXERCISE...]
 #
-#   --binaries  where the programs are that the exercises ask for; by default where test.sh --all unpacks them
-#   --jobs      exercises at a time; they wait more than they compute
+#   --binaries  folder with the binaries that the exercises need; by default where test.sh --all unpacks them
+#   --jobs      number of exercises to run in parallel; they mostly wait, so it can exceed the number of cores
 #   EXERCISE    names of folders in labs/; all of them if none is given
 #
-# Real programs have no other time than the machine's, so that all exercises take a quarter of an hour. Exit code: 0 if
-# every exercise has the same verdict in both worlds, but for those that set a clock. The full answers stay in
-# build/real_programs.
+# The real binaries run in real time, so a full run takes about 15 minutes. Exits with 0 if every exercise has the same
+# verdict in both worlds, ignoring those that set a server's clock. The full output is kept in build/real_programs.
 set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 halab=${HALAB_BIN_DIR:-$project/build/quick/bin}/halab
-answers=$project/build/real_programs
+results=$project/build/real_programs
 originals=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}
 
 binaries=() labs=() jobs=6
@@ -36,27 +35,27 @@ if [ ${#labs[@]} -eq 0 ]; then
     done
 fi
 
-mkdir -p "$answers"
-# shellcheck disable=SC2317 # the shells below run it
-play() { # RUNTIME LAB
-    "$halab" grade "$2" --runtime="$1" "${@:3}" >"$answers/$2.$1" 2>&1 || true
+mkdir -p "$results"
+# shellcheck disable=SC2317 # called by the shells that xargs starts
+grade_lab() { # RUNTIME LAB
+    "$halab" grade "$2" --runtime="$1" "${@:3}" >"$results/$2.$1" 2>&1 || true
 }
-export -f play
-export halab answers
-# shellcheck disable=SC2016 # they fill in their own arguments
-printf '%s\n' "${labs[@]}" | xargs -P "$jobs" -I{} bash -c 'play simulated "$1"; play binaries "$@"' _ {} "${binaries[@]}"
+export -f grade_lab
+export halab results
+# shellcheck disable=SC2016 # expanded by the child shells
+printf '%s\n' "${labs[@]}" | xargs -P "$jobs" -I{} bash -c 'grade_lab simulated "$1"; grade_lab binaries "$@"' _ {} "${binaries[@]}"
 
-verdict() { # FILE: pass, FAIL or not judged, and the points
+verdict() { # FILE: prints "pass", "FAIL" or "not judged", and the points
     sed -nE '1s/^(pass|FAIL|not judged) .*, ([0-9]+ of [0-9]+) points.*/\1, \2/p; 1s/^(not judged) [^,]*(,[^,]*\))?$/\1/p' "$1"
 }
 
-same=0
+exit_code=0
 echo "| exercise | simulated | real programs | |"
 echo "|---|---|---|---|"
 for lab in "${labs[@]}"; do
-    simulated=$(verdict "$answers/$lab.simulated") real=$(verdict "$answers/$lab.binaries")
-    why=$(sed -n '2s/^ *//p' "$answers/$lab.binaries")
-    [ "${simulated%%,*}" = "${real%%,*}" ] || [[ $why == *"sets the clock of a server"* ]] || same=1
-    echo "| $lab | ${simulated:-?} | ${real:-?} | $why |"
+    simulated=$(verdict "$results/$lab.simulated") real=$(verdict "$results/$lab.binaries")
+    reason=$(sed -n '2s/^ *//p' "$results/$lab.binaries")
+    [ "${simulated%%,*}" = "${real%%,*}" ] || [[ $reason == *"sets the clock of a server"* ]] || exit_code=1
+    echo "| $lab | ${simulated:-?} | ${real:-?} | $reason |"
 done
-exit $same
+exit $exit_code

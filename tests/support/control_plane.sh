@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Runs a command beside a real Kubernetes control plane, and ends with the command's exit code.
+# Runs a command against a temporary, real Kubernetes control plane, and exits with the command's exit code.
 #
 #   control_plane.sh PROGRAMS [COMMAND…]        without a command: a shell
 #   control_plane.sh PROGRAMS kubectl apply --validate=strict --kustomize my-pair
 #
 # PROGRAMS is a folder with etcd, kube-apiserver, kube-scheduler, kube-controller-manager and kubectl.
-# All runs in a new network namespace that has only loopback. Nothing stays behind. It needs openssl and ip.
+# Everything runs in a new loopback-only network namespace and is removed on exit. Needs openssl and ip.
 #
-# There is no kubelet, so no container runs. A loop stands in for it: a scheduled pod becomes ready, unless it has the
-# label ready=no, and a deleted pod goes away. Claims get one of 20 volumes that exist only on paper.
+# There is no kubelet, so no container runs. A loop fakes one: it marks scheduled pods as ready, unless they have the
+# label ready=no, and removes deleted pods. Claims bind to one of 20 dummy volumes.
 #
 #   NODES=3    worker-1, worker-2 …, each in a zone of its own. With 0 only the API server runs, to validate files
 set -euo pipefail
@@ -17,15 +17,15 @@ set -euo pipefail
 ip link set lo up
 PATH=$(realpath "$1"):$PATH
 shift
-nodes=${NODES:-3} work=$(mktemp -d) started=()
+nodes=${NODES:-3} work=$(mktemp -d) pids=()
 export KUBECONFIG=$work/kubeconfig KUBECACHEDIR=$work/cache
-trap '{ kill -KILL "${started[@]}" || true; wait; } 2>/dev/null; rm -rf "$work"' EXIT
+trap '{ kill -KILL "${pids[@]}" || true; wait; } 2>/dev/null; rm -rf "$work"' EXIT
 
-start() { "$@" </dev/null >"$work/$1.log" 2>&1 & started+=($!); }
+start() { "$@" </dev/null >"$work/$1.log" 2>&1 & pids+=($!); }
 await() {
-    local end=$((SECONDS + 120))
+    local deadline=$((SECONDS + 120))
     until "$@" >/dev/null 2>&1; do
-        ((SECONDS < end)) || { tail -n 5 "$work"/*.log >&2; exit 2; }
+        ((SECONDS < deadline)) || { tail -n 5 "$work"/*.log >&2; exit 2; }
         sleep 0.5
     done
 }
@@ -54,7 +54,7 @@ END
     await kubectl get --raw /readyz
 }
 
-hardware() {
+print_nodes_and_volumes() {
     local i
     for i in $(seq "$nodes"); do
         echo "---
@@ -74,18 +74,18 @@ spec: {capacity: {storage: 1Ti}, accessModes: [ReadWriteOnce], hostPath: {path: 
     done
 }
 
-play_kubelet() {
-    local space pod node deleted label ready wanted
+fake_kubelet() {
+    local namespace pod node deleted label ready wanted
     local columns='{.metadata.namespace},{.metadata.name},{.spec.nodeName},{.metadata.deletionTimestamp}'
     columns+=',{.metadata.labels.ready},{.status.conditions[?(@.type=="Ready")].status}'
-    set +e # a pod may go at any moment
+    set +e # a pod may be deleted at any time
     while sleep 1; do
-        while IFS=, read -r space pod node deleted label ready; do
+        while IFS=, read -r namespace pod node deleted label ready; do
             [ "$label" = no ] && wanted=False || wanted=True
             if [ "$deleted" ]; then
-                kubectl -n "$space" delete pod "$pod" --force --wait=false
+                kubectl -n "$namespace" delete pod "$pod" --force --wait=false
             elif [ "$node" ] && [ "$ready" != $wanted ]; then
-                kubectl -n "$space" patch pod "$pod" --subresource status --patch "status: {phase: Running,
+                kubectl -n "$namespace" patch pod "$pod" --subresource status --patch "status: {phase: Running,
                     conditions: [{type: Ready, status: '$wanted', lastTransitionTime: '$(date -u +%FT%TZ)'}]}"
             fi
         done < <(kubectl get pods -A -o jsonpath="{range .items[*]}$columns{'\n'}{end}")
@@ -97,10 +97,10 @@ if ((nodes > 0)); then
     flags=(--kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0)
     start kube-scheduler "${flags[@]}"
     start kube-controller-manager "${flags[@]}" --node-monitor-grace-period 24h --flex-volume-plugin-dir "$work/flex"
-    hardware | kubectl create --filename - >/dev/null
+    print_nodes_and_volumes | kubectl create --filename - >/dev/null
     await kubectl get serviceaccount default
-    start play_kubelet
+    start fake_kubelet
 fi
-ps -o rss=,times= -p "${started[*]}" |
+ps -o rss=,times= -p "${pids[*]}" |
     awk -v s=$SECONDS '{kb += $1; cpu += $2} END {printf "Ready after %d s, with %d s of CPU and %d MB.\n", s, cpu, kb / 1024}' >&2
 "${@:-bash}"

@@ -1,9 +1,9 @@
 #!/bin/sh
-# own_network.sh COMMAND...: runs COMMAND in a network of its own that has only loopback. So no test meets the ports of
-# another test, or any other machine. Where the system allows no such network, COMMAND runs in the machine's.
-# own_network.sh --possible: says by its exit code whether the system allows it.
+# own_network.sh COMMAND...: runs COMMAND in a new loopback-only network namespace, so that tests cannot clash over
+# ports or reach other machines. Falls back to the host's network if the system does not allow namespaces.
+# own_network.sh --possible: exits with 0 if the system allows them.
 
-inside() {
+exec_in_namespace() {
     if [ "$(id -u)" -eq 0 ]; then
         exec unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$@"
     fi
@@ -11,8 +11,8 @@ inside() {
         sh -c 'ip link set lo up && exec setpriv --inh-caps=-all --ambient-caps=-all "$@"' sh "$@"
 }
 
-if (inside true) 2>/dev/null; then
-    [ "$1" = --possible ] || inside "$@"
+if (exec_in_namespace true) 2>/dev/null; then
+    [ "$1" = --possible ] || exec_in_namespace "$@"
 else
     [ "$1" != --possible ] && exec "$@"
 fi

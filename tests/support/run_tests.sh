@@ -1,37 +1,38 @@
-# Sourced by test.sh: runs the tests of a build folder in three phases, and says what did not run.
+# Sourced by test.sh: runs the tests of a build folder in three phases, and reports which were skipped.
 # shellcheck shell=bash
 tests_folder=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
-# run_phase FOLDER NAME AT_ONCE CTEST_ARGUMENT...: adds to results.xml and results.log of FOLDER/Testing.
+# run_phase FOLDER NAME JOBS CTEST_ARGUMENT...: runs ctest and appends to results.xml and results.log in
+# FOLDER/Testing.
 run_phase() {
-    local folder=$1 name=$2 at_once=$3 code=0 from=$SECONDS
+    local folder=$1 name=$2 jobs=$3 code=0 started=$SECONDS
     shift 3
-    echo "== Tests $name, $at_once at once"
+    echo "== Tests $name, $jobs at once"
     rm -f "$folder/Testing/phase.xml" "$folder/Testing/Temporary/LastTest.log"
     ctest --test-dir "$folder" --output-on-failure --no-label-summary --no-tests=ignore --output-junit Testing/phase.xml \
-        --parallel "$at_once" "$@" || code=$?
+        --parallel "$jobs" "$@" || code=$?
     cat "$folder/Testing/phase.xml" >>"$folder/Testing/results.xml" 2>/dev/null || true
     cat "$folder/Testing/Temporary/LastTest.log" >>"$folder/Testing/results.log" 2>/dev/null || true
-    phase_times+=("$name: $(((SECONDS - from) / 60)) min $(((SECONDS - from) % 60)) s")
+    phase_times+=("$name: $(((SECONDS - started) / 60)) min $(((SECONDS - started) % 60)) s")
     return $code
 }
 
-# run_tests FOLDER [CTEST ARGUMENT...]: its last line is the summary. HALAB_EXPECTED_SKIPS is a regular expression: where it
-# is set, a skip whose reason does not match it is a failure. The variable closing_note is printed before the summary.
+# run_tests FOLDER [CTEST ARGUMENT...]: runs all phases, then prints $closing_note and the summary. If the regular
+# expression HALAB_EXPECTED_SKIPS is set, a skip whose reason does not match it counts as a failure.
 run_tests() {
     local folder=$1 code=0 phase_times=()
-    local computing=$(($(nproc) + 1)) waiting=$((6 * $(nproc))) # those that compute wait now and then, too
+    local cpu_jobs=$(($(nproc) + 1)) real_time_jobs=$((6 * $(nproc))) # + 1 because CPU-bound tests also block at times
     shift
     if ! "$tests_folder/support/own_network.sh" --possible; then
         echo "This system gives the tests no networks of their own. They run one after the other, which takes much longer."
-        computing=1 waiting=1
+        cpu_jobs=1 real_time_jobs=1
     fi
     mkdir -p "$folder/Testing"
     : >"$folder/Testing/results.xml"
     : >"$folder/Testing/results.log"
-    run_phase "$folder" "that compute" "$computing" -LE '^real-time$' "$@" || code=$?
-    run_phase "$folder" "on real time" "$waiting" -L '^real-time$' -LE '^web$' "$@" || code=$?
-    run_phase "$folder" "in a browser" "$computing" -L '^real-time$' -L '^web$' "$@" || code=$?
+    run_phase "$folder" "that compute" "$cpu_jobs" -LE '^real-time$' "$@" || code=$?
+    run_phase "$folder" "on real time" "$real_time_jobs" -L '^real-time$' -LE '^web$' "$@" || code=$?
+    run_phase "$folder" "in a browser" "$cpu_jobs" -L '^real-time$' -L '^web$' "$@" || code=$?
     echo
     echo "Tests ${phase_times[0]}; tests ${phase_times[1]}; tests ${phase_times[2]}."
     [ -z "${closing_note:-}" ] || echo "$closing_note"

@@ -1,16 +1,16 @@
-# awk -f summary.awk skips.txt results.xml results.log: the end of a test run. It lists what was skipped, why, and what
-# would supply it, then what failed, then the counts. Exit code 1 if something failed.
+# awk -f summary.awk skips.txt results.xml results.log: summarises a test run. Lists the skipped tests with the reason
+# and how to enable them, then the failed tests, then the totals. Exits with 1 if a test failed.
 
 function advice(reason,    i) {
     for (i = 1; i <= rows; i++)
         if (reason ~ pattern[i])
-            return supply[i]
+            return remedy[i]
     return "not known; add a row to tests/skips.txt"
 }
 
-function noteSkip(test, reason) {
+function recordSkip(test, reason) {
     if (!(reason in count))
-        reasons[++kinds] = reason
+        reasons[++reasonCount] = reason
     if ((reason, test) in seen)
         return
     seen[reason, test] = 1
@@ -27,10 +27,10 @@ function noteSkip(test, reason) {
 FILENAME == ARGV[1] && /^[^#]/ {
     split($0, columns, / +=> +/)
     pattern[++rows] = columns[1]
-    supply[rows] = columns[2]
+    remedy[rows] = columns[2]
 }
 
-# ctest's JUnit file. A test that could not be started stands there as skipped, too, but with another message.
+# ctest's JUnit file. It also marks a test that could not start as skipped, but with a different message.
 FILENAME == ARGV[2] && /^\t<testcase name="/ {
     split($0, parts, "\"")
     test = tests[++total] = parts[2]
@@ -44,16 +44,16 @@ FILENAME == ARGV[3] && /^SKIP   : / {
     reason = $0
     if (!sub(/^SKIP   : [^(]*\(\) /, "", reason)) {
         reason = substr(reason, index(reason, ") ") + 2)
-        while (reason ~ /^[^(]*\) /) # the row's name has brackets of its own
+        while (reason ~ /^[^(]*\) /) # the data row's name contains parentheses
             reason = substr(reason, index(reason, ") ") + 2)
     }
-    noteSkip(test, reason)
+    recordSkip(test, reason)
 }
 
 END {
-    if (kinds)
+    if (reasonCount)
         print "Skipped, and so not tested:"
-    for (i = 1; i <= kinds; i++) {
+    for (i = 1; i <= reasonCount; i++) {
         reason = reasons[i]
         print "  " reason (reason in isUnexpected ? "   NOT EXPECTED" : "")
         print "    tests:     " names[reason] (count[reason] > 3 ? " and " count[reason] - 3 " more" : "")

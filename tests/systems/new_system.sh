@@ -1,8 +1,8 @@
-# Sourced by the scripts beside it: a Debian system in a folder, also in a container without systemd.
+# Sourced by the scripts in this folder: creates a Debian chroot. Also works in a container without systemd.
 # shellcheck shell=bash
 
-# own_namespaces SCRIPT ARGUMENT...: runs the script again in namespaces of its own, and ends with it. However that ends,
-# its mounts and its processes end, too.
+# own_namespaces SCRIPT ARGUMENT...: re-runs the script in new mount and PID namespaces, and exits with its status. Its
+# mounts and processes are cleaned up however it exits.
 own_namespaces() {
     if [ "$(id -u)" -ne 0 ]; then
         echo "Only root can make a system of its own: run this as root." >&2
@@ -15,7 +15,7 @@ own_namespaces() {
     exit
 }
 
-# make_system RELEASE FOLDER [PACKAGE,...]: apt and these packages, from where this machine gets its own.
+# make_system RELEASE FOLDER [PACKAGE,...]: bootstraps a chroot with apt and these packages from the host's mirror.
 make_system() {
     local release=$1 system=$2 settings=$2.apt.conf
     install_packages mmdebstrap debian-archive-keyring
@@ -23,15 +23,15 @@ make_system() {
     rm -rf "$system" "$system.new"
     mmdebstrap --quiet --mode=root --variant=apt ${3:+--include="$3"} --aptopt="$settings" \
         --dpkgopt=force-unsafe-io "$release" "$system.new" "$(debian_mirror)"
-    # Where no systemd is, packages would start their services by themselves.
+    # Stop packages from starting their services on installation, as they would without systemd.
     printf '#!/bin/sh\nexit 101\n' >"$system.new/usr/sbin/policy-rc.d"
     chmod +x "$system.new/usr/sbin/policy-rc.d"
     mv "$system.new" "$system"
 }
 
-# mount_system FOLDER: makes it ready for chroot.
+# mount_system FOLDER: sets up the mounts and name resolution that the chroot needs.
 mount_system() {
-    mount --bind "$1" "$1" # some programs want / to be a mount
+    mount --bind "$1" "$1" # some programs require / to be a mount point
     mount -t proc proc "$1/proc"
     mount --rbind /dev "$1/dev"
     cp -L /etc/resolv.conf /etc/hosts "$1/etc/"

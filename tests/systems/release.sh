@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Tries the files of ./release.sh in a bare Debian without Qt, as a user without root: the archive, then the package.
+# Tests the archive and then the package from ./release.sh in a minimal Debian without Qt, as an unprivileged user.
 #
 #   tests/systems/release.sh RELEASE [FOLDER]
 #
 #   RELEASE    bookworm, trixie, sid...
-#   FOLDER     where the files are; by default build/dist
+#   FOLDER     contains the release files; by default build/dist
 #
-# Each has to play exercise 2, write a report, open its window, and open a class that serves the page. The display is an
-# Xvfb of this machine. Pictures of the window stay in build/systems: look at them. Runs as root.
+# Each must run exercise 2, write a report, open its window, and open a class that serves the web build. The display is
+# an Xvfb on the host. Screenshots are saved in build/systems for you to review. Run this script as root.
 set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -28,10 +28,10 @@ as_user() {
         LANG=C.UTF-8 PATH=/usr/bin:/bin DISPLAY="${DISPLAY:-}" "$@"
 }
 
-# try NAME PROGRAM
-try() {
+# smoke_test NAME PROGRAM
+smoke_test() {
     local name=$1 halab=$2 window page
-    read -r DISPLAY < <(Xvfb -displayfd 1 -screen 0 1440x900x24 2>/dev/null) # ends with this script's namespace
+    read -r DISPLAY < <(Xvfb -displayfd 1 -screen 0 1440x900x24 2>/dev/null) # exits with this script's PID namespace
     export DISPLAY=:$DISPLAY
     as_user "$halab" --version
     as_user "$halab" run lose-one-prometheus --timing classroom --solve --record "$name.halab" | tail -n 2
@@ -59,8 +59,8 @@ install -d -o 1000 -g 1000 "$system/home/user"
 cp "$files"/halab_*.deb "$files"/halab-*-linux-*.tar.gz "$system/home/user"
 
 as_user sh -c 'tar -xf halab-*-linux-*.tar.gz && ln -s halab-*/bin/halab .'
-in_own_network try archive ./halab
+in_own_network smoke_test archive ./halab
 
 chroot "$system" sh -c 'apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq /home/user/*.deb' >/dev/null
 as_user sh -c 'rm -rf halab halab-* .config .local'
-in_own_network try package halab
+in_own_network smoke_test package halab

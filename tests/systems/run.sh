@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# The README's commands on another Debian release that has only git and apt, with their times:
+# Runs and times the README's commands in a chroot of another Debian release that has only git and apt.
 #
 #   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--fresh] [--folder=FOLDER] [TEST.SH ARGUMENT...]
 #
 #   RELEASE    bookworm, trixie, sid...
 #   --run      only `./run.sh --headless`; --test: only `./test.sh`; both if none is given
-#   --compile  only reads the product's sources, with that release's compiler and libraries: some minutes
-#   --web      only the page for browsers: web/build.sh, whose build/web/{page,bin} are then here, too
-#   --quick    with --web: as `web/build.sh --quick`
-#   --fresh    in a new system; otherwise the one of the last time serves again, with its packages and its build
-#   --folder   where systems and their compiler caches stay; by default below $TMPDIR or /var/tmp
+#   --compile  only checks the product's sources with that release's compiler and libraries; takes a few minutes
+#   --web      only runs web/build.sh, and copies build/web/{page,bin} back to this source tree
+#   --quick    with --web: runs `web/build.sh --quick`
+#   --fresh    creates a new chroot instead of reusing the last one with its packages and build
+#   --folder   where chroots and compiler caches are kept; by default under $TMPDIR or /var/tmp
 #
-# Takes the files as they are, committed or not. Runs as root, also in a container without systemd. The new system gets its
-# packages from where this machine does. With CI=true warnings are errors.
+# Uses the working tree, including uncommitted changes. Run it as root; it also works in a container without systemd.
+# The chroot uses the host's package mirror. With CI=true, warnings are errors.
 set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -49,17 +49,17 @@ folder=$(cd "$folder/$release" && pwd)
 [ -O "$folder" ] || { echo "$folder belongs to somebody else." >&2; exit 1; }
 system=$folder/system
 
-# timed NAME COMMAND...: ends the script when the command fails.
+# timed NAME COMMAND...: runs COMMAND and records its duration. A failure ends the script.
 timed() {
-    local name=$1 from=$SECONDS code took
+    local name=$1 started=$SECONDS code elapsed
     shift
     echo "== $release: $name"
     set +e
     (set -e && "$@")
     code=$?
     set -e
-    took=$((SECONDS - from))
-    summary+=("$(printf '%-30s %3d min %02d s  %s' "$name" $((took / 60)) $((took % 60)) \
+    elapsed=$((SECONDS - started))
+    summary+=("$(printf '%-30s %3d min %02d s  %s' "$name" $((elapsed / 60)) $((elapsed % 60)) \
         "$([ $code -eq 0 ] && echo passed || echo "FAILED ($code)")")")
     return $code
 }
@@ -74,33 +74,33 @@ mkdir -p "$system/root/halab" "$system/root/.cache/ccache"
 mount_system "$system"
 mount --bind "$folder/ccache" "$system/root/.cache/ccache"
 
-inside=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
+in_chroot=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"}
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1) # huge pages speed up the compilers
 
-# By their contents, so that the build of the last time only renews what has changed.
+# Compare by checksum, so that an incremental build recompiles only the files that changed.
 rsync --recursive --links --perms --checksum --delete --exclude=/build --exclude=/data --exclude=/.cache \
     "$project/" "$system/root/halab/"
 
-# Without making anything. In the pieces of a release, which no test builds: other files meet in them than in ours.
+# Compiles with -fsyntax-only. Uses the release preset, whose unity batches combine other files than the test build's.
 compile() {
-    # shellcheck disable=SC2016 # for the shell inside
-    "${inside[@]}" bash -euo pipefail -c '
+    # shellcheck disable=SC2016 # expanded by the shell in the chroot
+    "${in_chroot[@]}" bash -euo pipefail -c '
         source cmake/setup.sh
         install_packages "${build_packages[@]}"
         rm -rf build/compile
-        # cmake 3.31 was seen to wait for a child that had ended
+        # cmake 3.31 was seen to hang waiting for a child process that had already exited
         UV_USE_IO_URING=0 cmake --preset release -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
             -D CMAKE_AR=/bin/true -D CMAKE_RANLIB=/bin/true >/dev/null
         cd build/compile
-        pieces=$(ninja -t targets all | sed -n "s/^\(\(app\|engine\)\/.*\.o\): .*/\1/p")
-        ninja --quiet -k 0 $pieces'
+        objects=$(ninja -t targets all | sed -n "s/^\(\(app\|engine\)\/.*\.o\): .*/\1/p")
+        ninja --quiet -k 0 $objects'
 }
 
 build_page() {
     local qt=${HALAB_QT_WASM:+/root/qt-wasm}
     [ -z "$qt" ] || rsync --archive --delete "$HALAB_QT_WASM/" "$system$qt"
-    "${inside[@]}" env HALAB_SYSTEMS_INSIDE=1 HALAB_QT_WASM="$qt" web/build.sh ${quick:+"$quick"}
+    "${in_chroot[@]}" env HALAB_SYSTEMS_INSIDE=1 HALAB_QT_WASM="$qt" web/build.sh ${quick:+"$quick"}
 }
 
 if [[ $parts = *--compile* ]]; then
@@ -110,13 +110,13 @@ if [[ $parts = *--web* ]]; then
     timed "web/build.sh" build_page
     mkdir -p "$project/build/web"
     rm -f "$project"/build/web/page/{halab.*,qtloader.js} # their names change with their content
-    "${inside[@]}" tar -c -C build/web page bin | tar -x --no-same-owner -C "$project/build/web"
+    "${in_chroot[@]}" tar -c -C build/web page bin | tar -x --no-same-owner -C "$project/build/web"
     chown -R --reference="$project" "$project/build/web"
 fi
 if [[ ${parts:---run} = *--run* ]]; then
-    timed "./run.sh --headless" "${inside[@]}" ./run.sh --headless
+    timed "./run.sh --headless" "${in_chroot[@]}" ./run.sh --headless
 fi
-if [[ ${parts:---test} = *--test* ]]; then # packages come from the network; the tests need none and get one where only loopback is
-    timed "./test.sh: packages, build" "${inside[@]}" ./test.sh -N "$@"
-    timed "./test.sh: tests" "$project/tests/support/own_network.sh" "${inside[@]}" ./test.sh "$@"
+if [[ ${parts:---test} = *--test* ]]; then # installing packages needs the network; the tests run with loopback only
+    timed "./test.sh: packages, build" "${in_chroot[@]}" ./test.sh -N "$@"
+    timed "./test.sh: tests" "$project/tests/support/own_network.sh" "${in_chroot[@]}" ./test.sh "$@"
 fi
