@@ -1,6 +1,6 @@
 // The program: `halab [LAB]` and `halab FILE…` open the window, `halab SUBCOMMAND …` works on the command line.
 
-#include "cli/asking.h"
+#include "cli/server_query.h"
 #include "cli/commands.h"
 #include "cli/draw.h"
 #include "cli/lab_play.h"

@@ -3,7 +3,7 @@
 
 #include "common/terminal.h"
 #include "gui/learn/report/write_reports.h"
-#include "gui/views/topology/picture_file.h"
+#include "gui/views/topology/topology_export.h"
 #include "gui/shell/run_window.h"
 
 int main(int argc, char** argv)

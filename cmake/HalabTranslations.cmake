@@ -31,8 +31,8 @@ endfunction()
 # The `translations` target updates all .ts files from the sources: it keeps existing translations, adds new strings as
 # unfinished and removes obsolete ones. The English file holds only plural forms.
 if(HALAB_LUPDATE)
-    # All of app/ and engine/. lupdate follows includes into the folders that it is given. If it found base/words.h that way,
-    # it would put the engine's texts into the context "halab::Words", and the program asks for "Words". So engine/base is
+    # All of app/ and engine/. lupdate follows includes into the folders that it is given. If it found base/i18n.h that way,
+    # it would put the engine's texts into the context "halab::I18n", and the program asks for "I18n". So engine/base is
     # given file by file.
     file(GLOB engine RELATIVE ${CMAKE_SOURCE_DIR} CONFIGURE_DEPENDS
         ${CMAKE_SOURCE_DIR}/engine/* ${CMAKE_SOURCE_DIR}/engine/base/*)

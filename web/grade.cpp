@@ -2,8 +2,8 @@
 // those of the desktop build.
 
 #include "cli/commands.h"
-#include "common/own_labs.h"
 #include "common/terminal.h"
+#include "common/user_labs.h"
 
 int main(int argc, char** argv)
 {

@@ -2,7 +2,7 @@
 // actions.
 
 #include "gui/views/accessibility/page_actions.h"
-#include "gui/views/accessibility/page_news.h"
+#include "gui/views/accessibility/screen_reader_bridge.h"
 
 #include <QJsonDocument>
 

@@ -2,8 +2,8 @@
 
 // halab check http://…: queries running servers and checks their configuration and state.
 
-#include "cli/asking.h"
 #include "cli/check_output.h"
+#include "cli/server_query.h"
 
 #include <string>
 #include <vector>

@@ -3,11 +3,11 @@
 #include "base/flags.h"
 #include "base/text.h"
 #include "check/formats.h"
-#include "cli/asking.h"
 #include "cli/check_output.h"
 #include "cli/commands.h"
 #include "cli/drill_output.h"
 #include "cli/lab_play.h"
+#include "cli/server_query.h"
 #include "common/data_folder.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
@@ -15,7 +15,7 @@
 #include "host/branches.h"
 #include "host/world.h"
 #include "lab/live/drill_recording.h"
-#include "running/twin.h"
+#include "running/cluster_copy.h"
 
 #include <QDir>
 

@@ -1,8 +1,8 @@
 #include "cli/drill_output.h"
 
+#include "base/display_escape.h"
 #include "base/json.h"
 #include "base/text.h"
-#include "base/visible.h"
 #include "check/formats.h"
 #include "cli/lab_play.h"
 #include "explain/cause_catalog.h"

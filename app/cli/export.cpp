@@ -1,9 +1,9 @@
 // halab export LAB|FOLDER: writes a lab or an existing deployment as files for real servers.
 
-#include "analysis/cluster/pictured_export.h"
+#include "analysis/cluster/export_with_diagram.h"
 #include "analysis/cluster/server_node.h"
 #include "analysis/lab_folder.h"
-#include "analysis/trial/tried_export.h"
+#include "analysis/trial/export_trial.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"

@@ -13,7 +13,7 @@
 #include "host/disk.h"
 #include "lab/checks/judge.h"
 #include "lab/loading/loader.h"
-#include "lab/recording/regrade.h"
+#include "lab/recording/regrader.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 #include "cli/lab_console.h"
 
 #include "analysis/cluster/cluster.h"
-#include "analysis/cluster/pictured_export.h"
+#include "analysis/cluster/export_with_diagram.h"
 #include "analysis/running_lab.h"
-#include "analysis/trial/tried_export.h"
+#include "analysis/trial/export_trial.h"
 #include "base/durations.h"
 #include "base/text.h"
 #include "cli/node_files.h"

@@ -3,8 +3,8 @@
 // The command interpreter of `halab run`. Executes typed or scripted commands: faults, alerts, waits, answers and
 // hints. In the simulated world, lab time advances only while a command is running.
 
-#include "cli/typed_lines.h"
-#include "lab/pilot/pilot.h"
+#include "cli/command_reader.h"
+#include "lab/pilot/lesson_controller.h"
 
 #include <string>
 #include <utility>

@@ -1,11 +1,11 @@
 // halab labs: lists the available labs. Also provides shell completion for lab names.
 
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "cli/commands.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
-#include "common/own_labs.h"
 #include "common/terminal.h"
+#include "common/user_labs.h"
 #include "host/disk.h"
 #include "host/world.h"
 #include "lab/loading/course.h"

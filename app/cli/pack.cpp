@@ -1,15 +1,15 @@
 // halab pack: writes the web build with a chosen list of exercises, as a folder for a web server or as a SCORM package.
 
+#include "base/display_escape.h"
 #include "base/flags.h"
-#include "base/visible.h"
-#include "cli/advice.h"
 #include "cli/commands.h"
+#include "cli/lint.h"
 #include "common/course_pack.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
-#include "common/own_labs.h"
 #include "common/terminal.h"
+#include "common/user_labs.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "redact/redactor.h"

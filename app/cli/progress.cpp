@@ -2,14 +2,14 @@
 
 #include "base/human_duration.h"
 #include "base/text.h"
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "exercise/code_blocks.h"
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
 #include "lab/runner/runner.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "common/terminal.h"
 #include "redact/messages.h"
 

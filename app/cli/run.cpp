@@ -1,13 +1,13 @@
 // halab run LAB: plays a lab on the command line.
 
 #include "base/flags.h"
-#include "base/words.h"
-#include "cli/asking.h"
+#include "base/i18n.h"
 #include "cli/commands.h"
 #include "cli/lab_console.h"
 #include "cli/lab_play.h"
 #include "cli/progress.h"
-#include "cli/tell_link.h"
+#include "cli/server_query.h"
+#include "cli/verify_link.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
@@ -17,7 +17,7 @@
 #include "common/recording_file.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
-#include "lab/recording/go_on.h"
+#include "lab/recording/resume_recording.h"
 
 #include <QDir>
 #include <QFile>

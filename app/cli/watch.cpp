@@ -1,14 +1,13 @@
 // halab watch ADDRESS…: prints the state of a running cluster and then its events. Sends only read requests.
 
-#include "running/watch.h"
-
 #include "base/flags.h"
 #include "cli/commands.h"
-#include "common/look_at_cluster.h"
+#include "common/observe_cluster.h"
 #include "common/terminal.h"
 #include "explain/report.h"
 #include "host/world.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
+#include "running/watch_loop.h"
 #include "running/watch_text.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 #include "common/alert_labels.h"
 
 #include "alertmanager/config/matcher_utf8.h"
+#include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "base/words.h"
 
 namespace halab::app {
 

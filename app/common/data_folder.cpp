@@ -1,7 +1,7 @@
 #include "common/data_folder.h"
 
 #include "base/unzip.h"
-#include "common/own_labs.h"
+#include "common/user_labs.h"
 #include "common/zipped_lab.h"
 
 #include <QDir>

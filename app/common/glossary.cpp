@@ -1,6 +1,6 @@
 #include "common/glossary.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "base/yaml.h"
 #include "resources/glossary.yaml.h"
 

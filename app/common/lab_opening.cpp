@@ -1,13 +1,13 @@
 #include "common/lab_opening.h"
 
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "common/data_folder.h"
 #include "common/open_cluster.h"
-#include "common/own_labs.h"
 #include "common/terminal.h"
+#include "common/user_labs.h"
 #include "host/world.h"
+#include "lab/loading/lab_footprint.h"
 #include "lab/loading/loader.h"
-#include "lab/loading/opening.h"
 
 #include <QFileInfo>
 

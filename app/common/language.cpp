@@ -1,6 +1,6 @@
 #include "common/language.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
-#include "common/own_labs.h"
+#include "common/user_labs.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 

@@ -1,6 +1,6 @@
 #include "common/terminal.h"
 
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "redact/messages.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 // All terminal output goes through these functions: results of subcommands, errors and help pages.
 //
 // External text (alert names, responses of receivers, lab titles) is untrusted. Control characters are escaped with
-// base/visible.h, and an embedded newline cannot forge an output line. Write errors are tracked, because a program
-// whose output was lost has not succeeded.
+// base/display_escape.h, and an embedded newline cannot forge an output line. Write errors are tracked, because a
+// program whose output was lost has not succeeded.
 
 #include <string>
 #include <string_view>

@@ -1,8 +1,8 @@
 #include "common/zipped_lab.h"
 
 #include "base/hash.h"
+#include "base/i18n.h"
 #include "base/unzip.h"
-#include "base/words.h"
 #include "host/world.h"
 
 #include <QDir>

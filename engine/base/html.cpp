@@ -1,6 +1,6 @@
 #include "base/html.h"
 
-#include "base/visible.h"
+#include "base/display_escape.h"
 
 namespace halab {
 

@@ -9,7 +9,7 @@ namespace halab {
 std::string escapeHtml(std::string_view text);
 
 /// Text fit for an attribute or an element of XML 1.0: new lines survive in both, and what XML cannot hold is spelled
-/// out as on a screen (base/visible.h).
+/// out as on a screen (base/display_escape.h).
 std::string escapeXml(std::string_view text);
 
 } // namespace halab

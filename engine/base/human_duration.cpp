@@ -1,6 +1,6 @@
 #include "base/human_duration.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <cmath>
 

@@ -3,8 +3,8 @@
 #include "base/ascii.h"
 #include "base/compression.h"
 #include "base/hash.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -2,10 +2,10 @@
 
 #include "base/ascii.h"
 #include "base/durations.h"
+#include "base/i18n.h"
 #include "base/regex.h"
-#include "base/words.h"
 #include "check/expressions.h"
-#include "check/families.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

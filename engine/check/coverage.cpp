@@ -1,9 +1,9 @@
 #include "check/coverage.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "check/loaders.h"
-#include "check/needs.h"
 #include "check/releases.h"
+#include "check/rule_requirements.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

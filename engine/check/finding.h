@@ -4,7 +4,7 @@
 
 #include "base/edit/text_edit.h"
 #include "deploy/gaps.h"
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 
 #include <optional>
 #include <string>

@@ -1,9 +1,9 @@
 #include "check/formats.h"
 
+#include "base/display_escape.h"
 #include "base/html.h"
 #include "base/json.h"
 #include "base/url.h"
-#include "base/visible.h"
 
 #include <algorithm>
 #include <map>

@@ -1,8 +1,8 @@
 // Infers which servers are replicas of each other, for DeploymentView.
 
 #include "base/ascii.h"
+#include "check/deployment_view.h"
 #include "check/server_facts.h"
-#include "check/view.h"
 
 #include <algorithm>
 #include <array>

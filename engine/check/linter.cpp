@@ -1,7 +1,7 @@
 #include "check/linter.h"
 
-#include "check/families.h"
-#include "check/needs.h"
+#include "check/rule_declarations.h"
+#include "check/rule_requirements.h"
 #include "deploy/secrets.h"
 #include "redact/messages.h"
 

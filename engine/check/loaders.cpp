@@ -8,8 +8,8 @@
 #include "check/server_facts.h"
 #include "prometheus/agent.h"
 #include "prometheus/config/config.h"
-#include "prometheus/config/passing_over.h"
 #include "prometheus/config/rule_file.h"
+#include "prometheus/config/skip_unsupported.h"
 
 #include <algorithm>
 #include <charconv>

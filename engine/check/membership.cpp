@@ -1,8 +1,8 @@
 // Lint rules for how Alertmanager cluster members identify themselves: advertised address, cluster label and peer name.
 
-#include "base/words.h"
-#include "check/families.h"
-#include "check/outside.h"
+#include "base/i18n.h"
+#include "check/external_gossip.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 // monitored by another one.
 
 #include "base/durations.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "check/expressions.h"
-#include "check/families.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "promql/engine.h"

@@ -1,8 +1,8 @@
 // Lint rules for single points of failure: lone servers, shared machines, nodes and zones, and disruption budgets.
 
 #include "base/ascii.h"
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // Lint rules for notifications that reach nobody.
 
 #include "base/ascii.h"
+#include "base/i18n.h"
 #include "base/url.h"
-#include "base/words.h"
-#include "check/families.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // Lint rules for flags, files and API versions that the deployed release rejects, so that a server does not start or
 // alerts are lost.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
 #include "check/releases.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
 

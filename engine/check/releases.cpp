@@ -3,7 +3,7 @@
 #include "alertmanager/config/schema.h"
 #include "alertmanager/options.h"
 #include "base/flags.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "check/server_facts.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"

@@ -1,8 +1,8 @@
 // Lint rules for replica labels. Prometheus replicas need an external label that distinguishes them, and their alerts
 // must not carry it.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 // DeploymentView, and report nothing if a fact is unknown. rule_requirements.cpp lists the facts that each rule depends
 // on.
 
+#include "check/deployment_view.h"
 #include "check/finding.h"
-#include "check/view.h"
 
 #include <span>
 #include <string>

@@ -1,7 +1,7 @@
-#include "base/words.h"
-#include "check/families.h"
-#include "check/further_rules.h"
+#include "base/i18n.h"
+#include "check/extra_rules.h"
 #include "check/rule.h"
+#include "check/rule_declarations.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // The lint rule for Prometheus servers and Alertmanagers that are scraped at the wrong path.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
 

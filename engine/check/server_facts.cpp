@@ -1,8 +1,8 @@
 #include "check/server_facts.h"
 
 #include "base/durations.h"
+#include "base/i18n.h"
 #include "base/url.h"
-#include "base/words.h"
 #include "host/address.h"
 
 #include <algorithm>

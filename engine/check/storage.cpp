@@ -1,8 +1,8 @@
 // Lint rules for data directories, volumes, mounts and WAL replay.
 
 #include "base/durations.h"
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
 

@@ -1,8 +1,8 @@
 // Lint rules for the environment of the servers: the operator's namespace matchers, ignored Helm values and exposed
 // admin endpoints.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

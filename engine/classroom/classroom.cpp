@@ -2,7 +2,7 @@
 
 #include "base/hash.h"
 #include "base/html.h"
-#include "classroom/own_page.h"
+#include "classroom/origin_check.h"
 #include "classroom/plain_page.h"
 
 namespace halab::classroom {

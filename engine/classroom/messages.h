@@ -4,7 +4,7 @@
 // progress, points and answers. The parsers limit all sizes, and texts are always treated as plain text.
 
 #include "base/result.h"
-#include "classroom/picture.h"
+#include "classroom/lab_preview.h"
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "classroom/roster.h"
 
-#include "classroom/kept_class.h"
+#include "classroom/saved_class.h"
 
 #include <algorithm>
 #include <utility>

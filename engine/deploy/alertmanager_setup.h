@@ -5,7 +5,7 @@
 #include "alertmanager/defaults.h"
 #include "alertmanager/traits.h"
 #include "base/time.h"
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 #include "model/matcher.h"
 
 #include <map>

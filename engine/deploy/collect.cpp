@@ -1,9 +1,9 @@
 // Collects the user's files that may describe a deployment, from files, folders and ZIP archives.
 
 #include "base/ascii.h"
+#include "base/i18n.h"
 #include "base/letters.h"
 #include "base/unzip.h"
-#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
 

@@ -8,8 +8,8 @@
 
 #include "deploy/alertmanager_setup.h"
 #include "deploy/gaps.h"
-#include "deploy/place.h"
 #include "deploy/prometheus_setup.h"
+#include "deploy/source_value.h"
 
 #include <cstdint>
 #include <map>

@@ -4,7 +4,7 @@
 // record them. `halab check` lists them last and bases no error on them, and an imported cluster shows them as its
 // differences.
 
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 
 #include <string>
 #include <string_view>

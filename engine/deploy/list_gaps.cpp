@@ -1,6 +1,6 @@
 // Lists the gaps of a deployment: those that readers recorded, and those implied by unknown values in the model.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/deployment.h"
 #include "deploy/gaps.h"
 #include "redact/messages.h"

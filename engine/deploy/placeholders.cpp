@@ -1,7 +1,7 @@
 #include "deploy/placeholders.h"
 
+#include "base/i18n.h"
 #include "base/regex.h"
-#include "base/words.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // one accepts the settings of any release, because it reads users' files.
 
 #include "base/time.h"
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 #include "prometheus/relabel/relabel.h"
 
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "deploy/setups.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"

@@ -1,6 +1,6 @@
 // Records gaps for input files that could not be read, or that contain placeholders.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/folders.h"

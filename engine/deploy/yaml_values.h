@@ -4,7 +4,7 @@
 // because the file is meant for another program that may accept more than we do.
 
 #include "base/time.h"
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 
 #include <map>
 #include <optional>

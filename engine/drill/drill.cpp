@@ -1,13 +1,13 @@
 #include "drill/drill.h"
 
+#include "base/i18n.h"
 #include "base/ranges.h"
-#include "base/words.h"
-#include "drill/damage.h"
+#include "drill/failure_effects.h"
 #include "drill/findings.h"
 #include "drill/plan.h"
-#include "drill/player.h"
+#include "drill/run_simulator.h"
 #include "drill/story.h"
-#include "drill/words.h"
+#include "drill/texts.h"
 #include "host/branches.h"
 
 #include <algorithm>

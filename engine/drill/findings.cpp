@@ -1,6 +1,6 @@
 #include "drill/findings.h"
 
-#include "drill/damage.h"
+#include "drill/failure_effects.h"
 #include "drill/story.h"
 
 #include <algorithm>

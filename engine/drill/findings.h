@@ -5,7 +5,7 @@
 // Violations share a cause if the same exemption applies to them, if the baseline run shows them too, or if failures of
 // the same kind of server affect the same alerts at the same receivers.
 
-#include "drill/judges.h"
+#include "drill/promise_evaluator.h"
 #include "drill/report.h"
 
 #include <optional>

@@ -1,11 +1,11 @@
 #include "drill/plan.h"
 
+#include "base/i18n.h"
 #include "base/ranges.h"
-#include "base/words.h"
 #include "cluster/nodes/wiring.h"
-#include "drill/cues.h"
-#include "drill/damage.h"
-#include "drill/words.h"
+#include "drill/failure_effects.h"
+#include "drill/scheduled_actions.h"
+#include "drill/texts.h"
 
 #include <algorithm>
 

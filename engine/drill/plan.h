@@ -2,7 +2,7 @@
 
 // Plans a drill: selects the failures to inject and their start times.
 
-#include "drill/judges.h"
+#include "drill/promise_evaluator.h"
 #include "drill/report.h"
 
 #include <vector>

@@ -1,10 +1,10 @@
 #include "drill/scenario.h"
 
+#include "base/i18n.h"
 #include "base/ranges.h"
-#include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "drill/test_files.h"
-#include "drill/words.h"
+#include "drill/texts.h"
 #include "host/world.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #include "drill/story.h"
 
 #include "base/human_duration.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
-#include "drill/cues.h"
-#include "drill/words.h"
+#include "drill/scheduled_actions.h"
+#include "drill/texts.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 // Generates the texts of a drill report: table cells, findings with their stories, and the summary.
 
-#include "drill/judges.h"
+#include "drill/promise_evaluator.h"
 #include "drill/report.h"
 
 namespace halab::lab::drill {

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "base/yaml.h"
 #include "drill/scenario.h"
-#include "drill/words.h"
+#include "drill/texts.h"
 
 #include <algorithm>
 #include <functional>

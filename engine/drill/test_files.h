@@ -2,7 +2,7 @@
 
 // Writes the test alerts of a drill into the files of its nodes.
 
-#include "drill/ways.h"
+#include "drill/alert_paths.h"
 
 #include <optional>
 #include <string>

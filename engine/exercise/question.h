@@ -2,7 +2,7 @@
 
 // The definition of a quiz or prediction question in an exercise.
 
-#include "exercise/choice_place.h"
+#include "exercise/choice_location.h"
 
 #include <map>
 #include <string>

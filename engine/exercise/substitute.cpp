@@ -1,6 +1,6 @@
 #include "exercise/substitute.h"
 
-#include "base/edit/edited_yaml.h"
+#include "base/edit/yaml_editor.h"
 #include "base/letters.h"
 #include "base/text.h"
 #include "base/yaml.h"

@@ -1,9 +1,9 @@
 #include "explain/attempts.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
+#include "explain/formatting.h"
 #include "explain/interrupted.h"
-#include "explain/words.h"
 
 #include <algorithm>
 #include <iterator>

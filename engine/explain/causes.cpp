@@ -1,9 +1,9 @@
 #include "explain/causes.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
-#include "explain/rulings.h"
-#include "explain/words.h"
+#include "base/i18n.h"
+#include "explain/diagnoses.h"
+#include "explain/formatting.h"
 
 #include <algorithm>
 #include <array>

@@ -3,10 +3,10 @@
 // Diagnoses why a notification was repeated, by testing the known causes in order. To add a cause, extend a table in
 // causes.cpp.
 
-#include "explain/cluster.h"
+#include "explain/cluster_history.h"
+#include "explain/cluster_timeline.h"
 #include "explain/group_history.h"
-#include "explain/record.h"
-#include "explain/reports.h"
+#include "explain/received_alerts.h"
 
 #include <cstddef>
 #include <optional>

@@ -3,7 +3,7 @@
 // Parses the notification log entries that Alertmanager prints in its "gossiping new entry" log lines.
 
 #include "base/json.h"
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 #include <optional>
 #include <string_view>

@@ -3,7 +3,7 @@
 // Infers the groups of failed notifications. Logs omit the group of a failed attempt up to Alertmanager 0.27, and of
 // the final failure up to 0.28. The receiver's routes, other outcomes and flush times usually identify it.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 namespace halab::explain {
 

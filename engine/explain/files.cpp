@@ -1,11 +1,11 @@
 #include "explain/files.h"
 
+#include "base/i18n.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "explain/file_names.h"
-#include "explain/file_runs.h"
-#include "explain/log_facts.h"
+#include "explain/history_event_parser.h"
+#include "explain/log_segmenter.h"
 #include "explain/snapshots.h"
 #include "explain/unpack.h"
 

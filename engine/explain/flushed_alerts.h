@@ -3,7 +3,7 @@
 // Infers which alerts a flush contained, since its trace event only counts them. A received alert belongs to the groups
 // whose labels it has.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 #include "host/trace.h"
 
 #include <map>

@@ -2,7 +2,7 @@
 
 // Reconstructs the notifications that each receiver integration got for each group, across all Alertmanagers.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 #include <optional>
 #include <string>

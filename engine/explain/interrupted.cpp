@@ -1,9 +1,9 @@
 #include "explain/interrupted.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
-#include "explain/turns.h"
-#include "explain/words.h"
+#include "base/i18n.h"
+#include "explain/formatting.h"
+#include "explain/peer_wait.h"
 
 #include <algorithm>
 #include <chrono>

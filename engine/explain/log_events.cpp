@@ -1,7 +1,7 @@
 #include "explain/log_events.h"
 
 #include "explain/evidence.h"
-#include "host/reason_words.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

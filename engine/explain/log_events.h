@@ -3,7 +3,7 @@
 // Converts Alertmanager logs to the trace events that HA Lab's own nodes emit, so that the topology view, lanes and
 // checks also work for real servers. Used for watched clusters (running/) and labs with real programs (cluster/nodes/).
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 #include "host/trace.h"
 #include "model/labels.h"
 

@@ -1,6 +1,6 @@
 #include "explain/notification_kind.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 namespace halab::explain {
 

@@ -2,7 +2,7 @@
 
 // Holds logs as packed events, and analyzes long logs in parts to limit memory use.
 
-#include "explain/packed_fact.h"
+#include "explain/packed_event.h"
 
 #include <cstddef>
 #include <deque>

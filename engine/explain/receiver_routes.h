@@ -3,7 +3,7 @@
 // Learns which receivers each route leads to, from events that name both a group and a receiver. A group belongs to one
 // route.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 #include <map>
 #include <set>

@@ -1,10 +1,10 @@
 #include "base/human_duration.h"
+#include "base/i18n.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "base/words.h"
-#include "explain/doubts.h"
+#include "explain/ambiguous_failures.h"
+#include "explain/formatting.h"
 #include "explain/report.h"
-#include "explain/words.h"
 
 #include <algorithm>
 #include <array>

@@ -2,10 +2,10 @@
 
 #include "base/text.h"
 #include "explain/colours.h"
+#include "explain/csv_reader.h"
 #include "explain/file_names.h"
-#include "explain/journal_fields.h"
-#include "explain/pieces.h"
-#include "explain/table.h"
+#include "explain/journald_reader.h"
+#include "explain/line_fragments.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "explain/sent_groups.h"
 
 #include "explain/receiver_routes.h"
-#include "explain/timetable.h"
+#include "explain/time_index.h"
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 // Infers the groups of sent and skipped notifications from their alerts, notification log entries and flush times. Logs
 // omit the group up to Alertmanager 0.27, and for muted alerts also in 0.28.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 namespace halab::explain {
 

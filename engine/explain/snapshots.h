@@ -3,7 +3,7 @@
 // Reads Alertmanager's nflog and silences snapshots into a ClusterHistory.
 
 #include "base/result.h"
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 
 #include <string>
 #include <string_view>

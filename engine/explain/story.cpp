@@ -1,12 +1,12 @@
 #include "explain/story.h"
 
+#include "explain/ambiguous_failures.h"
 #include "explain/attempts.h"
-#include "explain/doubts.h"
-#include "explain/links.h"
-#include "explain/matters.h"
-#include "explain/moments.h"
-#include "explain/rulings.h"
-#include "explain/silent.h"
+#include "explain/correlate.h"
+#include "explain/diagnoses.h"
+#include "explain/missing_notification.h"
+#include "explain/related_groups.h"
+#include "explain/timeline_builder.h"
 
 #include <algorithm>
 #include <chrono>

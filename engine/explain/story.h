@@ -4,8 +4,8 @@
 // Alertmanagers and the diagnosed causes. Groups that notify about the same alerts share one story.
 
 #include "explain/causes.h"
-#include "explain/notification_judge.h"
-#include "explain/troubles.h"
+#include "explain/logged_problems.h"
+#include "explain/notification_classifier.h"
 
 #include <cstddef>
 #include <map>

@@ -1,9 +1,9 @@
 #include "explain/trace.h"
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "explain/evidence.h"
 #include "explain/flushed_alerts.h"
-#include "host/reason_words.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

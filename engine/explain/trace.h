@@ -2,7 +2,7 @@
 
 // Builds and explains a ClusterHistory from a lab's trace.
 
-#include "explain/record.h"
+#include "explain/cluster_history.h"
 #include "explain/story.h"
 #include "host/trace.h"
 

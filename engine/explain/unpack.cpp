@@ -1,8 +1,8 @@
 #include "explain/unpack.h"
 
 #include "base/compression.h"
+#include "base/i18n.h"
 #include "base/utf8.h"
-#include "base/words.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 // Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
-#include "export/operators_words.h"
+#include "export/operator_translator.h"
 #include "export/reasons.h"
 #include "export/versions.h"
 #include "export/writers.h"

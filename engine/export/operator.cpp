@@ -1,6 +1,6 @@
 // Export target "operator": writes custom resources for prometheus-operator.
 
-#include "export/operators_words.h"
+#include "export/operator_translator.h"
 #include "export/reasons.h"
 #include "export/versions.h"
 #include "export/writers.h"

@@ -6,7 +6,7 @@
 #include "base/result.h"
 #include "base/time.h"
 #include "check/address_book.h"
-#include "deploy/edited_yaml.h"
+#include "deploy/yaml_editor.h"
 #include "export/target.h"
 #include "redact/redactor.h"
 

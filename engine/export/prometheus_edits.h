@@ -3,7 +3,7 @@
 // The edits that an export makes to a prometheus.yml so that its servers form a highly available pair.
 
 #include "base/result.h"
-#include "deploy/edited_yaml.h"
+#include "deploy/yaml_editor.h"
 #include "export/plan.h"
 
 #include <set>

@@ -1,7 +1,7 @@
 // Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
 
 #include "base/durations.h"
-#include "deploy/edited_yaml.h"
+#include "deploy/yaml_editor.h"
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "export/prometheus_edits.h"

@@ -2,7 +2,7 @@
 
 #include "base/durations.h"
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <array>
 

@@ -1,8 +1,8 @@
 // Writes an export's README.md: what the export contains, what it omits, and how to verify it.
 
+#include "base/display_escape.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
-#include "base/visible.h"
 #include "export/reasons.h"
 #include "export/versions.h"
 #include "export/writers.h"

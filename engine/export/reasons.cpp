@@ -1,6 +1,6 @@
 #include "export/reasons.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 
 // The explanations that the GUI shows for lines that an export adds or changes.
 
-#include "base/words.h"
-#include "deploy/line.h"
+#include "base/i18n.h"
+#include "deploy/annotated_line.h"
 
 #include <string_view>
 

@@ -1,7 +1,7 @@
 #include "export/target.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "check/linter.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"

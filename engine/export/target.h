@@ -5,8 +5,8 @@
 
 #include "base/result.h"
 #include "check/finding.h"
+#include "deploy/annotated_line.h"
 #include "deploy/deployment.h"
-#include "deploy/line.h"
 #include "export/promise.h"
 
 #include <optional>

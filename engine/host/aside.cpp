@@ -1,6 +1,6 @@
 #include "host/aside.h"
 
-#include "host/share_out.h"
+#include "host/parallel_for.h"
 
 #include <algorithm>
 #include <atomic>

@@ -118,7 +118,7 @@ public:
 
     /// Whether web pages from `place` (the host of their URL without its port; empty for a page that does not say) may
     /// talk to this host's servers. The originals answer every page; a lab's hosts answer those of this machine and of
-    /// the lab (http/page_guard.h).
+    /// the lab (http/cross_site_guard.h).
     virtual bool answersPagesOf(std::string_view /*place*/) const { return true; }
 };
 

@@ -4,7 +4,7 @@
 // start.
 
 #include "base/time.h"
-#include "kubernetes/field.h"
+#include "kubernetes/manifest_field.h"
 
 namespace halab::k8s {
 

@@ -2,7 +2,7 @@
 
 // Label selectors, which all other parts of the Kubernetes model use to choose pods, nodes and namespaces.
 
-#include "kubernetes/field.h"
+#include "kubernetes/manifest_field.h"
 
 #include <map>
 #include <string>

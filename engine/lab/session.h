@@ -10,7 +10,7 @@
 #include "host/world.h"
 #include "exercise/lab_command.h"
 #include "exercise/node_state.h"
-#include "exercise/redesign.h"
+#include "exercise/site_edit.h"
 #include "lab/saved_run.h"
 
 #include <functional>

@@ -15,7 +15,7 @@
 #include "prometheus/config/config.h"
 #include "prometheus/config/external_labels.h"
 #include "prometheus/config/load.h"
-#include "prometheus/config/passing_over.h"
+#include "prometheus/config/skip_unsupported.h"
 #include "prometheus/discovery/discovery.h"
 #include "prometheus/query_log.h"
 #include "prometheus/flags/release_flags.h"

@@ -1,6 +1,6 @@
 #include "prometheus/services.h"
 
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 namespace halab::prometheus {
 

@@ -7,7 +7,7 @@
 #include "host/http/client.h"
 #include "host/outbound/client.h"
 #include "model/labels.h"
-#include "prometheus/config/idle_config.h"
+#include "prometheus/config/ignored_config.h"
 #include "prometheus/flags/options.h"
 #include "promql/engine.h"
 #include "tsdb/head.h"

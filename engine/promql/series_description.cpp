@@ -3,7 +3,7 @@
 #include "base/gotext.h"
 #include "base/runes.h"
 #include "model/sample.h"
-#include "promql/native/store.h"
+#include "promql/native/histogram_store.h"
 
 #include <algorithm>
 #include <charconv>

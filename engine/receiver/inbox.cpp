@@ -3,7 +3,7 @@
 
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "model/labels.h"
 
 #include <set>

@@ -1,9 +1,9 @@
 #include "redact/redactor.h"
 
+#include "base/i18n.h"
 #include "base/letters.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "redact/patterns.h"
 #include "redact/yaml_redaction.h"
 

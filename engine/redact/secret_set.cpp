@@ -2,10 +2,10 @@
 
 #include "base/ascii.h"
 #include "base/base64.h"
+#include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "base/words.h"
 #include "redact/patterns.h"
 
 #include <algorithm>

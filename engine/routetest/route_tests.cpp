@@ -1,14 +1,14 @@
 #include "routetest/route_tests.h"
 
 #include "alertmanager/notify/templates.h"
+#include "base/display_escape.h"
 #include "base/file_path.h"
 #include "base/regex.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/visible.h"
 #include "prometheus/services.h"
 #include "redact/messages.h"
-#include "routetest/verdict.h"
+#include "routetest/case_checker.h"
 
 namespace halab::deploy::routetest {
 

@@ -2,8 +2,8 @@
 
 #include "base/file_path.h"
 #include "base/gotext.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "check/server_facts.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"

@@ -5,8 +5,8 @@
 // of it is only inferred (explain::inferredField).
 
 #include "host/trace.h"
+#include "running/server_name_resolver.h"
 #include "running/watched_server.h"
-#include "running/who.h"
 
 #include <map>
 #include <string>

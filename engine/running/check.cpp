@@ -1,6 +1,6 @@
 #include "running/check.h"
 
-#include "check/further_rules.h"
+#include "check/extra_rules.h"
 #include "check/linter.h"
 #include "running/as_deployment.h"
 #include "running/rules/live_rule.h"

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "prometheus/config/client_keys.h"
 #include "prometheus/config/key_reader.h"
-#include "running/asker.h"
+#include "running/cluster_api_client.h"
 
 namespace halab::running {
 

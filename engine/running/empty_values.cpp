@@ -1,7 +1,7 @@
 // Restores empty relabelling values. Before 3.14, /api/v1/status/config omits an empty `replacement` or `separator`,
 // and always shows the defaults (prometheus#18653). Loaded as a file, the missing keys would mean "$1" and ";".
 
-#include "base/edit/line.h"
+#include "base/edit/annotated_line.h"
 #include "base/yaml.h"
 #include "running/facts_reading.h"
 

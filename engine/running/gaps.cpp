@@ -1,8 +1,8 @@
 #include "running/gaps.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
-#include "running/signs.h"
+#include "running/connection_health.h"
 
 #include <algorithm>
 #include <array>
@@ -17,7 +17,7 @@ using deploy::ServerAspect, deploy::Gap;
 struct EndpointGap {
     const char* path;
     ServerAspect aspect;
-    const char* key; ///< The key by which rules look up the gap; see check/needs.cpp.
+    const char* key; ///< The key by which rules look up the gap; see check/rule_requirements.cpp.
     const char* text; ///< The message, in which %1 is the reason.
 };
 

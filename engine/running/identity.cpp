@@ -1,6 +1,6 @@
 #include "running/identity.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/programs.h"
 #include "running/facts_reading.h"
 

@@ -1,6 +1,6 @@
 #include "running/observation.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "check/server_facts.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "running/observer.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
+#include "running/connection_health.h"
 #include "running/discovery.h"
-#include "running/signs.h"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 // Polls a running cluster: identifies the server at each address, and requests its status endpoints.
 
-#include "running/asker.h"
+#include "running/cluster_api_client.h"
 #include "running/identity.h"
 #include "running/observation.h"
 

@@ -1,14 +1,14 @@
 #include "running/watch_text.h"
 
+#include "base/i18n.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "explain/evidence.h"
-#include "explain/words.h"
+#include "explain/formatting.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "running/watched_server.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "running/facts_reading.h"
 
 #include <algorithm>

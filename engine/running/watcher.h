@@ -5,9 +5,9 @@
 
 #include "exercise/snapshot.h"
 #include "running/changes.h"
-#include "running/log_book.h"
-#include "running/notified.h"
-#include "running/picture.h"
+#include "running/log_collector.h"
+#include "running/notification_tracker.h"
+#include "running/watch_snapshot_builder.h"
 
 #include <map>
 #include <string>

@@ -1,12 +1,12 @@
 #include "share/link_lab.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/design/lab_text.h"
-#include "drill/cues.h"
+#include "drill/scheduled_actions.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "lab/recording/go_on.h"
 #include "lab/recording/recorder.h"
+#include "lab/recording/resume_recording.h"
 
 #include <utility>
 

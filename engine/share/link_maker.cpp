@@ -1,7 +1,7 @@
 #include "share/link_maker.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "exercise/translation.h"
 #include "lab/journal/redaction.h"
 #include "share/link_lab.h"

@@ -1,8 +1,8 @@
 #include "share/link_player.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/steps.h"
-#include "lab/journal/repeat.h"
+#include "lab/journal/replay.h"
 #include "lab/runner/runner.h"
 #include "share/link_lab.h"
 

@@ -3,10 +3,10 @@
 #include "base/base64.h"
 #include "base/compression.h"
 #include "base/file_path.h"
+#include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "base/words.h"
 #include "lab/recording/fields.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #include "tsdb/head_impl.h"
-#include "tsdb/index/sorted_texts.h"
+#include "tsdb/index/sorted_strings.h"
 #include "tsdb/replicas.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Tests shifting the dates in API JSON for clients outside a lab, whose clock differs from the lab's.
 
-#include "alertmanager/api/askers_time.h"
+#include "alertmanager/api/client_time.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -3,7 +3,7 @@
 
 #include "alertmanager/api/models.h"
 #include "alertmanager/api/preflight.h"
-#include "alertmanager/notify/tls_words.h"
+#include "alertmanager/notify/tls_error_text.h"
 #include "support/registry.h"
 
 using namespace halab;

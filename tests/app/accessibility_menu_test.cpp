@@ -3,9 +3,9 @@
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
 #include "gui/kit/widgets/number_field.h"
+#include "gui/views/accessibility/announcement_builder.h"
 #include "gui/views/accessibility/announcer.h"
-#include "gui/views/accessibility/here.h"
-#include "gui/views/accessibility/teller.h"
+#include "gui/views/accessibility/context_help.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests the page on which users start their own cluster: from node counts, from files, or from the recent list.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "gui/kit/widgets/stepper.h"
 #include "gui/operate/cluster/build_card.h"
 #include "gui/operate/cluster/cluster_page.h"

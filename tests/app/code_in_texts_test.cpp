@@ -2,9 +2,9 @@
 // lines.
 
 #include "exercise/code_blocks.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/teach/present/moment.h"
+#include "gui/teach/present/lesson_moment.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

@@ -1,10 +1,10 @@
 // Tests the logic behind the configuration page, without a window: diffs, validation, completion and drafts.
 
-#include "gui/inspector/configuration/draft.h"
+#include "gui/inspector/configuration/closest_word.h"
 #include "gui/inspector/configuration/file_completions.h"
 #include "gui/inspector/configuration/findings.h"
-#include "gui/inspector/configuration/likely_word.h"
 #include "gui/inspector/configuration/line_difference.h"
+#include "gui/inspector/configuration/node_config_draft.h"
 #include "gui/inspector/configuration/typed_flag.h"
 #include "support/registry.h"
 

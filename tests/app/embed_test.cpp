@@ -3,12 +3,12 @@
 #include "app/clipped.h"
 #include "app/lab_window.h"
 #include "gui/kit/platform/frame.h"
-#include "gui/kit/widgets/tab_ends.h"
+#include "gui/kit/widgets/tab_chain.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/guide_panel.h"
-#include "gui/shell/links.h"
+#include "gui/shell/link_controller.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/run_head.h"
+#include "gui/workspace/panes/run_header_bar.h"
 #include "support/registry.h"
 
 #include <QMenuBar>

@@ -10,9 +10,9 @@
 #include "gui/operate/export/export_page.h"
 #include "gui/teach/classroom/seat_grid.h"
 #include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/stage.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "support/registry.h"
 

@@ -1,10 +1,10 @@
 // Tests the export page: its questions, the annotated file preview, and saving without overwriting other files.
 
 #include "app/lab_window.h"
+#include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
-#include "gui/operate/export/export_questions.h"
+#include "gui/operate/export/export_settings_form.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/reasoned_text.h"
 #include "support/registry.h"
 
 #include <QClipboard>

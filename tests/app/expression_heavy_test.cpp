@@ -2,7 +2,7 @@
 // On loopback: in the simulated world a query takes no time of the lab, and nothing can come in between.
 
 #include "app/expression_lab.h"
-#include "app/thread_watch.h"
+#include "app/thread_cpu_timer.h"
 #include "gui/inspector/query/answer_texts.h"
 #include "support/real_time.h"
 

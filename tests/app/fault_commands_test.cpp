@@ -2,7 +2,7 @@
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/shell/fault_menu.h"
-#include "lab/placed_pair.h"
+#include "lab/zoned_pair.h"
 #include "screenshots.h"
 #include "support/registry.h"
 #include "waiting.h"

@@ -9,7 +9,7 @@
 #include "gui/inspector/figures/spread_chart.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "support/registry.h"
 
 #include <QClipboard>

@@ -1,12 +1,12 @@
 // Tests the "Fire an alert" panel of a custom cluster, and its forecast of how the alert will be routed.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "gui/operate/cluster/alert_texts.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/operate/cluster/forecast.h"
-#include "gui/operate/cluster/mending.h"
+#include "gui/operate/cluster/node_changes.h"
 #include "support/registry.h"
 
 #include <QClipboard>

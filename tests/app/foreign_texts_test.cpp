@@ -1,13 +1,13 @@
 // Tests that untrusted text is displayed literally wherever the program shows text.
 
-#include "app/foreign_lab.h"
 #include "app/lab_window.h"
+#include "app/untrusted_lab.h"
 #include "cli/log_printer.h"
 #include "gui/inspector/query/answer_model.h"
 #include "gui/kit/widgets/card_widget.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/shell/opening_dialog.h"
+#include "gui/shell/lab_consent_dialog.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "receiver/inbox.h"

@@ -3,9 +3,9 @@
 
 #include "app/lab_window.h"
 #include "common/glossary.h"
+#include "gui/kit/widgets/glossary_links.h"
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/term_label.h"
-#include "gui/kit/widgets/term_marks.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/step_card.h"
 #include "gui/views/accessibility/glossary_view.h"

@@ -8,13 +8,13 @@
 #include "gui/kit/widgets/choice_button.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
+#include "gui/learn/guide/duration_breakdown_bar.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
 #include "gui/learn/guide/step_numbers.h"
 #include "gui/learn/guide/step_title.h"
-#include "gui/learn/guide/sum_bar.h"
 #include "support/registry.h"
 
 #include <QApplication>

@@ -4,12 +4,12 @@
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/exercise.h"
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/session/run_mark.h"
 #include "host/vocabulary.h"
-#include "lab/placed_pair.h"
 #include "lab/session.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
+#include "lab/zoned_pair.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // Tests that the table and chart stay responsive with large query results. Only the thread's CPU time is measured.
 
-#include "app/thread_watch.h"
+#include "app/thread_cpu_timer.h"
 #include "gui/inspector/query/answer_model.h"
 #include "gui/inspector/query/answer_table.h"
 #include "gui/inspector/query/query_answer.h"

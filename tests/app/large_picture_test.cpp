@@ -1,11 +1,11 @@
 // Tests TopologyView with clusters of every size: no overlaps, and working zoom, navigation and drag and drop.
 
 #include "app/lab_window.h"
-#include "app/made_cluster.h"
-#include "cluster/picture/ways.h"
-#include "gui/kit/widgets/touch.h"
+#include "app/synthetic_cluster.h"
+#include "cluster/picture/link_routing.h"
+#include "gui/kit/widgets/touch_gestures.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/picture_file.h"
+#include "gui/views/topology/topology_export.h"
 #include "gui/views/topology/topology_view.h"
 #include "support/registry.h"
 

@@ -5,10 +5,10 @@
 #include "app/lab_window.h"
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_question_view.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/question_view.h"
-#include "gui/teach/present/stage.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 

@@ -2,8 +2,8 @@
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/draft_lint.h"
 #include "gui/inspector/configuration/file_editor.h"
-#include "gui/inspector/configuration/linted.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"

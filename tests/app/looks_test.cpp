@@ -3,11 +3,11 @@
 
 #include "app/sample_snapshot.h"
 #include "app/waiting.h"
-#include "gui/inspector/panel/node_verbs.h"
+#include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "support/registry.h"

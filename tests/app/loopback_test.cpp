@@ -2,11 +2,11 @@
 // a step.
 
 #include "app/lab_window.h"
-#include "app/runs_said.h"
-#include "gui/teach/classroom/class_desk.h"
-#include "gui/teach/classroom/class_seat.h"
+#include "app/runs_page_helpers.h"
+#include "gui/teach/classroom/class_host.h"
+#include "gui/teach/classroom/student_session.h"
 #include "gui/workspace/panes/history_panel.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "support/real_time.h"
 
 #include <QClipboard>

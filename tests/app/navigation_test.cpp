@@ -1,8 +1,8 @@
 // Tests Back, Forward and reload in a browser tab: where they lead, and that no work is lost.
 
 #include "app/browser_tab.h"
-#include "app/foreign_lab.h"
-#include "app/own_cluster_files.h"
+#include "app/untrusted_lab.h"
+#include "app/user_config_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"

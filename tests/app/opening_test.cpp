@@ -2,7 +2,7 @@
 // only if the student agrees.
 
 #include "app/lab_window.h"
-#include "gui/shell/opening_dialog.h"
+#include "gui/shell/lab_consent_dialog.h"
 #include "support/registry.h"
 
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 // Tests a running custom cluster: adding and removing nodes, showing and repairing lint findings, and saving.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/operate/cluster/cluster_panel.h"

@@ -2,11 +2,11 @@
 
 #include "app/course_folder.h"
 #include "common/new_lab.h"
-#include "common/own_labs.h"
+#include "common/user_labs.h"
 #include "gui/learn/course/exercise_row.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/saved_runs.h"
-#include "gui/shell/opening_dialog.h"
+#include "gui/shell/lab_consent_dialog.h"
 #include "gui/teach/classroom/plan_dialog.h"
 #include "lab/loading/lab_bundle.h"
 #include "support/registry.h"

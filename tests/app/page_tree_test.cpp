@@ -9,7 +9,7 @@
 #include "gui/learn/guide/question_box.h"
 #include "gui/views/accessibility/announcer.h"
 #include "gui/views/accessibility/page_actions.h"
-#include "gui/views/accessibility/page_news.h"
+#include "gui/views/accessibility/screen_reader_bridge.h"
 #include "support/registry.h"
 
 #include <QDialog>

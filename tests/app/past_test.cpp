@@ -11,7 +11,7 @@
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/workspace/panes/history_panel.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -6,7 +6,7 @@
 #include "common/language.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
-#include "gui/kit/platform/dialog_room.h"
+#include "gui/kit/platform/dialog_geometry.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/shell/home_page.h"

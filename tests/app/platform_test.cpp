@@ -2,7 +2,7 @@
 
 #include "app/lab_window.h"
 #include "gui/kit/platform/browser_keys.h"
-#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/files.h"
 #include "support/registry.h"
 

@@ -5,12 +5,12 @@
 #include "app/sample_snapshot.h"
 #include "gui/teach/present/lesson.h"
 #include "gui/teach/present/lesson_notes.h"
+#include "gui/teach/present/node_comparison_view.h"
 #include "gui/teach/present/notes_view.h"
-#include "gui/teach/present/pair.h"
-#include "gui/teach/present/pair_view.h"
+#include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_content.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/stage.h"
 #include "support/registry.h"
 
 #include <QComboBox>

@@ -2,7 +2,7 @@
 // caused them has arrived.
 
 #include "app/sample_snapshot.h"
-#include "gui/session/presentation.h"
+#include "gui/session/presentation_queue.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests moving progress to another machine as a file. An import never makes a result worse.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "gui/inspector/expression/expression_history.h"
 #include "gui/learn/course/course_progress.h"
 #include "gui/learn/course/saved_runs.h"

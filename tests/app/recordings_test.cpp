@@ -8,7 +8,7 @@
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/topology/node_table.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "gui/workspace/recordings/recording_files.h"
 #include "gui/workspace/recordings/recording_page.h"

@@ -3,7 +3,7 @@
 // A scripted sample class for tests of the teacher's views.
 
 #include "app/lab_window.h"
-#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/class_page.h"
 
 #include <array>

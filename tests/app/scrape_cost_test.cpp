@@ -1,6 +1,6 @@
 // Tests the cost of redundant scraping, as aggregated from the trace's scrape events.
 
-#include "gui/inspector/figures/scrape_fold.h"
+#include "gui/inspector/figures/scrape_cost_tracker.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

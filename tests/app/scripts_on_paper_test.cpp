@@ -2,9 +2,9 @@
 // on Inter and DejaVu Sans, and use unassigned code points as characters that no font has.
 
 #include "app/lab_window.h"
-#include "gui/learn/report/boxes.h"
 #include "gui/learn/report/class_report.h"
-#include "gui/learn/report/paper.h"
+#include "gui/learn/report/glyph_warning.h"
+#include "gui/learn/report/print_style.h"
 #include "gui/teach/classroom/certificate_dialog.h"
 #include "gui/teach/classroom/join_dialog.h"
 #include "support/registry.h"

@@ -3,7 +3,7 @@
 #include "app/clipped.h"
 #include "app/lab_window.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/course/next_card.h"
+#include "gui/learn/course/next_exercise_card.h"
 #include "gui/operate/cluster/cluster_page.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Compares the theoretical model of gossip propagation with Alertmanager peers in the simulated world.
 
 #include "alertmanager/gossip/peer.h"
-#include "gui/inspector/figures/spread_theory.h"
+#include "gui/inspector/figures/spread_estimate.h"
 #include "host/world.h"
 #include "support/registry.h"
 

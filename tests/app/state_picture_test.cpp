@@ -5,7 +5,7 @@
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
 #include "gui/views/topology/state_history.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "support/registry.h"
 

@@ -6,7 +6,7 @@
 #include "app/screenshots.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/views/sequence/step_story.h"
+#include "gui/views/sequence/step_story_panel.h"
 #include "gui/views/sequence/step_story_view.h"
 #include "support/registry.h"
 

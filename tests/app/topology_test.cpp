@@ -1,6 +1,6 @@
 // The picture of the cluster: where nodes stand, how it is walked with keys, what travels.
 
-#include "cluster/picture/ways.h"
+#include "cluster/picture/link_routing.h"
 #include "gui/session/message_animator.h"
 #include "gui/views/topology/node_texts.h"
 #include "gui/views/topology/topology_view.h"

@@ -2,7 +2,7 @@
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/tab_strip.h"
-#include "gui/kit/widgets/touch.h"
+#include "gui/kit/widgets/touch_gestures.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_page.h"
 #include "gui/views/topology/topology_view.h"

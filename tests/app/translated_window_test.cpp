@@ -2,14 +2,14 @@
 // text without markers is not translatable, and a text wider than its widget is clipped.
 
 #include "app/course_folder.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "base/yaml.h"
 #include "common/language.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/stage.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "host/world.h"
 #include "lab/loading/translation_check.h"

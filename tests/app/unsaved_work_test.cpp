@@ -1,15 +1,15 @@
 // Tests that edits are not lost: the text on screen is what gets saved and exported, and leaving asks for confirmation.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/reasoned_text.h"
-#include "gui/shell/temporary_folder.h"
+#include "gui/shell/temporary_lab_folder.h"
 #include "support/registry.h"
 
 #include <QFileDialog>

@@ -2,7 +2,7 @@
 
 // Helpers that let GUI tests wait for a condition instead of a fixed time.
 
-#include "gui/kit/widgets/settled_layout.h"
+#include "gui/kit/widgets/layout_flush.h"
 
 #include <QCoreApplication>
 #include <QTest>

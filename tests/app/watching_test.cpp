@@ -14,7 +14,7 @@
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/history_panel.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "host/vocabulary.h"
 #include "support/real_time.h"

@@ -4,7 +4,7 @@
 #include "app/clipped.h"
 #include "app/lab_window.h"
 #include "gui/kit/widgets/tab_strip.h"
-#include "gui/shell/window_place.h"
+#include "gui/shell/window_geometry.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/edge_tab.h"
 #include "gui/workspace/panes/history_panel.h"

@@ -1,7 +1,7 @@
 // Tests the cluster folders generated from a user's files: the same files map to the same folder, and a folder that the
 // user has edited is not overwritten.
 
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "common/open_cluster.h"
 #include "support/registry.h"
 

@@ -2,14 +2,14 @@
 // to.
 
 #include "app/lab_window.h"
-#include "app/own_cluster_files.h"
+#include "app/user_config_folder.h"
 #include "base/zip.h"
 #include "common/data_folder.h"
 #include "gui/operate/cluster/cluster_page.h"
 #include "gui/operate/cluster/missing_files.h"
 #include "gui/operate/cluster/open_card.h"
 #include "gui/operate/cluster/recent_clusters.h"
-#include "gui/shell/opening_dialog.h"
+#include "gui/shell/lab_consent_dialog.h"
 #include "support/registry.h"
 
 #include <QDirIterator>

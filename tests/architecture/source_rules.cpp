@@ -1,6 +1,6 @@
 #include "architecture/source_rules.h"
 
-#include "architecture/rooms.h"
+#include "architecture/module_layers.h"
 
 #include <algorithm>
 #include <array>

@@ -31,7 +31,7 @@ const std::vector<RestrictedApi>& restrictedApis()
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
                 "mightBeRichText", "QStaticText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
-            {"app/gui/kit/widgets/markup.cpp", "app/gui/kit/widgets/shown_text.cpp"}, "markup.h"},
+            {"app/gui/kit/widgets/markup.cpp", "app/gui/kit/widgets/display_text.cpp"}, "markup.h"},
     };
     return apis;
 }

@@ -4,7 +4,7 @@
 // must use:
 //
 //   a terminal           app/common/terminal.h
-//   a widget, a tooltip  app/gui/kit/widgets/shown_text.h
+//   a widget, a tooltip  app/gui/kit/widgets/display_text.h
 //   a lab's markup       app/gui/kit/widgets/markup.h
 //   a node's web page    escapeHtml (engine/base/html.h); textContent in scripts
 //   a report             escapeXml (engine/base/html.h)

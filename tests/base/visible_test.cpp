@@ -1,6 +1,6 @@
+#include "base/display_escape.h"
 #include "base/html.h"
 #include "base/json.h"
-#include "base/visible.h"
 #include "support/registry.h"
 
 using namespace halab;

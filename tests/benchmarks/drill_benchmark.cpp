@@ -4,7 +4,7 @@
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "benchmarks/usage.h"
-#include "cluster/nodes/stage.h"
+#include "cluster/nodes/headless_cluster.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
 

@@ -9,7 +9,7 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_opener.h"
 #include "gui/shell/main_window.h"
-#include "lab/journal/repeat.h"
+#include "lab/journal/replay.h"
 #include "lab/runner/runner.h"
 
 #include <QApplication>

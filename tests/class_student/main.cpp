@@ -6,11 +6,11 @@
 // Commands on standard input: "points N" finishes the exercise with N points, and "lose" drops the connection and
 // rejoins. The program exits at the end of input.
 
-#include "classroom/attendance.h"
-#include "classroom/code.h"
+#include "classroom/class_client.h"
+#include "classroom/join_code.h"
 #include "host/random.h"
 #include "host/world.h"
-#include "support/host_line.h"
+#include "support/host_class_transport.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>

@@ -1,10 +1,10 @@
 // Tests a classroom over the simulated network, with up to thirty students who make random progress and lose their
 // connections.
 
-#include "classroom/attendance.h"
+#include "classroom/class_client.h"
 #include "classroom/classroom.h"
 #include "host/world.h"
-#include "support/host_line.h"
+#include "support/host_class_transport.h"
 #include "support/registry.h"
 
 #include <functional>

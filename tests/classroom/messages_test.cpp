@@ -1,7 +1,7 @@
 // Tests the classroom protocol: message serialization, limits on untrusted input, join codes and CSV escaping.
 
 #include "base/json.h"
-#include "classroom/code.h"
+#include "classroom/join_code.h"
 #include "classroom/messages.h"
 #include "classroom/results.h"
 #include "support/registry.h"

@@ -1,8 +1,8 @@
 // Tests Roster with a fake clock: seats, progress, detection of stuck students, commands and results.
 
-#include "classroom/kept_class.h"
 #include "classroom/results.h"
 #include "classroom/roster.h"
+#include "classroom/saved_class.h"
 #include "support/registry.h"
 
 using namespace halab;

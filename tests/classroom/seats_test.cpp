@@ -1,11 +1,11 @@
 // Tests classroom seats over the simulated network: a seat belongs to one client, finished results are retained, and
 // only seated students can download a lab.
 
-#include "classroom/attendance.h"
+#include "classroom/class_client.h"
 #include "classroom/classroom.h"
-#include "classroom/kept_class.h"
+#include "classroom/saved_class.h"
 #include "host/world.h"
-#include "support/host_line.h"
+#include "support/host_class_transport.h"
 #include "support/registry.h"
 
 #include <deque>

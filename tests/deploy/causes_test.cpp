@@ -1,7 +1,7 @@
 // Tests the root cause analysis of drills: each planted flaw is reported with its line, and a repair is marked as
 // working only after it was verified.
 
-#include "analysis/causes/drilled.h"
+#include "analysis/causes/deployment_drill.h"
 #include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "explain/cause_catalog.h"

@@ -1,6 +1,6 @@
 // Tests that YamlEditor preserves the rest of a user's file, in any YAML style.
 
-#include "deploy/edited_yaml.h"
+#include "deploy/yaml_editor.h"
 #include "support/registry.h"
 
 using namespace halab;

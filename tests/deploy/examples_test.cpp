@@ -1,4 +1,4 @@
-#include "deploy/told.h"
+#include "deploy/describe_deployment.h"
 #include "support/examples.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests the simulated trial that verifies an export before it is written, and that the user's configuration keeps its
 // meaning.
 
-#include "analysis/trial/tried_export.h"
+#include "analysis/trial/export_trial.h"
 #include "base/text.h"
 #include "deploy/export_support.h"
 #include "support/registry.h"

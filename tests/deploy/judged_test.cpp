@@ -1,7 +1,7 @@
 // Tests the linter's verdicts: a server that cannot start is reported first, an error is based only on what was read,
 // and anything uncertain is listed as a gap.
 
-#include "check/needs.h"
+#include "check/rule_requirements.h"
 #include "composed_pair.h"
 #include "support/registry.h"
 

@@ -1,12 +1,12 @@
 // Tests share links: their encoding, recovery from mangling in transit, limits, and replay.
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "host/random.h"
-#include "lab/journal/repeat.h"
+#include "lab/journal/replay.h"
 #include "lab/runner/runner.h"
+#include "share/link_description.h"
 #include "share/link_text.h"
-#include "share/link_words.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 

@@ -2,7 +2,7 @@
 // through an export and back.
 
 #include "analysis/cluster/cluster_nodes.h"
-#include "analysis/cluster/pictured_export.h"
+#include "analysis/cluster/export_with_diagram.h"
 #include "base/text.h"
 #include "check/linter.h"
 #include "cluster/design/design.h"

@@ -3,7 +3,7 @@
 // Test cases for the lint rules: for each rule, a mistake that it must report and similar configurations that it must
 // accept.
 
-#include "sound_pair.h"
+#include "valid_pair.h"
 
 namespace halab::test::deployed {
 

@@ -1,7 +1,7 @@
 // Tests how notification events are correlated: an attempt with its arrival and response, and a flush with the alert
 // that caused it.
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

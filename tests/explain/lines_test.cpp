@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "explain/file_names.h"
-#include "explain/log_facts.h"
+#include "explain/history_event_parser.h"
 #include "explain/log_lines.h"
 #include "explain/saved_lines.h"
 #include "support/registry.h"

@@ -1,8 +1,8 @@
 // Injects random faults into an HA pair and checks every count, cause, name and duration in the diagnosis against the
 // trace. HALAB_SEEDS sets the number of seeds, and HALAB_SEED the first one.
 
-#include "explain/played.h"
-#include "explain/witness.h"
+#include "explain/explanation_verifier.h"
+#include "explain/traced_lab.h"
 #include "host/random.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // Tests the diagnosis of the last notification in a simulated lab: it must name the cause and give matching advice.
 
-#include "explain/played.h"
+#include "explain/traced_lab.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -3,9 +3,9 @@
 
 #include "fuzz/fuzz.h"
 #include "redact/redactor.h"
+#include "share/link_description.h"
 #include "share/link_player.h"
 #include "share/link_text.h"
-#include "share/link_words.h"
 
 using namespace halab;
 

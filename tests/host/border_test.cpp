@@ -1,7 +1,7 @@
 // Tests the network and disk isolation of a lab's hosts. Addresses outside this machine are only checked against the
 // policy, and never dialled.
 
-#include "host/loopback/border.h"
+#include "host/loopback/egress_policy.h"
 #include "host/worlds.h"
 #include "support/real_time.h"
 

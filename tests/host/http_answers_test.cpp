@@ -2,7 +2,7 @@
 
 #include "host/http/client.h"
 #include "host/worlds.h"
-#include "support/raw_answers.h"
+#include "support/raw_response_cases.h"
 #include "support/registry.h"
 
 #include <QObject>

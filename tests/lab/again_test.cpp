@@ -1,7 +1,7 @@
 // Tests that retrying a step restores the state at its start, and that the lab can solve a step from any state.
 
 #include "host/vocabulary.h"
-#include "lab/recording/regrade.h"
+#include "lab/recording/regrader.h"
 #include "lab/runner/runner.h"
 #include "student.h"
 #include "support/registry.h"

@@ -1,7 +1,7 @@
 // Tests that selected exercises can be finished on real sockets despite random mistakes. HALAB_LABS=all tests every
 // exercise.
 
-#include "any_way.h"
+#include "random_mistakes.h"
 #include "support/real_time.h"
 
 class AnyWayLoopbackTest : public QObject {

@@ -1,6 +1,6 @@
 // Tests that every exercise can be finished in the simulated world despite random mistakes.
 
-#include "any_way.h"
+#include "random_mistakes.h"
 #include "support/registry.h"
 
 class AnyWayTest : public QObject {

@@ -1,7 +1,7 @@
 // Tests attempts at a step. Without an anchor event, no check fails or gives feedback before the student's first
 // command, and the next command restarts a failed check. Also covers conditional narration and answer IDs.
 
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "support.h"
 #include "support/registry.h"
 

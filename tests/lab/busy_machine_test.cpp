@@ -6,7 +6,7 @@
 
 #include "host/random.h"
 #include "lab/live/lab_session.h"
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/real_time.h"
 
 #include <algorithm>

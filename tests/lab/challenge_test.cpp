@@ -1,8 +1,8 @@
 // Tests the rules of a challenge: what counts as a move, what loses it, and how its lab file is validated. Solutions
 // and near misses for the course's challenges are in near_misses/.
 
-#include "lab/recording/regrade.h"
-#include "lab/runner/moves.h"
+#include "lab/recording/regrader.h"
+#include "lab/runner/challenge_tracker.h"
 #include "student.h"
 #include "support/registry.h"
 

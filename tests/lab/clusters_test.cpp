@@ -1,7 +1,7 @@
 // Tests labs without steps, which are free-play clusters: they become ready, never finish, and allow adding and
 // removing nodes.
 
-#include "cluster/design/growth.h"
+#include "cluster/design/cluster_scaling.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"

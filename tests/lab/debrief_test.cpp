@@ -4,7 +4,7 @@
 #include "base/gotext.h"
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
-#include "lab/runner/time_sum.h"
+#include "lab/runner/time_breakdown.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -4,7 +4,7 @@
 #include "cluster/design/design.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/design/workshop.h"
-#include "lab/journal/repeat.h"
+#include "lab/journal/replay.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 

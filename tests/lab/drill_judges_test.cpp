@@ -1,6 +1,6 @@
 // Tests the judges of the six drill promises and their exemptions, on run results given as text.
 
-#include "drill/judges.h"
+#include "drill/promise_evaluator.h"
 #include "drilled_pair.h"
 #include "support/registry.h"
 

@@ -5,8 +5,8 @@
 #include "base/human_duration.h"
 #include "base/text.h"
 #include "drill/drill.h"
-#include "drill/words.h"
-#include "placed_pair.h"
+#include "drill/texts.h"
+#include "zoned_pair.h"
 
 namespace halab::test::drilled {
 

@@ -1,10 +1,10 @@
 // Tests the display texts of trace events and reasons. Every constant in the vocabulary headers has a well-formed text,
 // and every text has a constant.
 
-#include "host/reason_words.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
 #include "lab/support.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "lab/words/story_block.h"
 #include "support/registry.h"
 

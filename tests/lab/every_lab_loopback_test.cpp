@@ -1,7 +1,7 @@
 // Tests that labs pass with their own solutions on real sockets. Each takes about ten seconds, so only a sample runs
 // unless HALAB_LABS=all is set.
 
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/real_time.h"
 
 #include <algorithm>

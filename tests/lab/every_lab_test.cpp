@@ -1,7 +1,7 @@
 // Tests that every lab found in labs/ passes all checks with its own solutions, in each of its timings, in the
 // simulated world. every_lab_loopback_test.cpp covers real sockets.
 
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;

@@ -1,10 +1,10 @@
 // Tests the effect of each fault on a pair of Alertmanagers, and how it is displayed and recorded.
 
-#include "lab/recording/recorded_picture.h"
-#include "lab/words/event_words.h"
-#include "placed_pair.h"
+#include "lab/recording/recorded_snapshot_builder.h"
+#include "lab/words/event_text.h"
 #include "support.h"
 #include "support/registry.h"
+#include "zoned_pair.h"
 
 namespace placed = halab::test::pair;
 namespace lt = halab::test::lab;

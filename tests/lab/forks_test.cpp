@@ -3,7 +3,7 @@
 
 #include "exercise/exercise.h"
 #include "host/vocabulary.h"
-#include "lab/journal/repeat.h"
+#include "lab/journal/replay.h"
 #include "support.h"
 #include "support/registry.h"
 

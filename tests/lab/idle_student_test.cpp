@@ -1,7 +1,7 @@
 // Tests that a student who is idle for ten minutes earns at most 10 points in any lab, and does not pass a first step
 // that needs an action.
 
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;

@@ -3,7 +3,7 @@
 
 #include "base/human_duration.h"
 #include "lab/checks/judge.h"
-#include "lab/runner/time_sum.h"
+#include "lab/runner/time_breakdown.h"
 #include "support/registry.h"
 #include "support.h"
 

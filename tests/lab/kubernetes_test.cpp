@@ -1,9 +1,9 @@
 // Tests the Kubernetes model: manifest validation, probes, scheduling, evictions and network policies.
 
 #include "cluster/nodes/kubernetes/manifests.h"
-#include "lab/placed_pair.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
+#include "lab/zoned_pair.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

@@ -1,6 +1,6 @@
 // Tests which local files a lab may read, which node names are valid, and the summary shown before a lab is opened.
 
-#include "lab/loading/opening.h"
+#include "lab/loading/lab_footprint.h"
 #include "lab/support.h"
 #include "support/registry.h"
 

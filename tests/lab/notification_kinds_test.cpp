@@ -2,7 +2,7 @@
 // with the cause that the “Why?” page finds.
 
 #include "explain/trace.h"
-#include "lab/solved.h"
+#include "lab/solved_labs.h"
 #include "support/registry.h"
 
 #include <algorithm>

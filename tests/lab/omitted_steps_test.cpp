@@ -1,7 +1,7 @@
 // Tests that no step of any lab passes without its command. idle_student_test.cpp covers the first steps.
 
 #include "host/vocabulary.h"
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/forked.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // Tests the modes that LessonController goes through after each request, until control returns to the student.
 
-#include "lab/pilot/pilot.h"
+#include "lab/pilot/lesson_controller.h"
 #include "support.h"
 #include "support/registry.h"
 

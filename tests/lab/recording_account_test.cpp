@@ -1,9 +1,9 @@
 // Tests summarizing, comparing and resuming recorded runs, reading format version 1, and the text diffs in recordings.
 
 #include "lab/recording/comparison.h"
-#include "lab/recording/go_on.h"
-#include "lab/recording/regrade.h"
-#include "lab/recording/text_change.h"
+#include "lab/recording/regrader.h"
+#include "lab/recording/resume_recording.h"
+#include "lab/recording/text_delta.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests recordings of runs on real sockets.
 
 #include "base/gzip_stream.h"
-#include "recorded.h"
+#include "recording_helpers.h"
 #include "support/real_time.h"
 
 using namespace std::chrono_literals;

@@ -5,8 +5,8 @@
 #include "base/gzip_stream.h"
 #include "host/vocabulary.h"
 #include "lab/recording/recording.h"
-#include "lab/recording/regrade.h"
-#include "recorded.h"
+#include "lab/recording/regrader.h"
+#include "recording_helpers.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;

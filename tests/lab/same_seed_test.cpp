@@ -1,6 +1,6 @@
 // Tests that in each lab the same seed gives the same trace, and that the solution passes with every seed.
 
-#include "solved.h"
+#include "solved_labs.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;

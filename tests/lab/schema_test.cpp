@@ -10,7 +10,7 @@
 #include "prometheus/traits.h"
 #include "support/registry.h"
 #include "cluster/nodes/faults.h"
-#include "placed_pair.h"
+#include "zoned_pair.h"
 #include "support.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
-#include "lab/solved.h"
+#include "lab/solved_labs.h"
 #include "lab/words/step_story.h"
 #include "support/registry.h"
 

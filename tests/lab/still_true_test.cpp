@@ -2,7 +2,7 @@
 // longer holds.
 
 #include "host/vocabulary.h"
-#include "lab/solved.h"
+#include "lab/solved_labs.h"
 #include "lab/student.h"
 #include "support/registry.h"
 

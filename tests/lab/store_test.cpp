@@ -3,8 +3,8 @@
 
 #include "host/vocabulary.h"
 #include "lab/student.h"
-#include "support/lone_store.h"
 #include "support/registry.h"
+#include "support/store_fixture.h"
 
 #include <QTest>
 

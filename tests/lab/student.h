@@ -5,7 +5,7 @@
 
 #include "exercise/question.h"
 #include "host/random.h"
-#include "lab/pilot/pilot.h"
+#include "lab/pilot/lesson_controller.h"
 #include "lab/pilot/rehearsal.h"
 #include "support.h"
 

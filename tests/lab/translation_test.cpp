@@ -1,8 +1,8 @@
 // Tests translated labs: displayed text is translated, while the IDs and answers that the lab evaluates stay unchanged.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "lab/loading/translation_check.h"
-#include "lab/recording/account.h"
+#include "lab/recording/recording_summary.h"
 #include "support.h"
 #include "support/registry.h"
 

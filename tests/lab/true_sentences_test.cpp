@@ -1,9 +1,9 @@
 // Runs every exercise with random mistakes, and verifies each count, time, node and cause in the cards, the guide and
 // “Why?” against the trace (see fact_check.h). HALAB_SEEDS sets the number of seeds and HALAB_SEED the first one.
 
-#include "any_way.h"
 #include "base/text.h"
 #include "fact_check.h"
+#include "random_mistakes.h"
 #include "support/registry.h"
 
 namespace lt = halab::test::lab;

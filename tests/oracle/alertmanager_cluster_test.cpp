@@ -1,6 +1,6 @@
 // Our node and a real Alertmanager in one cluster: they share silences and the notification log.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 

@@ -3,7 +3,7 @@
 
 #include "oracle/prometheus_pair.h"
 #include "oracle/raw_server.h"
-#include "support/raw_answers.h"
+#include "support/raw_response_cases.h"
 #include "support/real_time.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 // Alertmanagers, two Prometheus servers and a webhook on 127.0.0.1, with the chapter's own
 // configuration files. Only names become addresses and waiting times become short.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 

@@ -1,7 +1,7 @@
 // Tests that real Prometheus and ours discover the same targets and labels through HTTP, Docker, Kubernetes and DNS.
 
 #include "oracle/discovery/discovering_pair.h"
-#include "oracle/discovery/stand_ins.h"
+#include "oracle/discovery/fake_discovery_servers.h"
 #include "support/real_time.h"
 
 namespace dns = halab::dns;

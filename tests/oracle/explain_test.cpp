@@ -1,9 +1,9 @@
 // Tests that `halab explain` diagnoses problems from Alertmanager logs and snapshots: a peer timeout shorter than the
 // receiver's response time (for both real and our Alertmanagers), and failed notification attempts.
 
-#include "oracle/cluster_signs.h"
-#include "oracle/pager.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
+#include "oracle/scripted_webhook.h"
 #include "support/real_time.h"
 
 #include <QRegularExpression>

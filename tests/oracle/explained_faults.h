@@ -3,7 +3,7 @@
 // Fault scenarios for testing `halab explain`. Each runs on its own pair of real Alertmanagers and causes two
 // notifications for one alert.
 
-#include "oracle/scene.h"
+#include "oracle/pair_scenario.h"
 
 namespace halab::test {
 

@@ -3,7 +3,7 @@
 // A cluster of two of ours and two real Alertmanagers, as processes, for the tests that take members away and bring
 // them back. They probe as usual; their other intervals are short.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 
 #include <QDateTime>

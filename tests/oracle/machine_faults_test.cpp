@@ -1,7 +1,7 @@
 // Tests that machine, zone, firewall, address and receiver faults cause the same notifications in all three runtimes:
 // simulated, loopback sockets and real binaries. All runs start concurrently because they mostly wait.
 
-#include "lab/placed_pair.h"
+#include "lab/zoned_pair.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 

@@ -6,7 +6,7 @@
 #include "alertmanager/state.pb.h"
 #include "host/vocabulary.h"
 #include "host/world.h"
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 

@@ -1,6 +1,6 @@
 // A node as a program of its own: flags, signals, log; and two of them as the chapter runs them.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Two real Prometheus servers, a pair of our Alertmanagers, one notification: the arrangement of
 // the chapter with the side that evaluates being the real program.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 

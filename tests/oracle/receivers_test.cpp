@@ -4,7 +4,7 @@
 // Every case is a receiver of its own with one integration. In the YAML, @ is the server ("http://127.0.0.1:PORT/CASE")
 // and %PROXY an http_config that reaches the services with a fixed address through the same server.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/compared_release.h"
 #include "oracle/processes.h"
 #include "oracle/receivers_sink.h"

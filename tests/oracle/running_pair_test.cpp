@@ -2,7 +2,7 @@
 // gets no findings, and each injected fault gets its specific one. A lab copy of the cluster must notify as the pair
 // does.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/forwarded_port.h"
 #include "oracle/running_pair_files.h"
 #include "support/real_time.h"

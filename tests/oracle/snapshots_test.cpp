@@ -1,6 +1,6 @@
 // The files that an Alertmanager leaves behind are understood by the other program.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "oracle/compared_release.h"
 #include "oracle/processes.h"
 #include "support/registry.h"

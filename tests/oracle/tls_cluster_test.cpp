@@ -1,6 +1,6 @@
 // Tests a cluster of our Alertmanager and a real one that gossips only over mutual TLS.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 #include "support/certificates.h"
 #include "support/real_time.h"
 

@@ -2,7 +2,7 @@
 // cause or state that the logs are inconclusive, and its notification counts must be consistent with what arrived.
 
 #include "oracle/explained_faults.h"
-#include "oracle/explained_matters.h"
+#include "oracle/explained_jobs.h"
 #include "support/real_time.h"
 
 using namespace halab::test;

@@ -2,8 +2,8 @@
 // both return the same samples.
 
 #include "oracle/processes.h"
-#include "support/lone_store.h"
 #include "support/real_time.h"
+#include "support/store_fixture.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // prometheus.yml: what is accepted, and the real program's words for what is not.
 
 #include "prometheus/config/config.h"
-#include "prometheus/config/passing_over.h"
+#include "prometheus/config/skip_unsupported.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -2,7 +2,7 @@
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"
-#include "support/dns_answer.h"
+#include "support/dns_response.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -4,7 +4,7 @@
 #include "running/as_deployment.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"
-#include "running/watch.h"
+#include "running/watch_loop.h"
 #include "running_cluster.h"
 #include "support/registry.h"
 

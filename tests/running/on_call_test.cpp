@@ -1,9 +1,9 @@
 // Tests that `halab check` reports common production problems on a running pair, and does not report harmless states
 // that resemble them.
 
-#include "changed_pair.h"
 #include "check/coverage.h"
-#include "check/needs.h"
+#include "check/rule_requirements.h"
+#include "editable_pair.h"
 #include "running/rules/live_rule.h"
 #include "support/registry.h"
 

@@ -4,7 +4,7 @@
 #include "explain/alertmanager_log.h"
 #include "explain/evidence.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "running/canned_cluster.h"
 #include "running/watch_text.h"
 #include "support/registry.h"

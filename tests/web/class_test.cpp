@@ -4,13 +4,13 @@
 // browser and four simulated students.
 
 #include "classroom/classroom.h"
-#include "classroom/kept_class.h"
+#include "classroom/saved_class.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 #include "web/built_page.h"
-#include "web/open_page.h"
+#include "web/web_app_tab.h"
 
 #include <QElapsedTimer>
 #include <QProcess>

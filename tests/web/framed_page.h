@@ -3,7 +3,7 @@
 // A browser tab with a test page that embeds HA Lab in an iframe. The frame is at the top left, so the coordinates that
 // WebAppTab finds and clicks remain valid.
 
-#include "web/open_page.h"
+#include "web/web_app_tab.h"
 
 namespace halab::test {
 

@@ -3,8 +3,8 @@
 #include "base/zip.h"
 #include "support/real_time.h"
 #include "web/built_page.h"
-#include "web/open_page.h"
 #include "web/page_server.h"
+#include "web/web_app_tab.h"
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 
 // The engine thread's side of LabController. It carries requests to the lab's Pilot, and news back to the window.
 
-#include "lab/pilot/pilot.h"
+#include "lab/pilot/lesson_controller.h"
 #include "exercise/snapshot.h"
 #include "gui/session/lab_controller.h"
 #include "gui/session/virtual_time.h"

@@ -2,7 +2,7 @@
 
 #include "explain/evidence.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <QStringList>
 

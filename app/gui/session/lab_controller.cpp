@@ -1,11 +1,11 @@
 #include "gui/session/lab_controller.h"
 
 #include "cluster/nodes/faults.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/session/engine_worker.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "share/link_lab.h"
 
 #include <QPointer>

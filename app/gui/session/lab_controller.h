@@ -8,7 +8,7 @@
 #include "exercise/snapshot.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/session/lab_access.h"
-#include "gui/session/presentation.h"
+#include "gui/session/presentation_queue.h"
 #include "host/http/message.h"
 #include "lab/journal/journal.h"
 #include "lab/session.h"

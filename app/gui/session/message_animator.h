@@ -2,7 +2,7 @@
 
 // Messages on their way, as the picture shows them. A delivery over the loopback takes well under a millisecond; it is
 // drawn for most of a second so that the eye can follow, and for longer where time runs slowly. A pause holds messages
-// in the air. Who owns it moves it on and asks what is where; Presentation (gui/session/presentation.h) shows what a message
+// in the air. Who owns it moves it on and asks what is where; Presentation (gui/session/presentation_queue.h) shows what a message
 // brought once it has landed here.
 
 #include "host/trace.h"

@@ -3,7 +3,7 @@
 // The data that the panes show when the user views the past.
 
 #include "exercise/snapshot.h"
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 
 #include <QByteArray>
 #include <QString>

@@ -1,6 +1,6 @@
 #include "gui/session/read_only.h"
 
-#include "running/picture.h"
+#include "running/watch_snapshot_builder.h"
 
 #include <QCoreApplication>
 

@@ -4,7 +4,7 @@
 // replaces the guide, and "Fire an alert" can replace the inspector. Also tracks unsaved work, for exercises as well as
 // clusters.
 
-#include "exercise/redesign.h"
+#include "exercise/site_edit.h"
 #include "exercise/snapshot.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/cluster_tools.h"
@@ -11,8 +11,8 @@
 #include "gui/shell/lab_page.h"
 #include "gui/shell/window_pages.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/rewind.h"
-#include "gui/workspace/panes/run_head.h"
+#include "gui/workspace/panes/rewind_controller.h"
+#include "gui/workspace/panes/run_header_bar.h"
 #include "gui/workspace/recordings/recording_page.h"
 
 #include <QShortcut>

@@ -10,7 +10,7 @@
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/story/story_page.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 
 namespace halab::app {
 

@@ -1,9 +1,9 @@
 #include "gui/shell/failure_page.h"
 
-#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QLabel>

@@ -1,7 +1,7 @@
 #include "gui/shell/fault_dialog.h"
 
-#include "base/words.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "base/i18n.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialog>

@@ -1,9 +1,9 @@
 #include "gui/shell/fault_menu.h"
 
-#include "base/words.h"
-#include "gui/inspector/panel/node_verbs.h"
+#include "base/i18n.h"
+#include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/shell/fault_dialog.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "gui/shell/help.h"
 
 #include "gui/inspector/panel/inspector_panel.h"
-#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/message.h"
@@ -11,7 +11,7 @@
 #include "gui/shell/lab_opener.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/window_pages.h"
-#include "gui/views/accessibility/here.h"
+#include "gui/views/accessibility/context_help.h"
 #include "gui/views/story/story_page.h"
 
 #include <QCoreApplication>

@@ -1,18 +1,18 @@
 #include "gui/shell/home_page.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/score_bar.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/course_list.h"
 #include "gui/learn/course/course_search.h"
-#include "gui/learn/course/first_steps.h"
-#include "gui/learn/course/measures.h"
-#include "gui/learn/course/next_card.h"
+#include "gui/learn/course/getting_started_card.h"
+#include "gui/learn/course/next_exercise_card.h"
 #include "gui/learn/course/search_field.h"
-#include "gui/learn/course/way_choice.h"
+#include "gui/learn/course/text_scaling.h"
+#include "gui/learn/course/track_selector.h"
 
 #include <QAbstractButton>
 #include <QApplication>

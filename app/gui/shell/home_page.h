@@ -3,7 +3,7 @@
 // The start page: the suggested next exercise, the course by chapter, and the student's progress.
 
 #include "gui/learn/course/lab_info.h"
-#include "gui/learn/course/what_next.h"
+#include "gui/learn/course/recommendation.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "analysis/causes/subject.h"
+#include "analysis/causes/drill_input.h"
 #include "drill/report.h"
 
 #include <QObject>

@@ -4,7 +4,7 @@
 // if work would be lost, or if a lab wants network access beyond its own nodes.
 
 #include "gui/learn/course/lab_info.h"
-#include "gui/shell/location.h"
+#include "gui/shell/page_location.h"
 #include "lab/journal/journal.h"
 #include "lab/session.h"
 

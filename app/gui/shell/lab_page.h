@@ -5,7 +5,7 @@
 
 #include "exercise/snapshot.h"
 #include "gui/learn/course/lab_info.h"
-#include "gui/shell/lab_head.h"
+#include "gui/shell/lab_header.h"
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QWidget>

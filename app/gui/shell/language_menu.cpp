@@ -1,6 +1,6 @@
 #include "gui/shell/language_menu.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "common/language.h"
 #include "gui/kit/widgets/message.h"
 

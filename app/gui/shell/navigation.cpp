@@ -4,10 +4,10 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_opener.h"
-#include "gui/shell/links.h"
+#include "gui/shell/link_controller.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/notice_bar.h"
-#include "gui/shell/tab_keeper.h"
+#include "gui/shell/tab_session_store.h"
 #include "gui/shell/window_pages.h"
 
 #include <QApplication>

@@ -7,8 +7,8 @@
 // navigate, and the history is then adjusted to wherever it ended up.
 
 #include "gui/kit/platform/address.h"
-#include "gui/shell/asked_address.h"
-#include "gui/shell/location.h"
+#include "gui/shell/page_location.h"
+#include "gui/shell/url_parameters.h"
 
 #include <QObject>
 

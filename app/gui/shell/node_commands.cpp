@@ -4,12 +4,12 @@
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/fault_menu.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 
 namespace halab::app {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/kit/widgets/strip.h"
+#include "gui/kit/widgets/notice_strip.h"
 
 #include <functional>
 

@@ -1,8 +1,8 @@
 #include "gui/shell/packed_course.h"
 
 #include "common/course_pack.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/learning_record.h"
 #include "gui/session/lab_controller.h"

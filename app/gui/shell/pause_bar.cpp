@@ -4,7 +4,7 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_controller.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QHBoxLayout>

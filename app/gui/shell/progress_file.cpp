@@ -1,10 +1,10 @@
 #include "gui/shell/progress_file.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "common/report_file.h"
 #include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/user_file.h"
 #include "gui/learn/course/course_progress.h"
 #include "gui/learn/course/lab_list.h"

@@ -1,8 +1,8 @@
 #include "gui/shell/run_files.h"
 
 #include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_opener.h"
@@ -11,11 +11,11 @@
 #include "gui/workspace/panes/run_panes.h"
 #include "gui/workspace/recordings/recording_files.h"
 #include "gui/workspace/recordings/recording_page.h"
-#include "gui/workspace/runs/branching.h"
+#include "gui/workspace/runs/branch_controller.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "lab/recording/go_on.h"
 #include "lab/recording/recorder.h"
+#include "lab/recording/resume_recording.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "gui/kit/platform/storage.h"
-#include "gui/kit/widgets/strip.h"
+#include "gui/kit/widgets/notice_strip.h"
 
 namespace halab::app {
 

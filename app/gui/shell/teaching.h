@@ -3,7 +3,7 @@
 // Coordinates the window's teaching features: presenting a lab on a projector, hosting a class, and joining one as a
 // student.
 
-#include "classroom/kept_class.h"
+#include "classroom/saved_class.h"
 #include "lab/saved_run.h"
 
 #include <QList>

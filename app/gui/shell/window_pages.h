@@ -1,7 +1,7 @@
 #pragma once
 
-#include "gui/shell/location.h"
-#include "gui/shell/looks.h"
+#include "gui/shell/appearance.h"
+#include "gui/shell/page_location.h"
 
 #include <QHash>
 #include <QStackedWidget>

@@ -4,10 +4,10 @@
 // Source: Alertmanager 0.25 api/v2/api.go and its OpenAPI description (spec §5.1, §5.2).
 
 #include "alertmanager/alert.h"
-#include "alertmanager/api/answer.h"
+#include "alertmanager/api/deferred_response.h"
 #include "alertmanager/api/models.h"
 #include "alertmanager/api/query.h"
-#include "alertmanager/api/silence_changes.h"
+#include "alertmanager/api/silence_change_batcher.h"
 #include "alertmanager/api/version.h"
 #include "alertmanager/gossip/peer.h"
 #include "alertmanager/config/config.h"

@@ -2,7 +2,7 @@
 
 // Writes long JSON arrays in batches, one for each step of a DeferredResponse.
 
-#include "alertmanager/api/answer.h"
+#include "alertmanager/api/deferred_response.h"
 #include "alertmanager/provider/alerts.h"
 #include "base/json.h"
 

@@ -9,7 +9,7 @@
 // A node answers on one thread. What is not answered at once goes on in turns, one turn of one request each time the
 // event loop comes round, so that nobody waits longer for the node the more others ask of it.
 
-#include "alertmanager/api/answer.h"
+#include "alertmanager/api/deferred_response.h"
 #include "base/time.h"
 #include "exposition/registry.h"
 #include "host/host.h"

@@ -3,7 +3,7 @@
 // Finding the handler of a path as the original's mux and router find it: net/http's ServeMux in front of
 // julienschmidt/httprouter 1.2. To the byte, redirects included.
 
-#include "alertmanager/api/answer.h"
+#include "alertmanager/api/deferred_response.h"
 #include "host/http/message.h"
 
 #include <functional>

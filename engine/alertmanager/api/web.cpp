@@ -1,6 +1,6 @@
 #include "alertmanager/api/web.h"
 
-#include "alertmanager/api/askers_time.h"
+#include "alertmanager/api/client_time.h"
 #include "alertmanager/api/assets.h"
 #include "alertmanager/api/request_metrics.h"
 #include "base/ascii.h"

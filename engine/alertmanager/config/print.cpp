@@ -1,7 +1,7 @@
 // The canonical print: what Go's yaml.v2 makes of the configuration.
 
 #include "alertmanager/config/config.h"
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/config/schema.h"
 #include "alertmanager/config/yaml_lines.h"

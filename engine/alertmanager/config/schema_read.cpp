@@ -1,7 +1,7 @@
 // Reading a block by its table.
 
 #include "alertmanager/config/block_reader.h"
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/config/schema.h"
 #include "base/duration_units.h"
 #include "base/durations.h"

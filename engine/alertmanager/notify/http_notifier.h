@@ -7,7 +7,7 @@
 #include "alertmanager/notify/rendering.h"
 #include "alertmanager/notify/setting_values.h"
 #include "host/outbound/client.h"
-#include "host/outbound/signed_client.h"
+#include "host/outbound/jwt_bearer_client.h"
 
 #include <any>
 #include <deque>

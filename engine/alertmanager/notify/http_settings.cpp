@@ -1,6 +1,6 @@
 #include "alertmanager/notify/http_settings.h"
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/setting_values.h"
 
 #include <initializer_list>

@@ -4,7 +4,7 @@
 
 #include "alertmanager/config/settings.h"
 #include "host/outbound/client_config.h"
-#include "host/outbound/signed_client.h"
+#include "host/outbound/jwt_bearer_client.h"
 
 #include <optional>
 #include <string>

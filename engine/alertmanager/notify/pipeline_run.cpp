@@ -4,7 +4,7 @@
 #include "base/gotext.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

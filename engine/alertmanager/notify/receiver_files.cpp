@@ -1,7 +1,7 @@
 #include "alertmanager/notify/receiver_files.h"
 
 #include "alertmanager/notify/http_settings.h"
-#include "alertmanager/notify/tls_words.h"
+#include "alertmanager/notify/tls_error_text.h"
 #include "host/outbound/tls_files.h"
 
 #include <array>

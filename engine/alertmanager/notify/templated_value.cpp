@@ -1,6 +1,6 @@
 #include "alertmanager/notify/templated_value.h"
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "base/yaml.h"
 
 #include <map>

@@ -2,9 +2,9 @@
 
 // The input of the root cause analysis: one drill finding, the trace of its run, and the drilled deployment.
 
-#include "analysis/causes/subject.h"
-#include "analysis/causes/witness.h"
-#include "check/view.h"
+#include "analysis/causes/drill_input.h"
+#include "analysis/causes/trace_query.h"
+#include "check/deployment_view.h"
 
 #include <initializer_list>
 #include <string>

@@ -1,7 +1,7 @@
 #include "analysis/causes/root_cause.h"
 
 #include "analysis/causes/cause_detectors.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

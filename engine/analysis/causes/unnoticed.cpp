@@ -4,7 +4,7 @@
 #include "analysis/causes/repairs.h"
 #include "base/gotext.h"
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // Builds the lab folder of a cluster from node counts.
 
 #include "analysis/cluster/cluster.h"
+#include "cluster/design/cluster_scaling.h"
 #include "cluster/design/design.h"
-#include "cluster/design/growth.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"

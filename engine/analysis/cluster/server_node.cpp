@@ -2,10 +2,10 @@
 
 #include "alertmanager/config/config.h"
 #include "analysis/cluster/job_targets.h"
+#include "base/i18n.h"
 #include "base/letters.h"
 #include "base/regex.h"
 #include "base/release_flag.h"
-#include "base/words.h"
 #include "check/releases.h"
 #include "check/server_facts.h"
 #include "cluster/design/workshop.h"
@@ -17,8 +17,8 @@
 #include "deploy/sources/source.h"
 #include "export/plan.h"
 #include "host/address.h"
-#include "prometheus/config/passing_over.h"
 #include "prometheus/config/rule_file.h"
+#include "prometheus/config/skip_unsupported.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #include "analysis/cluster/stand_ins.h"
 
 #include "analysis/cluster/server_node.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "host/address.h"
 #include "host/kernel/aliases.h"

@@ -5,10 +5,10 @@
 // runs them.
 
 #include "analysis/cluster/cluster_nodes.h"
-#include "analysis/cluster/machines.h"
+#include "analysis/cluster/machine_mapping.h"
+#include "check/deployment_view.h"
 #include "check/linter.h"
 #include "check/server_facts.h"
-#include "check/view.h"
 #include "cluster/nodes/services.h"
 
 #include <map>

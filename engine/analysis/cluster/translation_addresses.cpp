@@ -2,12 +2,12 @@
 // unreachable in the lab.
 
 #include "analysis/cluster/job_targets.h"
+#include "analysis/cluster/reachability.h"
 #include "analysis/cluster/server_node.h"
 #include "analysis/cluster/stand_ins.h"
 #include "analysis/cluster/translation.h"
-#include "analysis/cluster/ways.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "host/kernel/aliases.h"

@@ -3,8 +3,8 @@
 #include "analysis/cluster/server_node.h"
 #include "analysis/cluster/stand_ins.h"
 #include "analysis/cluster/translation.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "cluster/nodes/release.h"
 
 #include <algorithm>

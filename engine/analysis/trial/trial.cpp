@@ -4,11 +4,11 @@
 #include "analysis/cluster/server_node.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
+#include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "check/linter.h"
-#include "drill/player.h"
+#include "drill/run_simulator.h"
 #include "drill/story.h"
 #include "host/vocabulary.h"
 

@@ -1,8 +1,8 @@
 #include "base/edit/text_edit.h"
 
-#include "base/edit/line.h"
+#include "base/edit/annotated_line.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "base/yaml.h"
 
 #include <algorithm>

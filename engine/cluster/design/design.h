@@ -4,7 +4,7 @@
 
 #include "base/result.h"
 #include "exercise/exercise.h"
-#include "exercise/redesign.h"
+#include "exercise/site_edit.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "cluster/design/receiver_route.h"
 
-#include "base/edit/edited_yaml.h"
+#include "base/edit/yaml_editor.h"
 #include "base/text.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "cluster/design/workshop.h"
 
-#include "base/edit/edited_yaml.h"
+#include "base/edit/yaml_editor.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
 #include "conf/high_availability/alertmanager.yml.h"

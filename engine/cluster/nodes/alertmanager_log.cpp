@@ -2,9 +2,9 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "explain/evidence.h"
-#include "explain/log_facts.h"
+#include "explain/history_event_parser.h"
 #include "explain/log_silences.h"
 #include "host/vocabulary.h"
 

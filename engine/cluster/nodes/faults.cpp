@@ -1,11 +1,11 @@
 #include "cluster/nodes/faults.h"
 
 #include "base/durations.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
-#include "cluster/nodes/wires.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "exercise/snapshot.h"
 #include "host/vocabulary.h"
 

@@ -4,7 +4,7 @@
 #include "host/vocabulary.h"
 #include "exercise/substitute.h"
 #include "cluster/nodes/binaries.h"
-#include "cluster/nodes/common_disk.h"
+#include "cluster/nodes/shared_data_disk.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/program_node.h"

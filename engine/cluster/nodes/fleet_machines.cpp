@@ -2,7 +2,7 @@
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
-#include "cluster/nodes/wires.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "cluster/nodes/wiring.h"
 #include "host/vocabulary.h"
 

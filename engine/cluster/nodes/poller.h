@@ -4,7 +4,7 @@
 // a bounded rate, and sooner when something happened at a node.
 
 #include "host/http/client.h"
-#include "exercise/api_sample.h"
+#include "exercise/api_response.h"
 #include "exercise/cluster_view.h"
 
 #include <functional>

@@ -4,7 +4,7 @@
 #include "exposition/text_parser.h"
 #include "host/vocabulary.h"
 #include "model/labels.h"
-#include "prometheus/plain_words.h"
+#include "prometheus/error_explanation.h"
 
 #include <utility>
 

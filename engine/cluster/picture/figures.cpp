@@ -2,8 +2,8 @@
 
 #include "cluster/picture/figures.h"
 
-#include "base/visible.h"
-#include "base/words.h"
+#include "base/display_escape.h"
+#include "base/i18n.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 #include "cluster/picture/layout.h"
 
-#include "cluster/picture/ways.h"
+#include "cluster/picture/link_routing.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // Decides which links of the topology diagram are drawn, and creates their figures.
 
 #include "cluster/picture/figures.h"
-#include "cluster/picture/ways.h"
+#include "cluster/picture/link_routing.h"
 
 #include <algorithm>
 #include <cmath>

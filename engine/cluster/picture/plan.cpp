@@ -1,6 +1,6 @@
 #include "cluster/picture/plan.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/wiring.h"

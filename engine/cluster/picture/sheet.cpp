@@ -1,7 +1,7 @@
 #include "cluster/picture/sheet.h"
 
-#include "base/visible.h"
-#include "base/words.h"
+#include "base/display_escape.h"
+#include "base/i18n.h"
 
 #include <algorithm>
 #include <array>

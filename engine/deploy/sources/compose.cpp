@@ -1,6 +1,6 @@
 // Reads the servers of Docker Compose projects and Swarm stacks.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/machines.h"
 #include "deploy/sources/docker_run.h"

@@ -1,10 +1,10 @@
 #include "deploy/sources/container.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/proxies.h"
-#include "deploy/sources/shell/started.h"
+#include "deploy/sources/shell/shell_wrapper.h"
 
 #include <algorithm>
 #include <array>

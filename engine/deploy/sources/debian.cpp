@@ -1,7 +1,7 @@
 // Reads servers installed as packages or systemd services from /etc/default files, units and drop-ins. The input may
 // hold several machines, each as a folder with the content of its /etc.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/folders.h"

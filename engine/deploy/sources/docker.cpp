@@ -1,6 +1,6 @@
 // Reads containers that are started by shell scripts or Podman Quadlet units.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/other_tools.h"

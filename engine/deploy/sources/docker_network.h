@@ -2,7 +2,7 @@
 
 // The properties of Docker networks that determine whether containers can reach each other.
 
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 
 #include <string>
 #include <vector>

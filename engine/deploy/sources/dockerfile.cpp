@@ -1,7 +1,7 @@
 #include "deploy/sources/dockerfile.h"
 
 #include "base/ascii.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/shell/words.h"

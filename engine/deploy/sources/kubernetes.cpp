@@ -3,10 +3,10 @@
 // Each step adds objects or servers for the next: charts produce operator resources, the operator produces pods, and
 // the cluster's Services and policies then apply to those pods.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/cluster_context.h"
 #include "deploy/sources/kubernetes/operator.h"
-#include "deploy/sources/kubernetes/site.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/readers.h"
 #include "deploy/yaml_values.h"

@@ -1,8 +1,8 @@
 #include "deploy/sources/other_tools.h"
 
 #include "base/ascii.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "deploy/sources/kubernetes/manifest.h"
 
 #include <algorithm>

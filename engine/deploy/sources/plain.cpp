@@ -1,7 +1,7 @@
 // Reads standalone configurations: a folder with a prometheus.yml, its rules or an alertmanager.yml. The servers'
 // flags, replica counts and host names are unknown.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/container.h"
 #include "deploy/sources/folders.h"

@@ -1,6 +1,6 @@
 // Runs all deployment sources over the input files and post-processes their result.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/manifest.h"

@@ -1,7 +1,7 @@
 #include "deploy/sources/variables.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "deploy/sources/variants.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/other_tools.h"
 
 #include <algorithm>

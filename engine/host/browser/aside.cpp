@@ -3,7 +3,7 @@
 
 #include "host/aside.h"
 
-#include "host/share_out.h"
+#include "host/parallel_for.h"
 
 #include <chrono>
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include "base/gotext.h"
 #include "host/dns/resolv_conf.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 #include <memory>
 #include <utility>

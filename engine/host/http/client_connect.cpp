@@ -3,7 +3,7 @@
 #include "base/gotext.h"
 #include "host/dialer.h"
 #include "host/http/wire.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include "host/http/error_text.h"
 #include "host/http/reference.h"
 #include "host/http/wire.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 #include "host/stream_events.h"
 
 #include <algorithm>

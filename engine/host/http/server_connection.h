@@ -2,7 +2,7 @@
 
 // One client of an HTTP server: bytes in, requests to the handler, answers out in their order.
 
-#include "host/http/page_guard.h"
+#include "host/http/cross_site_guard.h"
 #include "host/http/parser.h"
 #include "host/http/server.h"
 #include "host/http/wire.h"

@@ -5,7 +5,7 @@
 
 #include "host/kernel/aliases.h"
 #include "host/kernel/gate.h"
-#include "host/loopback/border.h"
+#include "host/loopback/egress_policy.h"
 #include "host/loopback/causes.h"
 #include "host/loopback/reactor.h"
 #include "host/loopback/socket_calls.h"

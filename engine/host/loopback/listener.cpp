@@ -1,4 +1,4 @@
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/loopback/connection.h"
 #include "host/loopback/network.h"
 #include "host/loopback/socket_calls.h"

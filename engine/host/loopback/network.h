@@ -2,7 +2,7 @@
 
 #include "host/loopback/fabric.h"
 #include "host/loopback/interfaces.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 namespace halab::loopback {
 

@@ -8,7 +8,7 @@
 #include "host/kernel/host_clock.h"
 #include "host/kernel/outbox.h"
 #include "host/network.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 #include <map>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "host/tls/context.h"
 
-#include "host/loopback/authorities.h"
+#include "host/loopback/ca_certificates.h"
 #include "host/tls/cipher_suites.h"
 #include "host/tls/pem.h"
 #include "host/tls/session.h"

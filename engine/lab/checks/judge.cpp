@@ -1,12 +1,12 @@
 #include "lab/checks/judge.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/vocabulary.h"
-#include "lab/evidence/absence.h"
-#include "lab/evidence/general_causes.h"
+#include "lab/evidence/node_availability.h"
+#include "lab/evidence/common_obstacles.h"
 #include "lab/evidence/given_answers.h"
-#include "lab/predicates/occurrence.h"
+#include "lab/predicates/occurrence_predicate.h"
 
 #include <algorithm>
 #include <cmath>

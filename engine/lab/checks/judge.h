@@ -101,7 +101,7 @@ private:
     void say(const EvidenceScope& scope, Evidence& evidence);
     /// Where a node that it asks is away, that is the cause.
     bool sayWhoIsAway(Evidence& evidence);
-    /// In the place of the lab's guess: what spoils a step of any lab (general_causes.h).
+    /// In the place of the lab's guess: what spoils a step of any lab (common_obstacles.h).
     bool sayGeneralCause(const Evidence& evidence);
     bool isKept(const EvidenceScope& scope, Evidence& evidence) const; ///< what has to hold all the time does, so far
     bool isLasting() const; ///< one moment is enough to fail it

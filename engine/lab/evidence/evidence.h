@@ -6,7 +6,7 @@
 #include "base/json.h"
 #include "base/time.h"
 #include "lab/evidence/event_log.h"
-#include "exercise/api_sample.h"
+#include "exercise/api_response.h"
 #include "exercise/exercise.h"
 #include "exercise/lint_finding.h"
 

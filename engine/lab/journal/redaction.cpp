@@ -1,7 +1,7 @@
 #include "lab/journal/redaction.h"
 
 #include "base/ascii.h"
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <utility>
 

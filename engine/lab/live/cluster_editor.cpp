@@ -1,7 +1,7 @@
 #include "lab/live/cluster_editor.h"
 
+#include "cluster/design/cluster_scaling.h"
 #include "cluster/design/design.h"
-#include "cluster/design/growth.h"
 #include "cluster/design/vocabulary.h"
 #include "cluster/nodes/fleet.h"
 #include "lab/live/session_view.h"

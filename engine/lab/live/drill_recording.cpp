@@ -1,7 +1,7 @@
 #include "lab/live/drill_recording.h"
 
 #include "cluster/design/lab_text.h"
-#include "drill/cues.h"
+#include "drill/scheduled_actions.h"
 #include "lab/recording/recording.h"
 #include "lab/session.h"
 

@@ -1,6 +1,6 @@
 #include "lab/live/lab_session.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include "host/vocabulary.h"
 #include "cluster/design/lab_text.h"
@@ -11,7 +11,7 @@
 #include "exercise/question.h"
 #include "exercise/vocabulary.h"
 #include "lab/silence_file.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <array>

@@ -10,7 +10,7 @@
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/poller.h"
 #include "cluster/nodes/prometheus_watch.h"
-#include "cluster/nodes/wires.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "lab/live/pace_log.h"
 #include "lab/live/session_view.h"
 #include "lab/pilot/autopilot.h"

@@ -2,8 +2,8 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
+#include "base/i18n.h"
 #include "base/rfc3339.h"
-#include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/names.h"

@@ -4,12 +4,12 @@
 // simulated world, taking a snapshot sends no requests; otherwise a run would depend on when it was observed.
 
 #include "cluster/nodes/fleet.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "cluster/nodes/poller.h"
-#include "cluster/nodes/wires.h"
 #include "cluster/nodes/wiring.h"
 #include "exercise/snapshot.h"
-#include "explain/deliveries.h"
-#include "explain/notification_judge.h"
+#include "explain/delivery_tracker.h"
+#include "explain/notification_classifier.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/newest_alert.h"
 

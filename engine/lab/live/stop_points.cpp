@@ -1,8 +1,8 @@
 #include "lab/live/stop_points.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <array>

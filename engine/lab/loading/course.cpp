@@ -1,6 +1,6 @@
 #include "lab/loading/course.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/lab_files.h"
 #include "exercise/map_reader.h"
 

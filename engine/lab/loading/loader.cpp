@@ -1,7 +1,7 @@
 #include "lab/loading/loader.h"
 
 #include "base/text.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/lab_files.h"
 #include "lab/loading/loading.h"
 #include "cluster/nodes/kinds.h"

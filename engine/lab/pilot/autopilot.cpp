@@ -1,6 +1,6 @@
 #include "lab/pilot/autopilot.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <utility>
 

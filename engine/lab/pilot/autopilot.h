@@ -3,8 +3,8 @@
 // Performs everything that the lab does automatically within one run: the setup before the first step, the replay of
 // finished steps on resume, a step's solution, and the actions behind a step's button. Owned by the session.
 
+#include "lab/pilot/exercise_setup.h"
 #include "lab/pilot/resumer.h"
-#include "lab/pilot/setup.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/solver.h"
 #include "lab/session.h"

@@ -1,8 +1,8 @@
 #include "lab/pilot/rehearsal.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/exercise.h"
-#include "lab/pilot/solving.h"
+#include "lab/pilot/solution_supervisor.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>

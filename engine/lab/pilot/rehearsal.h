@@ -4,7 +4,7 @@
 // can make the current step impossible to pass. Restoring the step's original start would repeat that dead end, so the
 // lab first rehearses the step in a hidden run.
 
-#include "lab/journal/again.h"
+#include "lab/journal/step_restart.h"
 
 namespace halab::lab {
 

@@ -1,7 +1,7 @@
 #include "lab/pilot/variation_run.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
 #include "lab/runner/runner.h"

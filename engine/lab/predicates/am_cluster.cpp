@@ -1,7 +1,7 @@
 // The predicate `am.cluster: {at, members, position, status}`: checks an Alertmanager's view of its cluster.
 
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 namespace halab::lab {

@@ -1,7 +1,7 @@
 // The predicate `am.equal: {nodes, store}`: true if several Alertmanagers have identical silences.
 
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 namespace halab::lab {

@@ -2,7 +2,7 @@
 
 #include "lab/evidence/evidence.h"
 #include "lab/loading/loading.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>

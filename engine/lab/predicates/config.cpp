@@ -8,7 +8,7 @@
 #include "exercise/documents.h"
 #include "exercise/substitute.h"
 #include "lab/predicates/in_use.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>

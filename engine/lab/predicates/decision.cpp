@@ -2,8 +2,8 @@
 // whether to notify.
 
 #include "host/vocabulary.h"
-#include "lab/predicates/occurrence.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/occurrence_predicate.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The predicate `drill: passed`: true if the latest drill (started by the action `drill`) had no findings for the
 // current files and flags. It reads only the trace, so a recording can be evaluated without running the drill again.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "drill/failure.h"
 #include "drill/promise.h"
 #include "exercise/vocabulary.h"

@@ -1,7 +1,7 @@
 // The predicate `event: {kind, at, reason, match, …}`: true if the trace has a matching event.
 
 #include "lab/loading/loading.h"
-#include "lab/predicates/occurrence.h"
+#include "lab/predicates/occurrence_predicate.h"
 #include "lab/predicates/table.h"
 
 namespace halab::lab {

@@ -4,7 +4,7 @@
 
 #include "check/lab_linter.h"
 #include "exercise/map_reader.h"
-#include "lab/evidence/absence.h"
+#include "lab/evidence/node_availability.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
 

@@ -1,9 +1,9 @@
 // The predicate `node: {name, state}`: checks the current state of a node.
 
 #include "cluster/nodes/kinds.h"
-#include "lab/evidence/absence.h"
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/evidence/node_availability.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 namespace halab::lab {

@@ -4,7 +4,7 @@
 // notification.
 
 #include "exercise/map_reader.h"
-#include "lab/predicates/occurrence.h"
+#include "lab/predicates/occurrence_predicate.h"
 
 namespace halab::lab {
 

@@ -2,8 +2,8 @@
 
 #include "exercise/intervals.h"
 #include "host/vocabulary.h"
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>

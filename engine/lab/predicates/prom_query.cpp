@@ -4,8 +4,8 @@
 #include "base/gotext.h"
 #include "base/url.h"
 #include "cluster/nodes/kinds.h"
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <cmath>

@@ -4,8 +4,8 @@
 #include "base/text.h"
 #include "base/url.h"
 #include "exercise/documents.h"
-#include "lab/predicates/answers.h"
-#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/api_responses.h"
+#include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 #include "promql/ast.h"
 

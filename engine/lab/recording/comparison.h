@@ -2,7 +2,7 @@
 
 // Compares two runs of the same lab: the points and times of each check, and the first moment at which they differ.
 
-#include "lab/recording/account.h"
+#include "lab/recording/recording_summary.h"
 
 #include <optional>
 #include <string>

@@ -5,7 +5,7 @@
 #include "base/gzip_stream.h"
 #include "base/json.h"
 #include "lab/recording/recording.h"
-#include "lab/recording/text_change.h"
+#include "lab/recording/text_delta.h"
 
 #include <functional>
 

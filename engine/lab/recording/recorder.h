@@ -4,7 +4,7 @@
 // values at the same moments yields the same verdicts: see regrader.h.
 
 #include "lab/evidence/evidence.h"
-#include "lab/recording/tape.h"
+#include "lab/recording/recording_writer.h"
 
 #include <functional>
 #include <memory>

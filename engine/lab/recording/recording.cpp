@@ -1,8 +1,8 @@
 #include "lab/recording/recording.h"
 
 #include "base/gzip_stream.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lab/recording/lines.h"

@@ -10,7 +10,7 @@
 #include "exercise/exercise.h"
 #include "exercise/verdict.h"
 #include "host/disk.h"
-#include "lab/runner/order.h"
+#include "lab/runner/runner_command.h"
 
 #include <cstdint>
 #include <map>

@@ -1,10 +1,10 @@
 #include "lab/recording/redaction.h"
 
 #include "base/gzip_stream.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "lab/journal/redaction.h"
 #include "lab/recording/lines.h"
-#include "lab/recording/regrade.h"
+#include "lab/recording/regrader.h"
 
 #include <optional>
 #include <utility>

@@ -1,10 +1,10 @@
 #include "lab/runner/leftovers.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
-#include "lab/evidence/absence.h"
-#include "lab/words/event_words.h"
+#include "lab/evidence/node_availability.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #include "lab/runner/reasons.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "explain/trace.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"

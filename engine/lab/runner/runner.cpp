@@ -1,7 +1,7 @@
 #include "lab/runner/runner.h"
 
 #include "host/vocabulary.h"
-#include "lab/runner/asked_for.h"
+#include "lab/runner/expected_commands.h"
 
 #include <algorithm>
 #include <ranges>

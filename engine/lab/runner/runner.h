@@ -9,12 +9,12 @@
 
 #include "lab/checks/judge.h"
 #include "exercise/guide_view.h"
-#include "lab/runner/diary.h"
-#include "lab/runner/moves.h"
-#include "lab/runner/order.h"
-#include "lab/runner/rounds.h"
+#include "lab/runner/step_log.h"
+#include "lab/runner/challenge_tracker.h"
+#include "lab/runner/runner_command.h"
+#include "lab/runner/round_tracker.h"
 #include "lab/runner/step_attempt.h"
-#include "lab/runner/truths.h"
+#include "lab/runner/prediction_outcomes.h"
 #include "lab/saved_run.h"
 
 #include <functional>

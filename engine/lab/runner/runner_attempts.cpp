@@ -1,9 +1,9 @@
 // The Runner methods that evaluate the attempt at each step and decide when a new attempt starts (step_attempt.h).
 
 #include "host/vocabulary.h"
-#include "lab/runner/asked_for.h"
+#include "lab/runner/expected_commands.h"
 #include "lab/runner/runner.h"
-#include "lab/runner/time_sum.h"
+#include "lab/runner/time_breakdown.h"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // The Runner methods that find obstacles: conditions that prevent the student from passing a step.
 
-#include "base/words.h"
-#include "lab/evidence/absence.h"
-#include "lab/evidence/general_causes.h"
-#include "lab/runner/asked_for.h"
+#include "base/i18n.h"
+#include "lab/evidence/common_obstacles.h"
+#include "lab/evidence/node_availability.h"
+#include "lab/runner/expected_commands.h"
 #include "lab/runner/leftovers.h"
 #include "lab/runner/runner.h"
 

@@ -3,7 +3,7 @@
 #include "lab/runner/runner.h"
 
 #include "base/hash.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
 #include "exercise/vocabulary.h"

@@ -3,11 +3,11 @@
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
 #include "lab/loading/theory.h"
-#include "lab/runner/drill_play.h"
+#include "lab/runner/drill_action_runner.h"
 #include "lab/runner/runner.h"
 #include "lab/silence_file.h"
 

@@ -1,7 +1,7 @@
 #include "lab/runner/step_forms.h"
 
 #include "base/text.h"
-#include "exercise/choice_place.h"
+#include "exercise/choice_location.h"
 #include "exercise/exercise.h"
 #include "lab/evidence/evidence.h"
 

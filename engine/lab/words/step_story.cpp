@@ -1,10 +1,10 @@
 #include "lab/words/step_story.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/design/vocabulary.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <ranges>

@@ -3,7 +3,7 @@
 // Condenses the trace into the story of a run: what was done to the nodes, which alerts resulted, and who was notified.
 // Used by the GUI, the projector and the report. A flush that repeats the previous one appears only as a tick.
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "host/trace.h"
 #include "lab/words/story_block.h"
 

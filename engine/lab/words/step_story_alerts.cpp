@@ -1,8 +1,8 @@
 // The StoryBuilder handlers for the path of an alert: scraped, pending, firing, and sent to the Alertmanagers.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
 
 #include <algorithm>

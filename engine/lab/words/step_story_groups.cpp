@@ -1,10 +1,10 @@
 // The StoryBuilder handlers for the path of an alert group: it waits, is flushed, and its notification is sent or
 // skipped.
 
-#include "base/words.h"
-#include "host/reason_words.h"
+#include "base/i18n.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // Lays the story out for display: its rows, and the period of its time axis.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/vocabulary.h"
 #include "explain/group_history.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 #include "lab/words/story_block.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/design/vocabulary.h"
 #include "exercise/vocabulary.h"
-#include "explain/words.h"
+#include "explain/formatting.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <chrono>

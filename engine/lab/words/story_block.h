@@ -3,7 +3,7 @@
 // One element of a run's story: an action or event, with its texts. step_story.h assembles blocks into a story; each
 // marker on the timeline is a single block.
 
-#include "explain/notification_judge.h"
+#include "explain/notification_classifier.h"
 #include "host/trace.h"
 
 #include <optional>

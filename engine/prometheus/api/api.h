@@ -4,7 +4,7 @@
 
 #include "host/http/router.h"
 #include "prometheus/api/answer.h"
-#include "prometheus/api/long_answers.h"
+#include "prometheus/api/async_response_queue.h"
 #include "prometheus/api/notifications.h"
 #include "prometheus/api/query_runner.h"
 #include "prometheus/api/reply.h"

@@ -9,7 +9,7 @@
 #include "host/outbound/client_config.h"
 #include "model/labels.h"
 #include "prometheus/config/discovery_config.h"
-#include "prometheus/config/idle_config.h"
+#include "prometheus/config/ignored_config.h"
 #include "prometheus/config/remote_write_config.h"
 #include "prometheus/relabel/relabel.h"
 #include "prometheus/traits.h"

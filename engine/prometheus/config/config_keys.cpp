@@ -2,7 +2,7 @@
 
 #include "base/gotext.h"
 #include "base/text.h"
-#include "prometheus/config/idle_keys.h"
+#include "prometheus/config/ignored_keys.h"
 #include "prometheus/config/remote_keys.h"
 
 #include <algorithm>

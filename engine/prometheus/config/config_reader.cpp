@@ -3,7 +3,7 @@
 #include "base/gotext.h"
 #include "prometheus/config/config_keys.h"
 #include "prometheus/config/key_reader.h"
-#include "prometheus/config/passing_over.h"
+#include "prometheus/config/skip_unsupported.h"
 
 #include <algorithm>
 #include <iterator>

@@ -6,7 +6,7 @@
 #include "host/glob_pattern.h"
 #include "prometheus/config/client_keys.h"
 #include "prometheus/config/config_keys.h"
-#include "prometheus/config/passing_over.h"
+#include "prometheus/config/skip_unsupported.h"
 
 #include <map>
 

@@ -2,7 +2,7 @@
 
 #include "base/ascii.h"
 #include "prometheus/config/client_keys.h"
-#include "prometheus/config/idle_keys.h"
+#include "prometheus/config/ignored_keys.h"
 
 #include <algorithm>
 #include <array>

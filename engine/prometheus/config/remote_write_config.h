@@ -5,7 +5,7 @@
 
 #include "base/time.h"
 #include "host/outbound/client_config.h"
-#include "prometheus/config/idle_config.h"
+#include "prometheus/config/ignored_config.h"
 #include "prometheus/relabel/relabel.h"
 
 #include <map>

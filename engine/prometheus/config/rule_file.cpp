@@ -2,7 +2,7 @@
 
 #include "base/gotext.h"
 #include "prometheus/config/reading.h"
-#include "prometheus/config/rule_checks.h"
+#include "prometheus/config/rule_validator.h"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #include "prometheus/flags/release_flags.h"
 
 #include "base/text.h"
-#include "prometheus/config/passing_over.h"
+#include "prometheus/config/skip_unsupported.h"
 
 #include <algorithm>
 #include <array>

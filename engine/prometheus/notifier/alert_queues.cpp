@@ -1,7 +1,7 @@
 #include "prometheus/notifier/alert_queues.h"
 
 #include "host/vocabulary.h"
-#include "prometheus/plain_words.h"
+#include "prometheus/error_explanation.h"
 
 #include <algorithm>
 #include <iterator>

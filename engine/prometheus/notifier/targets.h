@@ -5,7 +5,7 @@
 
 #include "base/result.h"
 #include "prometheus/config/config.h"
-#include "prometheus/place_url.h"
+#include "prometheus/target_url.h"
 
 #include <string>
 #include <vector>

@@ -3,7 +3,7 @@
 // One shard of a remote write queue. It buffers samples until a batch is full or the send deadline expires. Only one
 // request is in flight at a time, so that the samples of a series stay in order.
 
-#include "prometheus/remote/shard_count.h"
+#include "prometheus/remote/shard_calculator.h"
 #include "prometheus/remote/write_delivery.h"
 #include "prometheus/remote/write_metrics.h"
 

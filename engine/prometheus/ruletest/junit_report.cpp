@@ -1,7 +1,7 @@
 #include "prometheus/ruletest/junit_report.h"
 
 #include "base/html.h"
-#include "prometheus/ruletest/alert_texts.h"
+#include "prometheus/ruletest/alert_format.h"
 
 #include <algorithm>
 

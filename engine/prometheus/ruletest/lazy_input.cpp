@@ -1,7 +1,7 @@
 #include "prometheus/ruletest/lazy_input.h"
 
 #include "base/gotext.h"
-#include "promql/native/selected.h"
+#include "promql/native/read_adjustments.h"
 #include "promql/series_description.h"
 
 #include <map>

@@ -6,7 +6,7 @@
 #include "model/labels.h"
 #include "model/sample.h"
 #include "prometheus/ruletest/test_file.h"
-#include "promql/native/store.h"
+#include "promql/native/histogram_store.h"
 #include "tsdb/head.h"
 
 #include <cstddef>

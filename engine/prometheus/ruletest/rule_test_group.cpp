@@ -2,9 +2,9 @@
 
 #include "base/durations.h"
 #include "base/gotext.h"
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "prometheus/rules/group.h"
-#include "prometheus/ruletest/alert_texts.h"
+#include "prometheus/ruletest/alert_format.h"
 #include "prometheus/ruletest/lazy_input.h"
 #include "promql/native/evaluation.h"
 #include "promql/series_description.h"

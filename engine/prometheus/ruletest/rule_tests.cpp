@@ -4,7 +4,7 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/timezone.h"
-#include "base/visible.h"
+#include "base/display_escape.h"
 #include "host/glob_pattern.h"
 #include "prometheus/ruletest/rule_test_group.h"
 #include "prometheus/ruletest/test_file.h"

@@ -5,7 +5,7 @@
 #include "base/gotext.h"
 #include "host/vocabulary.h"
 #include "prometheus/phase.h"
-#include "prometheus/plain_words.h"
+#include "prometheus/error_explanation.h"
 #include "prometheus/scrape/formats.h"
 
 namespace halab::prometheus {

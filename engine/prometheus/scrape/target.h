@@ -6,7 +6,7 @@
 #include "base/time.h"
 #include "model/labels.h"
 #include "prometheus/config/config.h"
-#include "prometheus/place_url.h"
+#include "prometheus/target_url.h"
 #include "prometheus/traits.h"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "host/share_out.h"
+#include "host/parallel_for.h"
 #include "promql/evaluation/evaluator.h"
 #include "promql/native/evaluation.h"
-#include "promql/native/selected.h"
+#include "promql/native/read_adjustments.h"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 #include "promql/evaluation/plan.h"
 
 #include "promql/functions.h"
-#include "promql/native/selected.h"
+#include "promql/native/read_adjustments.h"
 
 #include <algorithm>
 

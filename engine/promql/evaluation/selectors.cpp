@@ -1,5 +1,5 @@
 #include "promql/evaluation/evaluator.h"
-#include "promql/native/selected.h"
+#include "promql/native/read_adjustments.h"
 
 #include <algorithm>
 #include <utility>

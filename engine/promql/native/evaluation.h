@@ -6,7 +6,7 @@
 
 #include "promql/evaluation/operators.h"
 #include "promql/functions.h"
-#include "promql/native/store.h"
+#include "promql/native/histogram_store.h"
 
 #include <optional>
 #include <string>

@@ -1,10 +1,10 @@
 // Live rules about alert delivery: from every Prometheus to every Alertmanager, and from there to the receivers.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
 #include "model/heartbeat.h"
+#include "running/connection_health.h"
 #include "running/rules/live_rule.h"
-#include "running/signs.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 // Live rules about gossip connectivity, and the state that all Alertmanagers of a cluster should share.
 
-#include "base/words.h"
-#include "check/families.h"
+#include "base/i18n.h"
+#include "check/rule_declarations.h"
+#include "running/connection_health.h"
 #include "running/discovery.h"
 #include "running/rules/live_rule.h"
-#include "running/signs.h"
 
 #include <algorithm>
 

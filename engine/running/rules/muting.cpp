@@ -3,8 +3,8 @@
 
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/ascii.h"
+#include "base/i18n.h"
 #include "base/rfc3339.h"
-#include "base/words.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "model/heartbeat.h"

@@ -1,7 +1,7 @@
 // Live rules that compare the releases and the clocks of the servers.
 
 #include "base/durations.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "running/rules/live_rule.h"
 
 namespace halab::running {

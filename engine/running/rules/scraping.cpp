@@ -1,8 +1,8 @@
 // The live rule that compares the targets of Prometheus replicas. Even with the same jobs, they may discover or reach
 // different ones.
 
+#include "base/i18n.h"
 #include "base/url.h"
-#include "base/words.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "tsdb/index/index.h"
 
-#include "tsdb/index/sorted_texts.h"
+#include "tsdb/index/sorted_strings.h"
 
 #include <algorithm>
 #include <functional>

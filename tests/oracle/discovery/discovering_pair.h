@@ -2,7 +2,7 @@
 
 // Helpers that compare the targets discovered by a real Prometheus and by ours.
 
-#include "oracle/cluster_signs.h"
+#include "oracle/cluster_progress.h"
 
 namespace halab::test {
 

@@ -3,10 +3,10 @@
 // The inspector page for editing a node's configuration files and flags, and for applying them by a reload or restart.
 // Each node's edits are retained while another node is shown.
 
-#include "gui/inspector/configuration/draft.h"
+#include "gui/inspector/configuration/draft_lint.h"
 #include "gui/inspector/configuration/findings.h"
 #include "gui/inspector/configuration/line_folds.h"
-#include "gui/inspector/configuration/linted.h"
+#include "gui/inspector/configuration/node_config_draft.h"
 #include "gui/session/inspector_page.h"
 
 #include <QMap>

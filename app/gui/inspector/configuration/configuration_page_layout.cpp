@@ -1,13 +1,13 @@
 // Creates, connects and lays out the widgets of ConfigurationPage.
 
+#include "gui/inspector/configuration/annotated_text_layout.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
-#include "gui/inspector/configuration/noted_layout.h"
 #include "gui/inspector/expression/series_names.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
 

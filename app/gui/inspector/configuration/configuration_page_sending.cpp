@@ -3,7 +3,7 @@
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/session/lab_controller.h"
 
 #include <QPushButton>

@@ -2,8 +2,8 @@
 
 #include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/known_keys.h"
-#include "gui/inspector/configuration/written_expression.h"
-#include "gui/inspector/configuration/yaml_place.h"
+#include "gui/inspector/configuration/rule_expression_source.h"
+#include "gui/inspector/configuration/yaml_cursor_context.h"
 #include "prometheus/traits.h"
 
 #include <QCoreApplication>

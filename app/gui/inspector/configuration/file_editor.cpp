@@ -1,8 +1,8 @@
 #include "gui/inspector/configuration/file_editor.h"
 
+#include "gui/inspector/configuration/annotated_text_layout.h"
 #include "gui/inspector/configuration/find_bar.h"
 #include "gui/inspector/configuration/line_note.h"
-#include "gui/inspector/configuration/noted_layout.h"
 #include "gui/inspector/configuration/yaml_highlighter.h"
 #include "gui/kit/theme/theme.h"
 

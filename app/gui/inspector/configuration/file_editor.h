@@ -7,7 +7,7 @@
 #include "gui/inspector/configuration/findings.h"
 #include "gui/inspector/configuration/line_difference.h"
 #include "gui/inspector/configuration/line_folds.h"
-#include "gui/inspector/expression/offering_editor.h"
+#include "gui/inspector/expression/completing_editor.h"
 
 #include <functional>
 

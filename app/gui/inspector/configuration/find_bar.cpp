@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

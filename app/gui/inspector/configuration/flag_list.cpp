@@ -4,7 +4,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/settled_layout.h"
+#include "gui/kit/widgets/layout_flush.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>

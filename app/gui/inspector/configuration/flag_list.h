@@ -2,8 +2,8 @@
 
 // An editable list of a node's command-line flags. Changes take effect at the node's next start.
 
-#include "gui/inspector/configuration/draft.h"
 #include "gui/inspector/configuration/flag_row.h"
+#include "gui/inspector/configuration/node_config_draft.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/inspector/configuration/draft.h"
+#include "gui/inspector/configuration/node_config_draft.h"
 
 #include <QWidget>
 

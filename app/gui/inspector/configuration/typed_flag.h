@@ -2,7 +2,7 @@
 
 // Parses a flag as people type or paste it: from the guide, a shell script, a systemd unit or a compose file.
 
-#include "gui/inspector/configuration/draft.h"
+#include "gui/inspector/configuration/node_config_draft.h"
 
 #include <QString>
 

@@ -6,7 +6,7 @@
 #include "gui/inspector/expression/completion_context.h"
 #include "gui/inspector/expression/completions.h"
 #include "gui/inspector/expression/expression_fault.h"
-#include "gui/inspector/expression/offering_editor.h"
+#include "gui/inspector/expression/completing_editor.h"
 
 #include <QTimer>
 

@@ -5,7 +5,7 @@
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/inspector/pages/group_cards.h"
 #include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QVBoxLayout>

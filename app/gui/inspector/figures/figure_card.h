@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/inspector/figures/key_label.h"
+#include "gui/inspector/figures/legend_label.h"
 
 #include <QFrame>
 #include <QList>

@@ -7,8 +7,8 @@
 #include "gui/inspector/pages/silence_dialog.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/session/lab_access.h"
 #include "host/vocabulary.h"
 

@@ -3,9 +3,9 @@
 // The inspector page with cluster charts: how silences and notification log entries spread by gossip, compared with the
 // expected times, and what it costs that several Prometheus servers scrape the same targets.
 
-#include "gui/inspector/figures/scrape_fold.h"
+#include "gui/inspector/figures/scrape_cost_tracker.h"
 #include "gui/inspector/figures/spread_figure.h"
-#include "gui/inspector/figures/spread_fold.h"
+#include "gui/inspector/figures/spread_tracker.h"
 #include "gui/session/inspector_page.h"
 
 class QComboBox;

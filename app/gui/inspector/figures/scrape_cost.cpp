@@ -1,6 +1,6 @@
 #include "gui/inspector/figures/scrape_cost.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/kit/widgets/lab_time.h"
 
 #include <QCoreApplication>

@@ -2,8 +2,8 @@
 
 #include "gui/inspector/query/chart_scale.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

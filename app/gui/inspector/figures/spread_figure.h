@@ -5,8 +5,8 @@
 
 #include "exercise/snapshot.h"
 #include "gui/inspector/figures/figure_table.h"
-#include "gui/inspector/figures/spread_fold.h"
-#include "gui/inspector/figures/spread_theory.h"
+#include "gui/inspector/figures/spread_estimate.h"
+#include "gui/inspector/figures/spread_tracker.h"
 
 #include <map>
 #include <optional>

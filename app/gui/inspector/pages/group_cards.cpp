@@ -2,9 +2,9 @@
 
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "host/reason_words.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

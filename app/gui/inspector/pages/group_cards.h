@@ -2,7 +2,7 @@
 
 // Builds cards from the trace that show what an Alertmanager decided for each alert group, and why.
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "gui/kit/widgets/card.h"
 
 namespace halab::app {

@@ -1,6 +1,6 @@
 #include "gui/inspector/pages/sent_cards.h"
 
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 #include "gui/kit/widgets/lab_time.h"
 
 #include <QCoreApplication>

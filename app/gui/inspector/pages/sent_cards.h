@@ -2,7 +2,7 @@
 
 // The notifications that an Alertmanager sent, as they went out.
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "gui/kit/widgets/card.h"
 
 #include <QString>

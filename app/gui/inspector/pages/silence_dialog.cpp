@@ -7,7 +7,7 @@
 #include "base/rfc3339.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
 

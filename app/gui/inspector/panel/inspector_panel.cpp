@@ -2,9 +2,9 @@
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/pages/card_page.h"
-#include "gui/inspector/panel/inspector_head.h"
+#include "gui/inspector/panel/inspector_header.h"
 #include "gui/inspector/query/query_page.h"
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/tab_strip.h"

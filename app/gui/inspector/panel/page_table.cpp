@@ -1,6 +1,6 @@
 #include "gui/inspector/panel/page_table.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/figures/compare_page.h"
@@ -9,7 +9,7 @@
 #include "gui/inspector/pages/card_page.h"
 #include "gui/inspector/pages/decisions_page.h"
 #include "gui/inspector/pages/group_cards.h"
-#include "gui/inspector/pages/loaded_page.h"
+#include "gui/inspector/pages/loaded_config_page.h"
 #include "gui/inspector/pages/log_page.h"
 #include "gui/inspector/pages/sent_cards.h"
 #include "gui/inspector/pages/silences_page.h"

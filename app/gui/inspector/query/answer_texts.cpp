@@ -1,6 +1,6 @@
 #include "gui/inspector/query/answer_texts.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/inspector/expression/expression_words.h"
 #include "promql/ast.h"
 #include "gui/kit/widgets/lab_time.h"

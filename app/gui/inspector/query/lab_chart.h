@@ -3,7 +3,7 @@
 // The base class of themed chart widgets. Changes are batched into one redraw, the chart is cached in a pixmap, and
 // hover and selection effects are painted over it.
 
-#include "gui/kit/charts/chart_drawing.h"
+#include "gui/kit/charts/chart_renderer.h"
 
 #include <QList>
 #include <QPixmap>

@@ -3,7 +3,7 @@
 #include "base/flags.h"
 #include "gui/inspector/expression/expression_editor.h"
 #include "gui/inspector/expression/series_names.h"
-#include "gui/kit/platform/aside.h"
+#include "gui/kit/platform/async.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "prometheus/services.h"
 #include "gui/inspector/query/answer_table.h"

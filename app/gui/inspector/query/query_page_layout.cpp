@@ -12,7 +12,7 @@
 #include "gui/kit/widgets/button_menu.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/named_field.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/spinner.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"

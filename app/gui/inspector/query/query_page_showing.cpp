@@ -9,7 +9,7 @@
 #include "gui/inspector/query/range_chart.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/named_field.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
 

@@ -2,7 +2,7 @@
 
 #include "base/durations.h"
 #include "base/rfc3339.h"
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <QStringList>
 

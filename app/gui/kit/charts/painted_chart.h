@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/kit/charts/chart_drawing.h"
+#include "gui/kit/charts/chart_renderer.h"
 
 namespace halab::app {
 

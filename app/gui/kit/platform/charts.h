@@ -2,7 +2,7 @@
 
 // Selects the platform's chart renderer.
 
-#include "gui/kit/charts/chart_drawing.h"
+#include "gui/kit/charts/chart_renderer.h"
 
 #include <memory>
 

@@ -1,6 +1,6 @@
 #include "gui/kit/theme/shapes.h"
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "gui/kit/widgets/card_list.h"
 
 #include "gui/kit/widgets/card_widget.h"
-#include "gui/kit/widgets/settled_layout.h"
+#include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QScrollBar>

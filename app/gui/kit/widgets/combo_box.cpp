@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/page_wheel.h"
+#include "gui/kit/widgets/wheel_forwarding.h"
 
 #include <QAbstractItemView>
 #include <QPainter>

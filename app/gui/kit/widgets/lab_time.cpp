@@ -1,7 +1,7 @@
 #include "gui/kit/widgets/lab_time.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <cmath>
 

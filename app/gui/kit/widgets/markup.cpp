@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "exercise/code_blocks.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

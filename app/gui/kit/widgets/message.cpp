@@ -1,6 +1,6 @@
 #include "gui/kit/widgets/message.h"
 
-#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QMessageBox>

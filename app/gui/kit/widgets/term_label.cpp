@@ -2,8 +2,8 @@
 
 #include "common/glossary.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/glossary_links.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/term_marks.h"
 
 #include <QFontMetricsF>
 #include <QHelpEvent>

@@ -1,6 +1,6 @@
 #include "gui/kit/widgets/user_file.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/world.h"
 
 #include <QStringDecoder>

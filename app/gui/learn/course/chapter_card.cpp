@@ -2,7 +2,7 @@
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/exercise_row.h"
-#include "gui/learn/course/measures.h"
+#include "gui/learn/course/text_scaling.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 #include "gui/learn/course/course_list.h"
 
 #include "gui/learn/course/chapter_card.h"
-#include "gui/learn/course/course_reader.h"
+#include "gui/learn/course/course_accessible.h"
 #include "gui/learn/course/exercise_row.h"
 
 #include <QGridLayout>

@@ -1,8 +1,8 @@
 #include "gui/learn/course/course_progress.h"
 
+#include "base/i18n.h"
 #include "base/json.h"
-#include "base/words.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/learn/course/saved_runs.h"
 
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 #include "gui/learn/course/exercise_row.h"
 
 #include "gui/kit/theme/shapes.h"
-#include "gui/learn/course/measures.h"
+#include "gui/learn/course/text_scaling.h"
 
 #include <QFocusEvent>
 #include <QKeyEvent>

@@ -1,9 +1,9 @@
 #include "gui/learn/course/lab_list.h"
 
-#include "common/own_labs.h"
-#include "gui/kit/platform/abilities.h"
+#include "common/user_labs.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/storage.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 

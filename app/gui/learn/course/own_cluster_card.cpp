@@ -1,6 +1,6 @@
 #include "gui/learn/course/own_cluster_card.h"
 
-#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"

@@ -1,7 +1,7 @@
 #include "gui/learn/course/search_field.h"
 
 #include "gui/kit/theme/shapes.h"
-#include "gui/learn/course/measures.h"
+#include "gui/learn/course/text_scaling.h"
 
 #include <QKeyEvent>
 #include <QKeySequence>

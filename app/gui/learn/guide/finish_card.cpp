@@ -1,16 +1,16 @@
 #include "gui/learn/guide/finish_card.h"
 
-#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/glossary_links.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/term_label.h"
-#include "gui/kit/widgets/term_marks.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/prediction_view.h"
-#include "gui/learn/guide/sentence_button.h"
+#include "gui/learn/guide/wrapping_button.h"
 
 #include <QApplication>
 #include <QCursor>

@@ -3,9 +3,9 @@
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
+#include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/help_buttons.h"
-#include "gui/learn/guide/notices.h"
 #include "gui/learn/guide/production_card.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"

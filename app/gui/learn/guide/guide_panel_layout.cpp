@@ -3,12 +3,12 @@
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/score_bar.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
+#include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/help_buttons.h"
-#include "gui/learn/guide/notices.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,11 +1,11 @@
 #include "gui/learn/guide/prediction_view.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/guide/sum_bar.h"
+#include "gui/learn/guide/duration_breakdown_bar.h"
 
 #include <QGridLayout>
 #include <QLabel>

@@ -2,8 +2,8 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 

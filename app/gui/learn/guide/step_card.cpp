@@ -1,20 +1,20 @@
 #include "gui/learn/guide/step_card.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/term_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/lint_list.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/question_box.h"
 #include "gui/learn/guide/rounds_table.h"
-#include "gui/learn/guide/sentence_button.h"
 #include "gui/learn/guide/slider_box.h"
 #include "gui/learn/guide/step_help.h"
-#include "gui/learn/guide/step_record.h"
+#include "gui/learn/guide/step_summary.h"
 #include "gui/learn/guide/step_title.h"
+#include "gui/learn/guide/wrapping_button.h"
 
 #include <QApplication>
 #include <QHBoxLayout>

@@ -1,9 +1,9 @@
 #include "gui/learn/guide/step_help.h"
 
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/help_buttons.h"
 

@@ -2,8 +2,8 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_frame.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
 #include <QKeyEvent>

@@ -1,8 +1,8 @@
 #include "gui/learn/report/certificate.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/kit/theme/shapes.h"
-#include "gui/learn/report/paper.h"
+#include "gui/learn/report/print_style.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

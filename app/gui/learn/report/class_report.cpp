@@ -1,8 +1,8 @@
 #include "gui/learn/report/class_report.h"
 
 #include "gui/learn/report/certificate.h"
-#include "gui/learn/report/paper.h"
 #include "gui/learn/report/pdf_pages.h"
+#include "gui/learn/report/print_style.h"
 
 #include <QCoreApplication>
 

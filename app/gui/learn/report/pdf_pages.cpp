@@ -1,7 +1,7 @@
 #include "gui/learn/report/pdf_pages.h"
 
 #include "gui/kit/widgets/markup.h"
-#include "gui/learn/report/paper.h"
+#include "gui/learn/report/print_style.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBuffer>

@@ -2,7 +2,7 @@
 
 // Renders the topology view at the key moments of a run, as images for its report.
 
-#include "lab/recording/account.h"
+#include "lab/recording/recording_summary.h"
 
 #include <QImage>
 #include <QString>

@@ -4,7 +4,7 @@
 // web_page.cpp and pdf_pages.cpp.
 
 #include "gui/learn/report/report_pictures.h"
-#include "lab/recording/account.h"
+#include "lab/recording/recording_summary.h"
 
 #include <QString>
 

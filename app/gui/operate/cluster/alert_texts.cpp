@@ -1,9 +1,9 @@
 #include "gui/operate/cluster/alert_texts.h"
 
+#include "base/i18n.h"
 #include "base/json.h"
-#include "base/words.h"
 #include "deploy/sources/source.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "model/labels.h"
 
 #include <QCoreApplication>

@@ -2,10 +2,10 @@
 
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/flow_layout.h"
-#include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/stepper.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/course/measures.h"
+#include "gui/learn/course/text_scaling.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/kind_label.h"
 #include "gui/views/topology/topology_view.h"

@@ -3,7 +3,7 @@
 // The left pane for the user's own cluster, in place of an exercise's guide. It has tiles for adding nodes, and lists
 // the lint findings for the cluster's configuration.
 
-#include "exercise/redesign.h"
+#include "exercise/site_edit.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/node_mark.h"
 

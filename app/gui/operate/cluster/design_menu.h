@@ -2,7 +2,7 @@
 
 // Builds the menus for adding, moving and removing the machines and zones of a user's cluster.
 
-#include "exercise/redesign.h"
+#include "exercise/site_edit.h"
 #include "exercise/snapshot.h"
 
 #include <QString>

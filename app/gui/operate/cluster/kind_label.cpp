@@ -1,6 +1,6 @@
 #include "gui/operate/cluster/kind_label.h"
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 
 #include <QGuiApplication>
 

@@ -1,8 +1,8 @@
 #include "gui/operate/cluster/open_card.h"
 
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/course/measures.h"
+#include "gui/learn/course/text_scaling.h"
 #include "gui/operate/cluster/kind_label.h"
 
 #include <QHBoxLayout>

@@ -7,7 +7,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/variants.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
 
 #include <QCoreApplication>

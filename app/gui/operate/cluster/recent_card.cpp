@@ -1,11 +1,11 @@
 #include "gui/operate/cluster/recent_card.h"
 
-#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QContextMenuEvent>
 #include <QHBoxLayout>

@@ -1,6 +1,6 @@
 #include "gui/operate/cluster/recent_clusters.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "gui/operate/cluster/cluster_start.h"
 
 #include <QCoreApplication>

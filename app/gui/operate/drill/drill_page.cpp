@@ -2,14 +2,14 @@
 
 #include "base/text.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/drill/drill_details_view.h"
 #include "gui/operate/drill/drill_table.h"
-#include "gui/operate/drill/drill_text.h"
 #include "gui/views/accessibility/announcer.h"
-#include "gui/workspace/panes/run_head.h"
+#include "gui/workspace/panes/run_header_bar.h"
 
 #include <QProgressBar>
 #include <QPushButton>

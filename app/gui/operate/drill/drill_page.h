@@ -3,7 +3,7 @@
 // The "Drill…" page. It tests every failure of a cluster against every promise, and explains each violation. The drill
 // runs on a simulated copy while the cluster itself is paused.
 
-#include "gui/operate/drill/drill_work.h"
+#include "gui/operate/drill/async_drill_runner.h"
 
 #include <QWidget>
 

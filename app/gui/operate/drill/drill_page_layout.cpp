@@ -4,14 +4,14 @@
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/focus_order.h"
-#include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/drill/drill_details_view.h"
 #include "gui/operate/drill/drill_page.h"
 #include "gui/operate/drill/drill_table.h"
-#include "gui/operate/drill/drill_text.h"
 #include "gui/views/accessibility/announcer.h"
-#include "gui/workspace/panes/run_head.h"
+#include "gui/workspace/panes/run_header_bar.h"
 
 #include <QProgressBar>
 #include <QPushButton>

@@ -1,20 +1,20 @@
 #include "gui/operate/export/export_page.h"
 
-#include "analysis/cluster/pictured_export.h"
+#include "analysis/cluster/export_with_diagram.h"
 #include "common/export_folder.h"
-#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/operate/export/export_questions.h"
+#include "gui/operate/export/annotated_file_view.h"
+#include "gui/operate/export/export_settings_form.h"
 #include "gui/operate/export/export_trial.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/proof_list.h"
-#include "gui/operate/export/reasoned_text.h"
+#include "gui/operate/export/verification_list.h"
 
 #include <QLineEdit>
 #include <QPushButton>

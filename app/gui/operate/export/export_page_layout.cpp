@@ -3,15 +3,15 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
-#include "gui/operate/export/export_questions.h"
+#include "gui/operate/export/export_settings_form.h"
 #include "gui/operate/export/export_trial.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/proof_list.h"
-#include "gui/operate/export/reasoned_text.h"
+#include "gui/operate/export/verification_list.h"
 
 #include <QClipboard>
 #include <QDesktopServices>

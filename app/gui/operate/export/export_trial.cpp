@@ -1,9 +1,9 @@
 #include "gui/operate/export/export_trial.h"
 
-#include "analysis/trial/tried_export.h"
-#include "gui/kit/platform/aside.h"
+#include "analysis/trial/export_trial.h"
+#include "gui/kit/platform/async.h"
 #include "gui/kit/platform/engine_thread.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QCoreApplication>
 

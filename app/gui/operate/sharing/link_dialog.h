@@ -3,7 +3,7 @@
 // The "Copy a link" dialog. The user chooses what the link opens, reviews everything it contains, and enters the
 // address of the web page that opens it.
 
-#include "gui/operate/sharing/link_work.h"
+#include "gui/operate/sharing/link_job_runner.h"
 #include "share/link_maker.h"
 
 #include <QDialog>

@@ -1,9 +1,9 @@
 #include "gui/operate/watching/open_running_dialog.h"
 
-#include "common/look_at_cluster.h"
+#include "common/observe_cluster.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>

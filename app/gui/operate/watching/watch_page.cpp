@@ -2,13 +2,13 @@
 
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/operate/watching/watch_summary.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/rewind.h"
-#include "gui/workspace/panes/run_head.h"
+#include "gui/workspace/panes/rewind_controller.h"
+#include "gui/workspace/panes/run_header_bar.h"
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 #include "gui/operate/watching/watch_summary.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QPushButton>

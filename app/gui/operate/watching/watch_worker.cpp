@@ -1,8 +1,8 @@
 #include "gui/operate/watching/watch_worker.h"
 
-#include "common/rehearse.h"
+#include "common/cluster_copy.h"
+#include "running/cluster_copy.h"
 #include "running/discovery.h"
-#include "running/twin.h"
 
 #include <utility>
 

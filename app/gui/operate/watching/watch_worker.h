@@ -3,11 +3,11 @@
 // Polls the watched servers on WatchLink's worker thread. Every signal carries the `generation` passed to open(), so
 // that WatchLink can drop stale results.
 
-#include "analysis/causes/subject.h"
+#include "analysis/causes/drill_input.h"
 #include "gui/session/lab_access.h"
 #include "host/world.h"
 #include "running/observer.h"
-#include "running/watch.h"
+#include "running/watch_loop.h"
 
 #include <QObject>
 #include <QTimer>
@@ -28,8 +28,8 @@ public:
     void open(running::WatchOptions options, quint64 generation);
     void close();
     void addLog(const running::WatchedLogFile& log);
-    /// Fetches everything needed for a copy of the cluster, then writes it as a lab (common/rehearse.h) or passes it to
-    /// a drill.
+    /// Fetches everything needed for a copy of the cluster, then writes it as a lab (common/cluster_copy.h) or passes
+    /// it to a drill.
     void copyCluster(bool isForDrill);
     /// Sends a GET request to `node`, or reuses the response if the last poll already fetched `target`.
     void get(const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done);

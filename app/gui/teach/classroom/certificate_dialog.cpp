@@ -2,9 +2,9 @@
 
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/missing_letters.h"
+#include "gui/kit/widgets/missing_glyphs.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/report/boxes.h"
+#include "gui/learn/report/glyph_warning.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>

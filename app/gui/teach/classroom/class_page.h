@@ -2,7 +2,7 @@
 
 // The teacher's overview of the class: each student's progress, who needs help, and their answers.
 
-#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/seat_order.h"
 #include "gui/teach/classroom/seat_view.h"
 

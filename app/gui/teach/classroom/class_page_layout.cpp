@@ -1,22 +1,22 @@
 // Creates, lays out and connects the widgets of ClassPage.
 
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/page_stack.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/answer_card.h"
 #include "gui/teach/classroom/class_page.h"
-#include "gui/teach/classroom/page_notice.h"
 #include "gui/teach/classroom/plan_strip.h"
 #include "gui/teach/classroom/seat_grid.h"
 #include "gui/teach/classroom/seat_panel.h"
 #include "gui/teach/classroom/seat_table.h"
 #include "gui/teach/classroom/seat_watch.h"
-#include "gui/teach/classroom/step_spread.h"
+#include "gui/teach/classroom/step_distribution_bar.h"
 #include "gui/teach/classroom/wall_view.h"
+#include "gui/teach/classroom/web_build_notice.h"
 
 #include <QLabel>
 #include <QPushButton>

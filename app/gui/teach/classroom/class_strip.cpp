@@ -1,10 +1,10 @@
 #include "gui/teach/classroom/class_strip.h"
 
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/teach/classroom/class_seat.h"
+#include "gui/teach/classroom/student_session.h"
 
 #include <QAccessible>
 #include <QGridLayout>

@@ -3,7 +3,7 @@
 // Exports a class's results as a spreadsheet.
 
 #include "classroom/roster.h"
-#include "gui/teach/classroom/lessons.h"
+#include "gui/teach/classroom/lesson_cache.h"
 
 #include <QDate>
 

@@ -1,10 +1,10 @@
 #include "gui/teach/classroom/join_dialog.h"
 
-#include "classroom/code.h"
+#include "classroom/join_code.h"
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/missing_letters.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/missing_glyphs.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>

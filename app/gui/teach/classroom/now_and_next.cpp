@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/now_and_next.h"
 
-#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_host.h"
 
 #include <QCoreApplication>
 

@@ -3,10 +3,10 @@
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/teach/classroom/page_notice.h"
 #include "gui/teach/classroom/reach_check.h"
+#include "gui/teach/classroom/web_build_notice.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>

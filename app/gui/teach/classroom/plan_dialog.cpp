@@ -5,10 +5,10 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_table.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/stepper.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/plan_model.h"
 

@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/plan_model.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QMimeData>
 

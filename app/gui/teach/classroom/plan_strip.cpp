@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/now_and_next.h"
 
 #include <QHBoxLayout>

@@ -3,8 +3,8 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/button_menu.h"
 #include "gui/kit/widgets/choice_button.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/seat_view.h"
 

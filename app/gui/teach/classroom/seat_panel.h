@@ -4,7 +4,7 @@
 // step or pause them.
 
 #include "classroom/roster.h"
-#include "gui/teach/classroom/lessons.h"
+#include "gui/teach/classroom/lesson_cache.h"
 
 #include <QFrame>
 

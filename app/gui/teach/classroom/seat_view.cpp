@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/seat_view.h"
 
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "classroom/roster.h"
-#include "gui/teach/classroom/lessons.h"
+#include "gui/teach/classroom/lesson_cache.h"
 
 #include <QString>
 #include <QStringList>

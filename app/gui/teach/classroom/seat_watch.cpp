@@ -1,10 +1,10 @@
 #include "gui/teach/classroom/seat_watch.h"
 
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/teach/classroom/lab_picture.h"
+#include "gui/teach/classroom/lab_preview.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
 

@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/task_lab.h"
 
-#include "common/own_labs.h"
+#include "common/user_labs.h"
 #include "gui/learn/course/lab_list.h"
 
 namespace halab::app {

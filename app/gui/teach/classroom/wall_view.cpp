@@ -1,12 +1,12 @@
 #include "gui/teach/classroom/wall_view.h"
 
-#include "classroom/code.h"
+#include "classroom/join_code.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/screens.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/now_and_next.h"
 
 #include <QKeyEvent>

@@ -1,10 +1,10 @@
 #include "gui/teach/present/lesson.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "exercise/predicate.h"
 #include "exercise/question.h"
-#include "gui/kit/widgets/shown_text.h"
-#include "gui/teach/present/moment.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/teach/present/lesson_moment.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 

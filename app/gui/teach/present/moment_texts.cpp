@@ -1,7 +1,7 @@
 #include "gui/teach/present/moment_texts.h"
 
 #include "exercise/code_blocks.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QRegularExpression>
 

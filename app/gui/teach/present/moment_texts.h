@@ -2,7 +2,7 @@
 
 // Builds the moments of a presentation from the texts of the exercise's guide.
 
-#include "gui/teach/present/moment.h"
+#include "gui/teach/present/lesson_moment.h"
 
 #include <QMap>
 

@@ -4,7 +4,7 @@
 // moment.
 
 #include "gui/teach/present/lesson_notes.h"
-#include "gui/teach/present/pair.h"
+#include "gui/teach/present/projector_content.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -5,7 +5,7 @@
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/score_bar.h"
-#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presenter.h"

@@ -2,7 +2,7 @@
 
 #include "gui/teach/present/presenter.h"
 
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/moment_texts.h"
 #include "gui/workspace/panes/time_buttons.h"

@@ -8,7 +8,7 @@
 // step or skips it.
 
 #include "gui/teach/present/lesson.h"
-#include "gui/teach/present/moment.h"
+#include "gui/teach/present/lesson_moment.h"
 
 #include <QElapsedTimer>
 #include <QMap>

@@ -4,7 +4,7 @@
 // mouse cursor is hidden while idle. Essential text is 1/30 of the window's height, so that it is legible from eight
 // metres away.
 
-#include "gui/teach/present/pair.h"
+#include "gui/teach/present/projector_content.h"
 #include "lab/words/step_story.h"
 
 #include <QTimer>

@@ -1,7 +1,7 @@
 #include "gui/teach/present/sentence_view.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/teach/present/moment.h"
+#include "gui/teach/present/lesson_moment.h"
 
 #include <QPainter>
 

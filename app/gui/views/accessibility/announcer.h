@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/views/accessibility/teller.h"
+#include "gui/views/accessibility/announcement_builder.h"
 
 #include <QTimer>
 #include <QWidget>

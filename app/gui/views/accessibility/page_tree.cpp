@@ -3,7 +3,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/views/accessibility/announcer.h"
-#include "gui/views/accessibility/page_tidy.h"
+#include "gui/views/accessibility/page_simplification.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -4,7 +4,7 @@
 #include "host/vocabulary.h"
 #include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <algorithm>
 

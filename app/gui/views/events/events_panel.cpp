@@ -5,7 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/row_table.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -1,10 +1,10 @@
 #include "gui/views/sequence/sequence_items.h"
 
 #include "explain/evidence.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_words.h"
+#include "lab/words/event_text.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 // Builds the items of the sequence diagram from trace events, one event at a time, by pairing the events that start and
 // end each message, wait or downtime.
 
-#include "explain/deliveries.h"
+#include "explain/delivery_tracker.h"
 #include "gui/views/sequence/sequence_item.h"
 
 #include <deque>

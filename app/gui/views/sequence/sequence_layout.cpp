@@ -1,6 +1,6 @@
 #include "gui/views/sequence/sequence_layout.h"
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/sequence/sequence_texts.h"
 

@@ -1,10 +1,10 @@
 // The painting code of SequenceView.
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/session/playhead.h"
 #include "gui/views/sequence/sequence_view.h"
 

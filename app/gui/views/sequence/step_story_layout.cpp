@@ -1,6 +1,6 @@
 #include "gui/views/sequence/step_story_layout.h"
 
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QFontMetricsF>
 

@@ -1,9 +1,9 @@
 #include "gui/views/sequence/step_story_view.h"
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/views/sequence/step_story_accessible.h"
 
 #include <QAccessible>

@@ -1,9 +1,9 @@
 #include "gui/views/story/moment_table.h"
 
-#include "explain/words.h"
+#include "explain/formatting.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_table.h"
-#include "gui/kit/widgets/shown_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -1,9 +1,9 @@
 #include "gui/views/story/story_lanes.h"
 
 #include "base/human_duration.h"
-#include "explain/words.h"
+#include "explain/formatting.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QFontMetricsF>
 #include <QHelpEvent>

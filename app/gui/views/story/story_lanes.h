@@ -5,7 +5,7 @@
 // Mouse: a click selects a mark, a drag zooms in, and a double click resets the zoom. Keyboard: Left and Right move
 // between marks, + and − zoom, Home and End select the first and last mark.
 
-#include "gui/views/story/story_picture.h"
+#include "gui/views/story/story_diagram.h"
 
 #include <QWidget>
 

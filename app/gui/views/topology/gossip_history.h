@@ -5,7 +5,7 @@
 // before its last start are not reported.
 
 #include "exercise/cluster_view.h"
-#include "gui/views/topology/picture_state.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <deque>
 #include <map>

@@ -3,8 +3,8 @@
 // Reconstructs the notifications that each receiver had got at any time in a run, for the phone that represents it in
 // the topology view. A heartbeat counts as missing after twice its median interval.
 
-#include "explain/notification_judge.h"
-#include "gui/views/topology/picture_state.h"
+#include "explain/notification_classifier.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <deque>
 #include <map>

@@ -2,7 +2,7 @@
 
 // Records all scrapes, to provide the sample strips and scrape counts for any time in a run.
 
-#include "gui/views/topology/picture_state.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <deque>
 #include <map>

@@ -1,6 +1,6 @@
 #include "gui/views/topology/state_history.h"
 
-#include "gui/kit/theme/kind_looks.h"
+#include "gui/kit/theme/node_kind_styles.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

@@ -7,8 +7,8 @@
 #include "exercise/snapshot.h"
 #include "gui/views/topology/gossip_history.h"
 #include "gui/views/topology/phone_history.h"
-#include "gui/views/topology/picture_state.h"
 #include "gui/views/topology/scrape_history.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <map>
 #include <string>

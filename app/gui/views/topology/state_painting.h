@@ -2,7 +2,7 @@
 
 // Paints a node's internal state, either below the header of its card or as a phone.
 
-#include "gui/views/topology/state_form.h"
+#include "gui/views/topology/state_card_style.h"
 
 #include <QPainter>
 

@@ -1,8 +1,8 @@
 #include "gui/views/topology/state_texts.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 
 #include <QStringList>
 

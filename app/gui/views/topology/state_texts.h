@@ -3,7 +3,7 @@
 // Formats the nodes' internal state (topology_state.h) for the cards and for screen readers.
 
 #include "exercise/cluster_view.h"
-#include "gui/views/topology/picture_state.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <QCoreApplication>
 #include <QString>

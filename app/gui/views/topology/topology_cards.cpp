@@ -3,8 +3,8 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/node_texts.h"
 #include "gui/views/topology/state_painting.h"

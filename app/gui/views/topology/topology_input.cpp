@@ -1,10 +1,10 @@
 // Mouse, touch and keyboard handling of TopologyView.
 
 #include "gui/kit/theme/shapes.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/picture_port.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/views/topology/topology_viewport.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>

@@ -2,14 +2,14 @@
 
 #include "gui/views/topology/topology_view.h"
 
-#include "cluster/picture/ways.h"
+#include "cluster/picture/link_routing.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/picture_form.h"
-#include "gui/views/topology/picture_port.h"
 #include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_accessible.h"
+#include "gui/views/topology/topology_style.h"
+#include "gui/views/topology/topology_viewport.h"
 
 #include <algorithm>
 #include <tuple>

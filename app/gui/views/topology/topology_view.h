@@ -14,9 +14,9 @@
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/node_mark.h"
-#include "gui/views/topology/card_form.h"
-#include "gui/views/topology/label_room.h"
-#include "gui/views/topology/picture_state.h"
+#include "gui/views/topology/link_label_placer.h"
+#include "gui/views/topology/node_card_style.h"
+#include "gui/views/topology/topology_state.h"
 
 #include <QPixmap>
 #include <QRegion>

@@ -2,7 +2,7 @@
 
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/workspace/panes/edge_tab.h"
 #include "gui/workspace/panes/history_panel.h"

@@ -6,11 +6,11 @@
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
-#include "gui/views/topology/picture_legend.h"
+#include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/history_panel.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/rewind_controller.h"
 
 #include <QStackedWidget>
 #include <QVBoxLayout>

@@ -1,6 +1,6 @@
 #include "gui/workspace/recordings/guide_history.h"
 
-#include "lab/recording/regrade.h"
+#include "lab/recording/regrader.h"
 
 #include <algorithm>
 

@@ -1,12 +1,12 @@
 #include "gui/workspace/recordings/recording_files.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "common/report_file.h"
-#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/programs.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/shown_text.h"
 #include "gui/learn/report/write_reports.h"
 #include "lab/recording/recording.h"
 

@@ -1,6 +1,6 @@
 #include "gui/workspace/runs/worlds.h"
 
-#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/button_menu.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/session/lab_controller.h"

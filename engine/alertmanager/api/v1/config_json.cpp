@@ -1,6 +1,6 @@
 #include "alertmanager/api/v1/config_json.h"
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/config/schema.h"
 #include "base/durations.h"

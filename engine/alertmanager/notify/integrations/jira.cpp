@@ -1,11 +1,11 @@
 // The Jira integration keeps one issue per alert group. It searches for the issue by label, creates or updates it, and
 // transitions it when the alerts fire or resolve. Source: Alertmanager 0.33 notify/jira.
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
-#include "alertmanager/notify/integrations/json_answer.h"
 #include "alertmanager/notify/integrations/json_fields.h"
+#include "alertmanager/notify/integrations/json_response.h"
 #include "alertmanager/notify/templated_value.h"
 #include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"

@@ -1,7 +1,7 @@
 // Events for PagerDuty: the second Events API with a routing key, the first with a service key.
 // Source: Alertmanager 0.25 notify/pagerduty.
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"

@@ -3,8 +3,8 @@
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
-#include "alertmanager/notify/integrations/json_answer.h"
 #include "alertmanager/notify/integrations/json_fields.h"
+#include "alertmanager/notify/integrations/json_response.h"
 #include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 

@@ -6,8 +6,8 @@
 #include "alertmanager/notify/integrations/integrations.h"
 #include "base/hash.h"
 #include "base/identifiers.h"
+#include "host/endpoint_directory.h"
 #include "host/outbound/aws_signature.h"
-#include "host/places.h"
 
 #include <map>
 

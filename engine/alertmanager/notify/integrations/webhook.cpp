@@ -1,6 +1,6 @@
 // JSON to a URL of the user's own. Source: Alertmanager 0.25 and 0.33, notify/webhook.
 
-#include "alertmanager/config/free_value.h"
+#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"

@@ -7,10 +7,10 @@
 #include "alertmanager/notify/request_event.h"
 #include "alertmanager/notify/setting_values.h"
 #include "alertmanager/notify/smtp/client.h"
-#include "alertmanager/notify/tls_words.h"
+#include "alertmanager/notify/tls_error_text.h"
 #include "base/gotext.h"
 #include "host/dialer.h"
-#include "host/places.h"
+#include "host/endpoint_directory.h"
 
 #include <algorithm>
 #include <utility>

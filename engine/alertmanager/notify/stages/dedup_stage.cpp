@@ -3,8 +3,8 @@
 #include "alertmanager/notify/stages/dedup.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
-#include "base/words.h"
-#include "host/reason_words.h"
+#include "base/i18n.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

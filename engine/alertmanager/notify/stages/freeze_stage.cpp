@@ -1,6 +1,6 @@
 #include "alertmanager/notify/stages/freeze_stage.h"
 
-#include "alertmanager/notify/stages/each_alert.h"
+#include "alertmanager/notify/stages/batched_alert_run.h"
 
 #include <memory>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "alertmanager/notify/stages/gossip_settle_stage.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <utility>

@@ -1,12 +1,12 @@
 #include "alertmanager/notify/stages/mute_stages.h"
 
 #include "alertmanager/alert_log.h"
-#include "alertmanager/notify/stages/each_alert.h"
+#include "alertmanager/notify/stages/batched_alert_run.h"
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 #include "alertmanager/alert_log.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
-#include "base/words.h"
-#include "host/places.h"
+#include "base/i18n.h"
+#include "host/endpoint_directory.h"
 #include "base/text.h"
 #include "host/vocabulary.h"
 

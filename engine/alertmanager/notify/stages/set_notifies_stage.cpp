@@ -1,7 +1,7 @@
 #include "alertmanager/notify/stages/set_notifies_stage.h"
 
 #include "alertmanager/notify/stages/dedup_stage.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 namespace halab::alertmanager {

@@ -1,7 +1,7 @@
 #include "alertmanager/notify/stages/stage_chain.h"
 
 #include "base/durations.h"
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <cstdio>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "alertmanager/notify/stages/wait_stage.h"
 
 #include "base/human_duration.h"
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/vocabulary.h"
 
 #include <utility>

@@ -1,7 +1,7 @@
 #include "cluster/nodes/kubernetes/controller.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "cluster/nodes/kubernetes/api_node.h"
 #include "exercise/vocabulary.h"
 #include "kubernetes/worst_case.h"

@@ -8,7 +8,7 @@
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/objects.h"
-#include "cluster/nodes/wires.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "host/http/client.h"
 #include "kubernetes/scheduler.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/result.h"
 #include "cluster/nodes/kubernetes/objects.h"
-#include "kubernetes/field.h"
+#include "kubernetes/manifest_field.h"
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
 #include "deploy/sources/compose/machines.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "deploy/sources/compose/project.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/other_tools.h"

@@ -1,6 +1,6 @@
 #include "deploy/sources/compose/service.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/volumes.h"
 #include "deploy/sources/shell/words.h"

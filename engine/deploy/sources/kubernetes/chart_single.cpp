@@ -1,6 +1,6 @@
 // Emulates the prometheus and alertmanager Helm charts, which create pods without an operator.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"

@@ -2,8 +2,8 @@
 
 #include "deploy/sources/kubernetes/charts.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "deploy/sources/kubernetes/cluster.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"

@@ -1,7 +1,7 @@
 // Emulates `kubectl kustomize`, as far as it matters for high availability.
 
+#include "base/i18n.h"
 #include "base/regex.h"
-#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/cluster.h"
 #include "deploy/sources/kubernetes/generator.h"

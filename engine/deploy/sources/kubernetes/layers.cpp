@@ -1,6 +1,6 @@
 // Merges the values files of a release as Helm does: maps key by key, while everything else is replaced.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"

@@ -1,7 +1,7 @@
 // Reads Helm values that no Kubernetes object refers to. A script or helmfile may show how they are installed;
 // otherwise that is inferred from their file names and content.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"

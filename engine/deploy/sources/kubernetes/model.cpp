@@ -1,6 +1,6 @@
 #include "deploy/sources/kubernetes/model.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>

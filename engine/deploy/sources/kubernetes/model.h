@@ -2,8 +2,8 @@
 
 // Connects a user's manifests to the model in engine/kubernetes.
 
-#include "deploy/sources/kubernetes/site.h"
-#include "kubernetes/field.h"
+#include "deploy/sources/kubernetes/cluster_context.h"
+#include "kubernetes/manifest_field.h"
 #include "kubernetes/pod.h"
 
 #include <string>

@@ -2,7 +2,7 @@
 
 // Emulates prometheus-operator: turns its resources into servers, including everything that the operator adds.
 
-#include "deploy/sources/kubernetes/site.h"
+#include "deploy/sources/kubernetes/cluster_context.h"
 
 #include <string>
 #include <string_view>

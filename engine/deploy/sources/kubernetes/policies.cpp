@@ -1,6 +1,6 @@
 // Uses the Kubernetes model to determine whether NetworkPolicies let Alertmanagers gossip over both TCP and UDP.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
 #include "kubernetes/network_policy.h"

@@ -1,7 +1,7 @@
 // Reads the objects that install a chart: Flux HelmReleases, Argo CD Applications, k3s HelmCharts, and the `helmCharts`
 // of a kustomization.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"

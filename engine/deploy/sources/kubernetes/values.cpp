@@ -2,8 +2,8 @@
 
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/written_block.h"
-#include "deploy/written_yaml.h"
+#include "deploy/yaml_block.h"
+#include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>

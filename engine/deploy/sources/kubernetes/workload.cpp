@@ -1,9 +1,9 @@
 // Creates the servers of Deployments, StatefulSets, DaemonSets and Pods.
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
+#include "deploy/sources/kubernetes/cluster_context.h"
 #include "deploy/sources/kubernetes/probes.h"
-#include "deploy/sources/kubernetes/site.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"

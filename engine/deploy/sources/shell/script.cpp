@@ -1,6 +1,6 @@
 #include "deploy/sources/shell/script.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/shell/tokens.h"
 #include "deploy/sources/shell/words.h"

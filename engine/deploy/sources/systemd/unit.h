@@ -2,7 +2,7 @@
 
 // Parses systemd units, drop-ins and environment files.
 
-#include "deploy/place.h"
+#include "deploy/source_value.h"
 
 #include <map>
 #include <string>

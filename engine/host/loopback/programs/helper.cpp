@@ -1,6 +1,6 @@
 #include "host/loopback/programs/helper.h"
 
-#include "host/loopback/programs/orders.h"
+#include "host/loopback/programs/helper_protocol.h"
 
 #include <arpa/inet.h>
 #include <array>

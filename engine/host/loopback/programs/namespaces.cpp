@@ -1,6 +1,6 @@
 #include "host/loopback/programs/namespaces.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 #include "host/loopback/programs/helper.h"
 #include "host/loopback/socket_calls.h"
 

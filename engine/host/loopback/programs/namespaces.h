@@ -5,7 +5,7 @@
 
 #include "base/result.h"
 #include "host/address.h"
-#include "host/loopback/programs/orders.h"
+#include "host/loopback/programs/helper_protocol.h"
 #include "host/loopback/reactor.h"
 
 #include <array>

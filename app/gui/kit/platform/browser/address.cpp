@@ -1,6 +1,6 @@
 #include "gui/kit/platform/address.h"
 
-#include "base/words.h"
+#include "base/i18n.h"
 
 #include <emscripten.h>
 #include <emscripten/val.h>

@@ -1,7 +1,7 @@
 #include "gui/kit/platform/running.h"
 
 #include "gui/kit/platform/browser/new_windows.h"
-#include "gui/kit/platform/browser/page_manners.h"
+#include "gui/kit/platform/browser/page_integration.h"
 #include "gui/kit/platform/browser/pasting.h"
 
 #include <QApplication>

@@ -1,0 +1,65 @@
+#include "cli/command_reader.h"
+
+#include <QFile>
+
+#include <array>
+#include <poll.h>
+#include <unistd.h>
+#include <utility>
+
+namespace halab::app {
+
+Result<CommandReader> CommandReader::fromScript(const std::string& path)
+{
+    QFile file(QString::fromStdString(path));
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(ErrorKind::Io, "cannot read the script " + path + ": " + file.errorString().toStdString());
+    CommandReader out;
+    out.m_scriptPath = path;
+    out.m_isStdinOpen = false;
+    out.m_buffer = file.read(static_cast<qint64>(scriptBytesMax) + 1).toStdString();
+    if (out.m_buffer.size() > scriptBytesMax)
+        return fail(ErrorKind::Limit, "the script " + path + " is larger than 1 MiB");
+    return out;
+}
+
+std::optional<std::string> CommandReader::next(bool blocking)
+{
+    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+    while (m_isStdinOpen && m_buffer.find('\n') == std::string::npos && poll(&input, 1, blocking ? -1 : 0) > 0) {
+        std::array<char, 512> buffer{};
+        const auto count = read(STDIN_FILENO, buffer.data(), buffer.size());
+        m_isStdinOpen = count > 0;
+        if (m_isStdinOpen)
+            m_buffer.append(buffer.data(), static_cast<std::size_t>(count));
+        if (m_buffer.size() > lineBytesMax) {
+            m_buffer.clear(); // Discard the overlong line, so that endless input cannot starve the lab.
+            break;
+        }
+    }
+    const auto end = m_buffer.find('\n');
+    if (m_buffer.empty() || (end == std::string::npos && m_isStdinOpen))
+        return std::nullopt;
+    auto line = m_buffer.substr(0, end);
+    m_buffer.erase(0, end == std::string::npos ? end : end + 1);
+    ++m_lineNumber;
+    return line;
+}
+
+std::vector<std::string> splitCommandWords(const std::string& line)
+{
+    std::vector<std::string> out;
+    bool isQuoted = false, isInWord = false;
+    for (const char c : line) {
+        const bool isSeparator = !isQuoted && (c == ' ' || c == '\t');
+        if (!std::exchange(isInWord, !isSeparator) && !isSeparator)
+            out.emplace_back();
+        if (c == '"')
+            isQuoted = !isQuoted;
+        else if (!isSeparator)
+            out.back() += c;
+    }
+    return out;
+}
+
+} // namespace halab::app

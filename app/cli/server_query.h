@@ -1,0 +1,42 @@
+#pragma once
+
+// Shared code of the subcommands that take addresses of running servers: their flags, querying the servers, and the
+// prompt for permission to also query the servers discovered through them.
+
+#include "base/flags.h"
+#include "cli/commands.h"
+#include "common/observe_cluster.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::app {
+
+struct ServerQueryOptions {
+    bool followDiscovered = false; ///< --follow: query discovered servers without prompting.
+    std::string httpConfigFile{}; ///< The value of --http.config.file.
+
+    void registerFlags(Flags& flags);
+};
+
+/// Returns true for a server URL, and for HOST:PORT if no file has that name. queryServers() reports the missing scheme
+/// of the latter.
+bool looksLikeAddress(const std::string& argument);
+
+/// Queries the running servers at `addresses`. On a terminal, prompts before querying servers discovered through them.
+/// The result lists the discovered servers that were not queried.
+Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, const ServerQueryOptions& options);
+
+/// Returns one line per server, such as "  http://alertmanager-2:9093, named by prometheus-1".
+std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>& servers);
+
+/// Writes a copy of the running cluster as a lab and returns its folder. Lists the omitted servers on standard error.
+/// `notes` receives remarks about the copy.
+Result<std::string> copyRunningCluster(
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, std::vector<std::string>& notes);
+
+/// Runs `halab http://prometheus-1:9090 … [window flags]`: copies the running cluster and opens the copy in the GUI.
+/// Returns the exit code.
+int openClusterCopyInWindow(const Arguments& arguments);
+
+} // namespace halab::app

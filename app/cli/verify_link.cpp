@@ -1,0 +1,30 @@
+#include "cli/verify_link.h"
+
+#include "base/text.h"
+#include "cli/lab_play.h"
+#include "common/data_folder.h"
+#include "common/terminal.h"
+#include "share/link_description.h"
+#include "share/link_player.h"
+#include "share/link_text.h"
+
+namespace halab::app {
+
+int verifyLink(const std::string& command, const std::string& text)
+{
+    const auto link = links::decodeLink(text);
+    const auto playback =
+        link.and_then([](const auto& parsed) { return runToCompletion(links::LinkPlayer(parsed, labsFolder())); });
+    if (!playback) {
+        terminal::error(command, playback.error().toString());
+        return exitUnknown;
+    }
+    // Indented, so that link content cannot imitate the verdict.
+    terminal::lines("  ", trimSpace(links::describeLink(*link)));
+    for (const auto& [path, contents] : link->files)
+        terminal::line("  file " + path + ", " + std::to_string(contents.size()) + " bytes");
+    terminal::line(links::describeDigestMatch(*link, playback->traceDigest));
+    return playback->traceDigest == link->traceDigest ? exitPass : exitFail;
+}
+
+} // namespace halab::app

@@ -1,0 +1,30 @@
+#include "common/cluster_copy.h"
+
+#include "common/open_cluster.h"
+#include "running/cluster_copy.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+Result<std::string> writeClusterCopy(const running::ClusterObservation& observation, std::vector<std::string>* notes)
+{
+    const auto& servers = observation.servers;
+    if (servers.empty())
+        return fail(ErrorKind::InvalidInput, "name the address of a server");
+    if (std::ranges::none_of(servers, &running::ObservedServer::isAvailable))
+        return fail(ErrorKind::Network, servers.front().address.text() + ": " + servers.front().error);
+    std::string key;
+    for (const auto& server : servers)
+        key += server.address.text() + "\n";
+    const auto title = "Twin of " + servers.front().name;
+    auto cluster = running::copyClusterAsLab(observation, title);
+    HALAB_TRY(cluster);
+    auto folder = writeGeneratedCluster(*cluster, title, key);
+    HALAB_TRY(folder);
+    if (notes != nullptr)
+        *notes = std::move(cluster->notes);
+    return folder;
+}
+
+} // namespace halab::app

@@ -1,0 +1,82 @@
+#include "common/observe_cluster.h"
+
+#include "host/world.h"
+#include "running/observer.h"
+
+#include <QEventLoop>
+#include <QProcessEnvironment>
+
+#include <algorithm>
+#include <map>
+
+namespace halab::app {
+
+namespace {
+
+/// Limits the rounds of discovering servers through other servers. This many reach every member of a cluster.
+constexpr int discoveryRoundsMax = 4;
+
+running::ClusterObservation observeOnce(running::ClusterObserver& observer)
+{
+    QEventLoop loop;
+    running::ClusterObservation out;
+    observer.poll([&](running::ClusterObservation observation) {
+        out = std::move(observation);
+        loop.quit();
+    });
+    loop.exec();
+    return out;
+}
+
+} // namespace
+
+Result<running::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile)
+{
+    running::ClusterApiClientOptions out;
+    if (!httpConfigFile.empty()) {
+        const auto machine = makeMachineHost();
+        auto client = running::loadHttpConfigFile(machine->host().disk(), httpConfigFile);
+        HALAB_TRY(client);
+        out.client = std::move(*client);
+    }
+    std::map<std::string, std::string> environment;
+    const auto processEnvironment = QProcessEnvironment::systemEnvironment();
+    for (const QString& name : processEnvironment.keys())
+        environment[name.toStdString()] = processEnvironment.value(name).toStdString();
+    out.proxies = outbound::readProxyEnvironment(environment);
+    return out;
+}
+
+Result<ObservedCluster> observeCluster(const std::vector<std::string>& addresses, const ObserveClusterOptions& options)
+{
+    const auto machine = makeMachineHost();
+    auto& host = machine->host();
+    const auto clientOptions = loadClientOptions(options.httpConfigFile);
+    HALAB_TRY(clientOptions);
+    running::ClusterApiClient client(host, *clientOptions);
+    running::ClusterObserver observer(host, client);
+    std::size_t count = addresses.size();
+    const auto parsedAddresses = running::parseServerAddresses(addresses);
+    HALAB_TRY(parsedAddresses);
+    for (const running::ServerAddress& address : *parsedAddresses)
+        observer.add(address);
+    ObservedCluster out;
+    for (int round = 1;; ++round) {
+        if (options.progress)
+            options.progress("Asking " + std::to_string(count) + (count == 1 ? " server…" : " servers…"));
+        out.observation = running::withoutDuplicateServers(observeOnce(observer));
+        if (options.progress)
+            options.progress({}); // Clear the status line, because a prompt may follow.
+        out.unqueried = running::discoverServers(out.observation);
+        std::erase_if(out.unqueried, [&](const auto& server) { return client.isAllowed(server.address); });
+        if (out.unqueried.empty() || round == discoveryRoundsMax || !options.confirmDiscovered ||
+            !options.confirmDiscovered(out.unqueried))
+            break;
+        count += out.unqueried.size();
+        for (const running::DiscoveredServer& server : out.unqueried)
+            observer.add(server.address, server.discoveredBy, server.isAddressGuessed);
+    }
+    return out;
+}
+
+} // namespace halab::app

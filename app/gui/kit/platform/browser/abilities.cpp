@@ -1,7 +1,0 @@
-#include "gui/kit/platform/abilities.h"
-
-namespace halab::app {
-
-bool hasCapability(Capability /*ability*/) { return false; }
-
-} // namespace halab::app

@@ -1,0 +1,55 @@
+#pragma once
+
+// Prepares untrusted text (alerts, silences, labs, receiver responses) for display, and controls where it wraps.
+//
+// Widgets never interpret such text as markup, and bidirectional controls and invisible characters are escaped
+// (base/display_escape.h). For trusted rich text, see markup.h.
+
+#include <QString>
+
+#include <functional>
+#include <string_view>
+
+class QRegularExpression;
+
+namespace halab::app {
+
+/// Escapes control and invisible characters for display. Keeps line breaks.
+QString sanitizeText(std::string_view text);
+QString sanitizeText(const QString& text);
+
+/// Like sanitizeText(), but also escapes line breaks, so that a name, title or value can't fake a line of our output.
+QString sanitizeLine(std::string_view text);
+QString sanitizeLine(const QString& text);
+
+/// Like sanitizeLine(), but also escapes &, which marks a mnemonic in menus, buttons and field labels.
+QString sanitizeLabel(const QString& text);
+
+/// Lets long words wrap after a comma, /, = or _. The inserted characters are removed when the text is copied from a
+/// label.
+QString addBreakHints(QString text);
+
+/// Returns `text` with each match of `pattern` replaced by the result of `transform`.
+QString replaceMatches(
+    const QString& text, const QRegularExpression& pattern, const std::function<QString(QString)>& transform);
+
+/// The number of code characters that fit on one line in every pane.
+inline constexpr int codeLineCharsMax = 26;
+
+/// Inserts line break hints that keep identifiers in one piece. Only words longer than `charsMax` may wrap: preferably
+/// after = or a comma, then after /, and inside an identifier only if it is too long by itself. The hints are removed
+/// when the text is copied from a label.
+QString addCodeBreakHints(const QString& code, int charsMax = codeLineCharsMax);
+
+/// Joins numbers to their units with no-break spaces, which become ordinary spaces when the text is copied from a
+/// label.
+QString keepUnitsWithNumbers(QString text);
+
+/// Like keepUnitsWithNumbers(), but also prevents line breaks inside --flags.
+QString keepFlagsAndUnitsIntact(const QString& text);
+
+/// Makes every label, tooltip and message box show plain text unless its format is set explicitly. By default, Qt
+/// auto-detects HTML. Also strips line break hints from text that is copied from a label.
+void installPlainTextDefault();
+
+} // namespace halab::app

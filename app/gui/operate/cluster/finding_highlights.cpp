@@ -1,0 +1,43 @@
+#include "gui/operate/cluster/finding_highlights.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace halab::app {
+
+FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding, const lab::Snapshot& snapshot)
+{
+    constexpr double highlightStrength = 0.7;
+    FindingHighlights out;
+    std::vector<const lab::NodeView*> mentionedNodes;
+    const auto message = QString::fromStdString(finding.message);
+    for (const auto& node : snapshot.nodes) {
+        const auto name = QString::fromStdString(node.name);
+        const QRegularExpression word(
+            QStringLiteral("(?<![\\w-])") + QRegularExpression::escape(name) + QStringLiteral("(?![\\w-])"));
+        if (!message.contains(word))
+            continue;
+        mentionedNodes.push_back(&node);
+        out.nodes[name] = {.text = {}, .strength = highlightStrength};
+    }
+    const bool isAboutAlerts = finding.rule == "alertmanager-not-told",
+               isAboutGossip = finding.rule == "cluster-not-connected";
+    if (!isAboutAlerts && !isAboutGossip)
+        return out;
+    const auto sourceKind = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
+    const auto layer = isAboutAlerts ? lab::LinkLayer::Alert : lab::LinkLayer::Gossip;
+    for (const auto* source : mentionedNodes) {
+        for (const auto* target : mentionedNodes) {
+            const bool linkExists = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
+                return link.layer == layer && link.from == source->name && link.to == target->name;
+            });
+            if (source != target && source->kind == sourceKind && target->kind == lab::NodeKind::Alertmanager &&
+                !linkExists)
+                out.missingLinks.push_back({.from = source->name, .to = target->name, .layer = layer, .cut = true});
+        }
+    }
+    return out;
+}
+
+} // namespace halab::app

@@ -1,0 +1,117 @@
+#include "gui/operate/drill/async_drill_runner.h"
+
+#include "gui/kit/platform/async.h"
+#include "gui/kit/platform/capabilities.h"
+#include "gui/kit/platform/engine_thread.h"
+#include "gui/kit/widgets/display_text.h"
+#include "lab/live/drill_recording.h"
+
+#include <QCoreApplication>
+#include <QElapsedTimer>
+
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+constexpr qint64 timeSliceMs = 80, updateIntervalMs = 250;
+
+/// Calls `step` until it returns true or timeSliceMs has passed, to keep the GUI responsive. Returns true if the work
+/// is complete.
+bool runTimeSlice(const std::function<bool()>& step)
+{
+    QElapsedTimer timer;
+    timer.start();
+    while (!step())
+        if (timer.elapsed() >= timeSliceMs)
+            return false;
+    return true;
+}
+
+} // namespace
+
+AsyncDrillRunner::AsyncDrillRunner(QObject* parent)
+    : QObject(parent)
+    , m_isTimeSliced(!hasCapability(Capability::Threads))
+{
+}
+
+AsyncDrillRunner::~AsyncDrillRunner() { cancel(); }
+
+std::shared_ptr<AsyncDrillRunner::JobToken> AsyncDrillRunner::renewToken(std::shared_ptr<JobToken>& token)
+{
+    if (token)
+        token->isActive = false;
+    return token = std::make_shared<JobToken>();
+}
+
+void AsyncDrillRunner::cancel()
+{
+    renewToken(m_drillToken);
+    renewToken(m_recordingToken);
+}
+
+void AsyncDrillRunner::stop()
+{
+    if (m_drillToken)
+        m_drillToken->isStopRequested = true;
+}
+
+void AsyncDrillRunner::start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options)
+{
+    cancel();
+    const auto drill = std::make_shared<deploy::DeploymentDrill>(input, options);
+    const auto postUpdate = [this, drill, token = m_drillToken, sinceLastUpdate = std::make_shared<QElapsedTimer>()](
+                                bool isFinished) {
+        if (!token->isActive ||
+            (!isFinished && sinceLastUpdate->isValid() && sinceLastUpdate->elapsed() < updateIntervalMs))
+            return;
+        sinceLastUpdate->start();
+        DrillUpdate update{.result = drill->result(),
+            .scenario = drill->scenario(),
+            .isExplaining = drill->isAnalyzing(),
+            .isFinished = isFinished};
+        callLater(QCoreApplication::instance(), [this, token, update = std::move(update)] {
+            if (token->isActive)
+                Q_EMIT progressed(update);
+        });
+    };
+    runAsyncInSteps([drill, postUpdate, token = m_drillToken, isTimeSliced = m_isTimeSliced] {
+        const auto isCancelled = [&] { return !token->isActive || token->isStopRequested; };
+        bool isFinished = true;
+        if (isTimeSliced && !isCancelled())
+            isFinished = runTimeSlice([&] { return drill->advance(); });
+        else if (token->isActive)
+            drill->finish([&] { postUpdate(false); }, isCancelled);
+        postUpdate(isFinished);
+        return !isFinished;
+    });
+}
+
+void AsyncDrillRunner::record(
+    const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding)
+{
+    const auto steps = std::make_shared<lab::drill::RecordingSteps>();
+    runAsyncInSteps([this, scenario, finding, steps, token = renewToken(m_recordingToken)] {
+        auto& step = *steps;
+        if (!token->isActive)
+            return false;
+        if (!step) // a simulated world must be created on the thread that uses it
+            step = beginRecording(*scenario, finding.run, finding.headline);
+        std::optional<Result<std::string>> bytes;
+        if (!runTimeSlice([&] { return (bytes = step()).has_value(); }))
+            return true;
+        step = {};
+        if (token->isActive)
+            callLater(QCoreApplication::instance(), [this, token, file = std::move(*bytes)] {
+                if (token->isActive && file)
+                    Q_EMIT recorded(QByteArray::fromStdString(*file));
+                else if (token->isActive)
+                    Q_EMIT recordingFailed(sanitizeText(file.error().toString()));
+            });
+        return false;
+    });
+}
+
+} // namespace halab::app

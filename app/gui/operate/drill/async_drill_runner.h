@@ -1,0 +1,62 @@
+#pragma once
+
+// Runs drills and recordings on a worker thread, or in time slices if there are no threads, and reports their progress
+// on the GUI thread.
+
+#include "analysis/causes/deployment_drill.h"
+
+#include <QObject>
+
+#include <atomic>
+#include <memory>
+
+namespace halab::app {
+
+/// The results of a drill so far.
+struct DrillUpdate {
+    deploy::DeploymentDrillResult result = {};
+    std::shared_ptr<const lab::drill::Scenario> scenario = {};
+    /// True while the drill searches for the causes of its findings.
+    bool isExplaining = false;
+    bool isFinished = false; ///< this is the drill's last update
+};
+
+class AsyncDrillRunner : public QObject {
+    Q_OBJECT
+
+public:
+    explicit AsyncDrillRunner(QObject* parent);
+    ~AsyncDrillRunner() override;
+
+    /// Forces the time-sliced mode of the browser, even if threads are available.
+    void useOneThread() { m_isTimeSliced = true; }
+
+    /// Starts a drill, and cancels any previous drill or recording.
+    void start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options);
+    /// Stops the drill early. A final update with the partial results still follows.
+    void stop();
+    /// Records the run of `finding` and emits recorded() or recordingFailed(), unless a later request replaces this
+    /// one.
+    void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding);
+    /// Cancels the drill and the recording. Neither emits any more signals.
+    void cancel();
+
+Q_SIGNALS:
+    void progressed(const halab::app::DrillUpdate& update);
+    void recorded(const QByteArray& file);
+    void recordingFailed(const QString& error);
+
+private:
+    /// Flags shared with a background job. `isActive` is cleared on cancellation and destruction, so on the GUI thread
+    /// it also proves that the runner still exists.
+    struct JobToken {
+        std::atomic<bool> isActive = true, isStopRequested = false;
+    };
+    /// Cancels the job of `token`, then replaces the token with a new one and returns it.
+    static std::shared_ptr<JobToken> renewToken(std::shared_ptr<JobToken>& token);
+
+    std::shared_ptr<JobToken> m_drillToken, m_recordingToken;
+    bool m_isTimeSliced;
+};
+
+} // namespace halab::app

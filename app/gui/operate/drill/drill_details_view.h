@@ -1,0 +1,41 @@
+#pragma once
+
+// The details pane next to the drill table. It shows the story of a finding, the verdicts of a row without findings, or
+// the drill's limits.
+
+#include "analysis/causes/deployment_drill.h"
+
+#include <QList>
+#include <QScrollArea>
+
+namespace halab::app {
+
+class DrillDetailsView : public QScrollArea {
+    Q_OBJECT
+
+public:
+    explicit DrillDetailsView(QWidget* parent);
+
+    /// Shows the finding at `index`. `isDrillFinished` means that a missing cause will no longer be found.
+    void showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
+    /// Shows a row's verdict for each promise, or only explains the promises if `row` is nullptr.
+    void showRow(const lab::drill::DrillRow* row);
+    void showLimits(const lab::drill::DrillReport& report);
+
+private:
+    /// One paragraph of the pane.
+    struct Block {
+        QString text;
+        QString role = {}; ///< the label's style sheet role
+        QString prefix = {}; ///< shown left of the text: a time or a dash
+
+        bool operator==(const Block&) const = default;
+    };
+
+    static void addCause(QList<Block>& blocks, const deploy::RootCause& cause);
+    void showBlocks(QList<Block> blocks);
+
+    QList<Block> m_blocks;
+};
+
+} // namespace halab::app

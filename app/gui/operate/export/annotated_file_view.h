@@ -1,0 +1,75 @@
+#pragma once
+
+// A read-only view of an exported file that highlights added and changed lines. The reason for each change appears in a
+// column next to the lines, or below them in a narrow window.
+
+#include "deploy/annotated_line.h"
+
+#include <QTextEdit>
+
+namespace halab::app {
+
+class AnnotatedFileView : public QTextEdit {
+    Q_OBJECT
+
+public:
+    explicit AnnotatedFileView(QWidget* parent = nullptr);
+
+    /// Shows a file. If `isNew` is true, the export generated all of it, so only lines that have a reason are
+    /// highlighted.
+    void show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew);
+    void setReasonsShown(bool shown);
+    /// Returns the file's contents as they will be saved.
+    QString text() const { return m_text; }
+    /// Moves to the next (+1) or previous (-1) annotation, wrapping around.
+    void goToAnnotation(int direction);
+
+    /// A range of highlighted lines that share one reason.
+    struct Annotation {
+        int first = 0, last = 0; ///< zero-based file lines, inclusive
+        QString reason;
+        /// The reason is backed by a measurement.
+        bool isMeasured = false;
+        /// The lines were changed rather than added.
+        bool isChanged = false;
+    };
+    const QList<Annotation>& annotations() const { return m_annotations; }
+    /// Describes an annotation for screen readers: "lines 5 to 6, added. Without it …"
+    QString accessibleText(const Annotation& annotation) const;
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    QMimeData* createMimeDataFromSelection() const override;
+
+private:
+    friend class TextMargin;
+
+    void rebuildDocument();
+    void updateViewportMargins();
+    void positionMarginWidgets();
+    bool hasReasonColumn() const;
+    int gutterWidth() const;
+    /// Returns the index of the annotation that covers `line`, or -1.
+    int annotationAt(int line) const;
+    QRect rectOfLines(int first, int last) const;
+    void paintLineNumbers(QPainter& painter, int width) const;
+    void paintReasons(QPainter& painter, int width) const;
+    void highlightAnnotation(int annotation);
+
+    QString m_path, m_text;
+    QStringList m_lines;
+    QList<Annotation> m_annotations;
+    QList<int> m_lineOfBlock; ///< file line of each text block; -1 for an inline reason
+    QList<int> m_blockOfLine;
+    bool m_showsAnnotations = true;
+    /// The value of hasReasonColumn() when the document was last built.
+    bool m_hadReasonColumn = false;
+    int m_highlighted = -1; ///< the annotation under the mouse or text cursor, or -1
+    QWidget* m_lineNumberGutter = nullptr;
+    QWidget* m_reasonColumn = nullptr;
+};
+
+} // namespace halab::app

@@ -1,0 +1,191 @@
+#include "gui/operate/export/export_settings_form.h"
+
+#include "base/i18n.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/export/pair_list.h"
+
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+QLabel* makeHeading(const QString& text, QWidget* parent)
+{
+    auto* label = new WrapLabel(parent);
+    label->setText(text);
+    label->setProperty("role", "section");
+    return label;
+}
+
+QLineEdit* makeField(const char* name, const QString& title, const QString& placeholder, QWidget* parent)
+{
+    auto* field = new QLineEdit(parent);
+    field->setObjectName(QString::fromLatin1(name));
+    field->setAccessibleName(title);
+    field->setPlaceholderText(placeholder);
+    field->setMaxLength(2000);
+    return field;
+}
+
+} // namespace
+
+ExportSettingsForm::ExportSettingsForm(QWidget* parent)
+    : QWidget(parent)
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    const auto addHeading = [&](const QString& text, QWidget* owner, QVBoxLayout* layout) {
+        layout->addSpacing(6);
+        layout->addWidget(makeHeading(text, owner));
+    };
+
+    column->addWidget(makeHeading(tr("Where will it run?"), this));
+    m_targets = new PairList(tr("Where will it run?"), this);
+    m_targets->setObjectName(QStringLiteral("exportTargets"));
+    QList<PairList::Row> rows;
+    for (const auto& target : deploy::exportTargets())
+        rows.append({.id = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
+            .text = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
+            .detail = QString::fromStdString(I18n::tr(std::string(target.description).c_str()))});
+    m_targets->show(rows);
+    m_targets->setCurrent(QStringLiteral("compose"));
+    column->addWidget(m_targets);
+
+    addHeading(tr("Timings"), this, column);
+    m_timings = new TabStrip(this, TabStrip::Look::Segments);
+    m_timings->setObjectName(QStringLiteral("exportTimings"));
+    m_timings->setAccessibleName(tr("Timings"));
+    m_timings->setTabs({{.id = QStringLiteral("production"),
+                            .title = tr("Production"),
+                            .about = tr("Replaces intervals in the files that are too short for production.")},
+        {.id = QStringLiteral("lab"),
+            .title = tr("As in the files"),
+            .about = tr("Keeps the intervals in the files.")}});
+    column->addWidget(m_timings);
+
+    m_machinesBox = new QWidget(this);
+    auto* machines = new QVBoxLayout(m_machinesBox);
+    machines->setContentsMargins(0, 0, 0, 0);
+    addHeading(tr("Addresses of the machines"), m_machinesBox, machines);
+    m_machineGrid = new QGridLayout;
+    machines->addLayout(m_machineGrid);
+    column->addWidget(m_machinesBox);
+
+    addHeading(tr("Notifications go to"), this, column);
+    m_notificationUrlField =
+        makeField("exportNotifications", tr("Notifications go to"), tr("the receivers in the files"), this);
+    column->addWidget(m_notificationUrlField);
+    addHeading(tr("The heartbeat goes to"), this, column);
+    m_heartbeatUrlField =
+        makeField("exportHeartbeat", tr("The heartbeat goes to"), tr("the same receiver, /heartbeat/"), this);
+    m_heartbeatUrlField->setToolTip(
+        tr("Use a service outside your network that warns you when no heartbeat has come for 15 minutes."));
+    column->addWidget(m_heartbeatUrlField);
+
+    m_errorLabel = new WrapLabel(this);
+    m_errorLabel->setObjectName(QStringLiteral("exportMistake"));
+    m_errorLabel->setProperty("role", "error");
+    m_errorLabel->hide();
+    column->addWidget(m_errorLabel);
+
+    connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onInputChanged);
+    connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onInputChanged);
+    for (auto* field : {m_notificationUrlField, m_heartbeatUrlField})
+        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+    m_machinesBox->setVisible(target().needsMachineAddresses);
+}
+
+void ExportSettingsForm::setMachineCount(int count)
+{
+    constexpr int firstExampleHost = 11, fieldsPerRow = 2;
+    while (m_machineFields.size() < count) {
+        const int number = int(m_machineFields.size());
+        auto* field = makeField("", tr("Address of machine %1").arg(number + 1),
+            QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
+        field->setObjectName(QStringLiteral("exportMachine%1").arg(number + 1));
+        m_machineGrid->addWidget(field, number / fieldsPerRow, number % fieldsPerRow);
+        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        m_machineFields << field;
+    }
+    while (m_machineFields.size() > count)
+        delete m_machineFields.takeLast();
+}
+
+const deploy::ExportTarget& ExportSettingsForm::target() const
+{
+    const auto* found = deploy::findExportTarget(m_targets->currentId().toStdString());
+    return found ? *found : deploy::exportTargets().front();
+}
+
+QList<QLineEdit*> ExportSettingsForm::activeFields() const
+{
+    auto out = target().needsMachineAddresses ? m_machineFields : QList<QLineEdit*>();
+    return out << m_notificationUrlField << m_heartbeatUrlField;
+}
+
+deploy::ExportOptions ExportSettingsForm::answers() const
+{
+    const auto validatedText = [](QLineEdit* field, Status (*check)(const std::string&)) {
+        const auto text = field->text().trimmed().toStdString();
+        const auto status = text.empty() ? Status() : check(text);
+        setLook(field, "state", status ? QString() : QStringLiteral("wrong"));
+        field->setAccessibleDescription(status ? QString() : sanitizeText(status.error().message));
+        return status ? text : std::string();
+    };
+    deploy::ExportOptions out;
+    out.keepLabTimings = m_timings->current() == QStringLiteral("lab");
+    if (target().needsMachineAddresses)
+        for (auto* field : m_machineFields) {
+            const auto text = validatedText(field, deploy::validateMachineAddress);
+            out.machineAddresses.push_back(text.empty() ? field->placeholderText().toStdString() : text);
+        }
+    out.notificationUrl = validatedText(m_notificationUrlField, deploy::validateReceiverUrl);
+    out.heartbeatUrl = validatedText(m_heartbeatUrlField, deploy::validateReceiverUrl);
+    return out;
+}
+
+bool ExportSettingsForm::isValid() const
+{
+    return std::ranges::all_of(
+        activeFields(), [](const QLineEdit* field) { return field->accessibleDescription().isEmpty(); });
+}
+
+void ExportSettingsForm::onInputChanged()
+{
+    m_machinesBox->setVisible(target().needsMachineAddresses);
+    Q_EMIT changed();
+}
+
+void ExportSettingsForm::showErrors(const QString& receiverWarning)
+{
+    auto text = receiverWarning;
+    QWidget* anchor = m_notificationUrlField->text().isEmpty() ? m_notificationUrlField : m_heartbeatUrlField;
+    for (auto* field : activeFields()) {
+        const auto error = field->accessibleDescription();
+        if (error.isEmpty())
+            continue;
+        const bool isMachine = m_machineFields.contains(field); // there are several, so name the field
+        text = isMachine ? QStringLiteral("%1: %2").arg(field->accessibleName(), error) : error;
+        anchor = isMachine ? m_machinesBox : field;
+        break;
+    }
+    auto* column = static_cast<QVBoxLayout*>(layout());
+    if (column->indexOf(m_errorLabel) != column->indexOf(anchor) + 1) { // move the error below its field
+        column->removeWidget(m_errorLabel);
+        column->insertWidget(column->indexOf(anchor) + 1, m_errorLabel);
+    }
+    m_errorLabel->setText(text);
+    m_errorLabel->setVisible(!text.isEmpty());
+}
+
+} // namespace halab::app

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "gui/learn/course/lab_info.h"
+#include "host/world.h"
+#include "lab/loading/lab_footprint.h"
+
+#include <QDialog>
+
+class QCheckBox;
+
+namespace halab::app {
+
+/// Shows what an external lab will start before it runs, and asks whether its nodes may connect to addresses outside
+/// the lab.
+class LabConsentDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& opening, QWidget* parent = nullptr);
+
+    /// Returns the network access that the student has granted.
+    Reach reach() const;
+    /// Returns true if the student wants a copy added to their own labs.
+    bool shouldImport() const;
+
+private:
+    Reach m_requestedReach;
+    /// nullptr if the lab uses no outside addresses, or the platform has no sockets.
+    QCheckBox* m_allowOutsideCheckBox = nullptr;
+    QCheckBox* m_importCheckBox = nullptr; ///< nullptr if the lab is already listed, or is a cluster.
+};
+
+} // namespace halab::app

@@ -1,0 +1,432 @@
+#include "gui/shell/lab_header.h"
+
+#include "base/human_duration.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/button_menu.h"
+#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/widget_factories.h"
+#include "gui/learn/guide/step_bar.h"
+#include "gui/operate/cluster/design_menu.h"
+#include "gui/session/lab_controller.h"
+#include "gui/workspace/panes/rewind_controller.h"
+#include "gui/workspace/panes/time_buttons.h"
+#include "gui/workspace/runs/worlds.h"
+#include "lab/checks/judge.h"
+
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QShortcut>
+#include <QToolButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+/// Returns the clock's tooltip, which compares lab time with the system time that external programs use. The two differ
+/// after a pause or a change of speed.
+QString clockToolTip(Time now, Duration behind)
+{
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count();
+    const auto date = QDateTime::fromSecsSinceEpoch(seconds).toString(QStringLiteral("HH:mm:ss"));
+    const auto prefix = LabHeader::tr("Time since the lab started.\nThe nodes' clock says %1, ").arg(date);
+    if (std::chrono::abs(behind) < std::chrono::seconds{1})
+        return prefix + LabHeader::tr("like this machine's clock.");
+    const auto offsetText = QString::fromStdString(formatHumanDuration(std::chrono::abs(behind)));
+    return prefix +
+        (behind > Duration::zero() ? LabHeader::tr("%1 behind this machine's clock.")
+                                   : LabHeader::tr("%1 ahead of this machine's clock."))
+            .arg(offsetText);
+}
+
+/// Returns true at phone width, where buttons have no text and "Details" moves into the menu.
+bool isNarrow(const QWidget& page)
+{
+    constexpr double narrowWidthMax = 40; // in characters
+    return page.width() / double(Theme::letter()) < narrowWidthMax;
+}
+
+/// Translates the standard timing names. A lab's custom timings keep their names.
+QString timingName(const QString& timing)
+{
+    return timing == u"classroom" ? LabHeader::tr("classroom")
+        : timing == u"workshop"   ? LabHeader::tr("workshop")
+                                  : timing;
+}
+
+} // namespace
+
+LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidget* page)
+    : RunHeaderBar(page)
+    , m_controller(controller)
+    , m_rewind(rewind)
+    , m_menu(addButton("menu", Symbol::Menu, tr("Menus"), QStringLiteral("F10")))
+    , m_back(addButton("back", Symbol::Back, tr("All exercises"), QStringLiteral("Alt+Left")))
+    , m_positionLabel(new QLabel(this))
+    , m_reset(addButton("reset", Symbol::Reset, tr("Start over"), QStringLiteral("Ctrl+R")))
+    , m_pause(makeIconButton(this, "pause", tr("Pause or continue"), QStringLiteral("Ctrl+Space")))
+    , m_time(new TimeButtons(controller, this))
+    , m_liveIndicator(new QLabel(this))
+    , m_speed(new ComboBox(this))
+    , m_spacer(new QWidget(this))
+    , m_details(new QToolButton(this))
+    , m_worldBadge(new QToolButton(this))
+    , m_worlds(new Worlds(controller, m_worldBadge))
+    , m_export(addButton("export", Symbol::Folder, tr("Export for real servers"), QStringLiteral("Ctrl+Shift+S")))
+    , m_theme(addButton("theme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T")))
+    , m_more(addButton("more", Symbol::More, tr("More: start over, table, light or dark"), {}))
+{
+    m_positionLabel->setObjectName(QStringLiteral("place"));
+    m_positionLabel->setProperty("role", "muted");
+    m_liveIndicator->setObjectName(QStringLiteral("live"));
+    m_worldBadge->setObjectName(QStringLiteral("badge"));
+    m_worldBadge->setFocusPolicy(Qt::StrongFocus);
+    clock()->setAccessibleName(tr("Time since the lab started"));
+    makeSpeedBox();
+    setUpDetailsButton();
+    attachPopupMenu(*m_more, new QMenu(m_more));
+    for (auto* button : {m_menu, m_more})
+        button->hide();
+    buildLayout();
+    connect(m_back, &QToolButton::clicked, this, &LabHeader::backRequested);
+    connect(m_reset, &QToolButton::clicked, this, &LabHeader::resetRequested);
+    connect(m_pause, &QToolButton::clicked, this, &LabHeader::onPauseClicked);
+    connect(m_export, &QToolButton::clicked, this, &LabHeader::exportRequested);
+    connect(m_theme, &QToolButton::clicked, this, &LabHeader::themeToggleRequested);
+    connect(m_more->menu(), &QMenu::aboutToShow, this, &LabHeader::fillMoreMenu);
+    connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, this, &LabHeader::showMenus);
+    // Return to the live view, so that the effect of a time command is visible.
+    connect(timeMenu(), &QMenu::triggered, &rewind.playhead(), &Playhead::goLive);
+    connect(m_time, &TimeButtons::nextEventRequested, &rewind.playhead(), &Playhead::goLive);
+    const auto showTimeAndFit = [this] {
+        updateTimeControls();
+        fitTitle();
+    };
+    connect(&rewind, &RewindController::moved, this, showTimeAndFit);
+    connect(&controller, &LabController::pauseChanged, this, showTimeAndFit);
+    connect(&Theme::instance(), &Theme::changed, this, &LabHeader::applyTheme);
+    applyTheme();
+}
+
+void LabHeader::makeSpeedBox()
+{
+    m_speed->setObjectName(QStringLiteral("speed"));
+    m_speed->setAccessibleName(tr("Speed of lab time"));
+    m_speed->setToolTip(
+        tr("How fast lab time runs. This changes how long the nodes wait, but not how long packets travel."));
+    for (const double factor : {0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0})
+        m_speed->addItem(tr("Speed ×%1").arg(factor), factor);
+    m_speed->setCurrentIndex(3);
+    m_speed->setSizeAdjustPolicy(QComboBox::AdjustToContents); // the texts are shorter in a small header
+    connect(m_speed, &QComboBox::currentIndexChanged, this,
+        [this] { m_controller.setSpeed(m_speed->currentData().toDouble()); });
+}
+
+void LabHeader::setUpDetailsButton()
+{
+    m_details->setObjectName(QStringLiteral("details"));
+    m_details->setText(tr("Details"));
+    m_details->setToolTip(tr("Show or hide the time line, events, sequence, other runs and figures (F7)"));
+    m_details->setCheckable(true);
+    m_details->setFocusPolicy(Qt::StrongFocus);
+    connect(m_details, &QToolButton::clicked, this, &LabHeader::detailsRequested);
+}
+
+void LabHeader::setSteps(StepBar* steps)
+{
+    m_steps = steps;
+    row()->insertWidget(row()->indexOf(m_positionLabel), steps);
+    updateVisibility();
+}
+
+void LabHeader::setHasDetails(bool hasDetails, bool canChange)
+{
+    m_details->setChecked(hasDetails);
+    m_allowsCalmView = canChange;
+    updateVisibility();
+}
+
+/// In the calm view the live indicator goes before the buttons, so that they do not move under the mouse when it
+/// appears.
+void LabHeader::setCalm(bool isCalm)
+{
+    if (std::exchange(m_isCalmView, isCalm) == isCalm)
+        return;
+    row()->removeWidget(m_liveIndicator);
+    row()->insertWidget(isCalm ? row()->indexOf(m_reset) : row()->indexOf(m_speed), m_liveIndicator);
+}
+
+void LabHeader::showMenus()
+{
+    auto* button = m_isCalmView ? m_more : m_menu;
+    if (button->isVisible())
+        button->click();
+}
+
+/// The calm view has no timeline, so there this button also returns from the past to the live view.
+void LabHeader::onPauseClicked()
+{
+    if (m_isCalmView && !m_rewind.isLive())
+        return m_rewind.playhead().goLive();
+    m_controller.setPaused(!m_controller.isPaused());
+}
+
+void LabHeader::buildLayout()
+{
+    row()->addWidget(m_menu);
+    row()->addWidget(m_back);
+    row()->addSpacing(4);
+    row()->addWidget(title());
+    row()->addWidget(m_positionLabel);
+    row()->addStretch(1);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_reset, m_pause, m_time, clock(), m_liveIndicator, m_speed})
+        row()->addWidget(widget);
+    m_spacer->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    row()->addWidget(m_spacer, 1);
+    row()->addWidget(m_details);
+    row()->addWidget(m_worldBadge, 0, Qt::AlignVCenter);
+    row()->addSpacing(4);
+    for (auto* button : {m_export, m_theme, m_more})
+        row()->addWidget(button);
+}
+
+QMenu* LabHeader::timeMenu() const { return m_time->menu(); }
+
+void LabHeader::fillMoreMenu()
+{
+    auto* menu = m_more->menu();
+    menu->clear();
+    const auto& color = Theme::instance().colors().text;
+    menu->addAction(tr("Start over"), this, &LabHeader::resetRequested)->setIcon(symbolIcon(Symbol::Reset, color));
+    menu->addAction(tr("Picture or table"), this, &LabHeader::tableToggleRequested)
+        ->setIcon(symbolIcon(Symbol::Table, color));
+    menu->addAction(tr("Export for real servers"), this, &LabHeader::exportRequested)
+        ->setIcon(symbolIcon(Symbol::Folder, color));
+    menu->addAction(tr("Light or dark"), this, &LabHeader::themeToggleRequested)
+        ->setIcon(symbolIcon(Symbol::Theme, color));
+    if (m_allowsCalmView && m_details->isHidden()) {
+        auto* details = menu->addAction(tr("Details"), this, &LabHeader::detailsRequested);
+        details->setCheckable(true);
+        details->setChecked(!m_isCalmView);
+    }
+    menu->addSeparator();
+    for (auto* chip : m_isCalmView ? QList<QToolButton*>() : m_layerToggles) {
+        auto* action = menu->addAction(sanitizeLabel(chip->accessibleName()));
+        action->setIcon(chip->icon());
+        action->setCheckable(true);
+        action->setChecked(chip->isChecked());
+        connect(action, &QAction::toggled, chip, &QToolButton::setChecked);
+    }
+    menu->addSeparator();
+    menu->addAction(sanitizeLabel(m_positionLabel->text()))->setEnabled(false);
+    menu->addActions({m_worlds->menu()->menuAction()});
+    if (!m_isCalmView)
+        return;
+    menu->addSeparator();
+    menu->addActions(m_menu->menu()->actions());
+}
+
+void LabHeader::begin(const QString& name, const CoursePosition& position)
+{
+    title()->setText(name);
+    m_position = position;
+    m_worlds->showRuntime(m_controller.options().runtime);
+    const double speed = m_controller.options().speed;
+    const int speedIndex = m_speed->findData(speed);
+    const QSignalBlocker blocker(m_speed);
+    if (speedIndex < 0) // a custom speed from the command line
+        m_speed->addItem(tr("Speed ×%1").arg(speed), speed);
+    m_speed->setCurrentIndex(speedIndex < 0 ? m_speed->count() - 1 : speedIndex);
+}
+
+void LabHeader::resetRunState()
+{
+    m_hasBegun = m_hasEnded = false;
+    m_timing.clear();
+    m_summary.clear();
+    m_clockToolTipTime = zeroTime;
+    clock()->setText(QStringLiteral("00:00.0"));
+    updatePositionLabel();
+    updateTimeControls();
+}
+
+void LabHeader::showSnapshot(const lab::Snapshot& snapshot)
+{
+    m_hasBegun = true;
+    m_worlds->showRuntime(snapshot.runtime);
+    if (const auto second = std::chrono::floor<std::chrono::seconds>(snapshot.now);
+        std::exchange(m_clockToolTipTime, second) != second)
+        clock()->setToolTip(m_controller.isSimulated()
+                ? tr("Time since the lab started. A simulated lab has its own clock.")
+                : clockToolTip(snapshot.now, snapshot.clockBehind));
+    const auto summary = m_position.cluster.isEmpty() ? QString() : clusterSummary(snapshot);
+    const bool summaryChanged = std::exchange(m_summary, summary) != summary;
+    if (const auto timing = sanitizeLine(snapshot.timing); std::exchange(m_timing, timing) != timing || summaryChanged)
+        updatePositionLabel();
+    else
+        fitTitle();
+    if (!m_rewind.isLive())
+        updateTimeControls(); // updates how long ago the shown moment is
+    else if (!m_hasEnded)
+        showClock(m_rewind.playhead());
+}
+
+void LabHeader::showEnded()
+{
+    m_hasEnded = true;
+    updateTimeControls();
+}
+
+/// Shows the course position and the timing. A small window has this text in the "More" menu.
+void LabHeader::updatePositionLabel()
+{
+    constexpr double fullTextWidthMin = 96; // in characters
+    const bool showsFullText = m_isSmall || parentWidget()->width() / double(Theme::letter()) >= fullTextWidthMin;
+    const auto position = !m_position.cluster.isEmpty() ? m_position.cluster
+        : !m_position.chapter.isEmpty()                 ? m_position.chapter
+        : m_position.number <= 0                        ? tr("External lab")
+        : m_position.isChallenge ? tr("Challenge %1 of %2").arg(m_position.number).arg(m_position.count)
+        : showsFullText          ? tr("Exercise %1 of %2").arg(m_position.number).arg(m_position.count)
+                                 : tr("%1 of %2").arg(m_position.number).arg(m_position.count);
+    m_positionLabel->setText(m_timing.isEmpty() ? position
+            : showsFullText                     ? tr("%1, %2 timing").arg(position, timingName(m_timing))
+                                                : tr("%1, %2").arg(position, timingName(m_timing)));
+    m_positionLabel->setToolTip(m_timing == u"workshop" ? tr("Workshop timing: waits of up to two minutes.")
+            : m_timing == u"classroom"                  ? tr("Classroom timing: short waits.")
+                                                        : QString());
+    if (!m_timing.isEmpty())
+        m_positionLabel->setToolTip(
+            (m_positionLabel->toolTip() + tr("\nYou choose the timing on the page “All exercises”.")).trimmed());
+    title()->setToolTip((m_positionLabel->text() + u'\n' + m_summary).trimmed());
+    if (!m_summary.isEmpty()) {
+        m_positionLabel->setToolTip((m_positionLabel->text() + u'\n' + m_positionLabel->toolTip()).trimmed());
+        m_positionLabel->setText(m_summary);
+    }
+    fitTitle();
+}
+
+void LabHeader::placeTitle()
+{
+    auto* titleRow = isNarrow(*parentWidget()) ? upperRow() : row();
+    if (titleRow->indexOf(title()) >= 0)
+        return;
+    titleRow->insertWidget(0, m_menu);
+    titleRow->insertWidget(1, m_back);
+    titleRow->insertWidget(titleRow == row() ? 3 : 2, title(), titleRow == row() ? 0 : 1);
+}
+
+/// The hidden information is available elsewhere: the timeline has a clock, and the title's tooltip has the course
+/// position.
+void LabHeader::fitTitle()
+{
+    auto* optionalLabel = m_isCalmView && m_steps ? m_steps->text() : m_isSmall ? clock() : m_positionLabel;
+    const int hiddenWidth = optionalLabel->isHidden() ? optionalLabel->sizeHint().width() + row()->spacing() : 0;
+    const auto margins = layout()->contentsMargins();
+    optionalLabel->setVisible(
+        margins.left() + row()->sizeHint().width() + hiddenWidth + margins.right() <= parentWidget()->width());
+}
+
+/// In a small window, or with large text, the menus and rarely used controls move behind two buttons.
+void LabHeader::updateLayout()
+{
+    constexpr double fullWidthMin = 74, fullHeightMin = 40, speedLabelWidthMin = 96; // in characters
+    const double charWidth = Theme::letter();
+    m_isSmall = parentWidget()->width() / charWidth < fullWidthMin || window()->height() / charWidth < fullHeightMin;
+    placeTitle();
+    updateVisibility();
+    // leaves space for longer translations
+    const bool isBrief = replacesMenuBar() || parentWidget()->width() / charWidth < speedLabelWidthMin;
+    for (int i = 0; i < m_speed->count(); ++i)
+        m_speed->setItemText(i, (isBrief ? tr("×%1") : tr("Speed ×%1")).arg(m_speed->itemData(i).toDouble()));
+    clock()->setMinimumWidth(QFontMetrics(clock()->font()).horizontalAdvance(QStringLiteral("00:00.0")) + 6);
+    updateTimeControls();
+    updatePositionLabel();
+}
+
+void LabHeader::updateVisibility()
+{
+    const bool isFull = !m_isSmall && !m_isCalmView;
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_reset, m_time, m_export, m_theme})
+        widget->setVisible(isFull);
+    m_worldBadge->setVisible(!m_isSmall);
+    m_menu->setVisible(m_isSmall && !m_isCalmView);
+    m_more->setVisible(!isFull);
+    m_details->setVisible(m_allowsCalmView && (isFull || m_isCalmView) && !isNarrow(*parentWidget()));
+    m_spacer->setVisible(!m_isCalmView);
+    if (m_steps)
+        m_steps->setVisible(m_isCalmView);
+    if (!isFull)
+        m_positionLabel->hide();
+    clock()->setVisible(!m_isCalmView && (isFull || !clock()->isHidden()));
+}
+
+/// The button has text only in the calm view. While the past is shown, it reads "Back to live".
+void LabHeader::updatePauseButtonText()
+{
+    const auto text = !m_rewind.isLive() ? tr("Back to live") : m_controller.isPaused() ? tr("Continue") : tr("Pause");
+    const bool hasText = m_isCalmView && !isNarrow(*parentWidget());
+    m_pause->setText(hasText ? text : QString());
+    m_pause->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    // Reserve the width of the longer text, so that toggling does not move the neighbouring widgets.
+    const int naturalWidth = m_pause->sizeHint().width(); // sizeHint() also applies the style's font
+    const QFontMetrics metrics(m_pause->font());
+    const int widestText = std::max(metrics.horizontalAdvance(tr("Continue")), metrics.horizontalAdvance(tr("Pause")));
+    m_pause->setMinimumWidth(hasText ? naturalWidth + std::max(0, widestText - metrics.horizontalAdvance(text)) : 0);
+}
+
+/// Updates the clock, the pause button and the indicator for live, paused or past.
+void LabHeader::updateTimeControls()
+{
+    const double fullTextWidthMin = m_isCalmView ? 70 : 50; // in characters; in the calm view the button has text too
+    const auto& colors = Theme::instance().colors();
+    const bool isPaused = m_controller.isPaused();
+    const bool isLive = m_rewind.isLive();
+    m_pause->setIcon(symbolIcon(m_isCalmView && !isLive ? Symbol::Live
+            : isPaused                                  ? Symbol::Play
+                                                        : Symbol::Pause,
+        colors.text));
+    updatePauseButtonText();
+    m_liveIndicator->setVisible(!m_isCalmView || m_hasEnded || isPaused || !isLive);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_pause, m_speed, m_time})
+        widget->setEnabled((!m_hasEnded || widget == m_time) && m_controller.canControlTime());
+    if (m_hasBegun && !m_hasEnded)
+        showClock(m_rewind.playhead());
+    if (m_hasBegun && !m_hasEnded && !isLive) {
+        m_liveIndicator->setText(m_rewind.agoText());
+        m_liveIndicator->setToolTip(tr("You are looking at the past. The lab keeps running."));
+        return applyPastBadgeStyle(*m_liveIndicator);
+    }
+    const bool showsFullText = !m_isSmall || parentWidget()->width() / double(Theme::letter()) >= fullTextWidthMin;
+    if (m_hasEnded)
+        m_liveIndicator->setText(m_hasBegun ? tr("■ ENDED") : tr("■ NOT STARTED"));
+    else if (isPaused)
+        m_liveIndicator->setText(showsFullText ? tr("‖ PAUSED") : tr("‖"));
+    else
+        m_liveIndicator->setText(showsFullText ? tr("● LIVE") : tr("●"));
+    m_liveIndicator->setToolTip(!m_controller.canControlTime()
+            ? tr("The lab is running. Real programs cannot be paused together.")
+            : isPaused ? tr("The lab is paused. Ctrl+Space continues it.")
+                       : tr("The lab is running. Ctrl+Space pauses it."));
+    const auto& color = m_hasEnded ? colors.muted : isPaused ? colors.pending : colors.ok;
+    m_liveIndicator->setStyleSheet(QStringLiteral("QLabel { color:%1; font-weight:600; }").arg(color.name()));
+}
+
+void LabHeader::applyTheme()
+{
+    // Use a type selector, or the tooltip would inherit the colours.
+    const auto& theme = Theme::instance();
+    const auto green = theme.soft(theme.colors().ok);
+    m_worldBadge->setStyleSheet(QStringLiteral(
+        "QToolButton { color:%1; background:%2; border:2px solid %2; border-radius:5px; padding:1px 7px; "
+        "font-weight:600; } QToolButton:focus, QToolButton:hover { border-color:%1; } "
+        "QToolButton::menu-indicator { image:none; }")
+                                    .arg(theme.readable(theme.colors().ok, green).name(), green.name()));
+    updateTimeControls();
+}
+
+} // namespace halab::app

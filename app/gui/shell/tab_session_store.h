@@ -1,0 +1,86 @@
+#pragma once
+
+// Stores the state of labs in the browser tab, so that Back, Forward and a reload lose no work. It covers the finished
+// steps and node edits of each exercise, the user's last own cluster, and the last lab dropped on the page. The desktop
+// build has no such store and asks before discarding work.
+
+#include "exercise/guide_view.h"
+#include "gui/shell/page_location.h"
+#include "lab/session.h"
+
+#include <QCborMap>
+#include <QMap>
+#include <QObject>
+
+#include <memory>
+#include <optional>
+
+namespace halab::app {
+
+class LabController;
+class LabOpener;
+class TemporaryLabFolder;
+class WindowPages;
+
+class TabSessionStore : public QObject {
+    Q_OBJECT
+
+public:
+    TabSessionStore(LabController& controller, WindowPages& pages, LabOpener& labs);
+
+    /// Called before a lab starts. If the tab has a stored run at the same step, changes `options` to those of that run
+    /// and later restores its edits.
+    void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
+    /// Saves the running lab, as also happens automatically every few seconds. Returns false if a reload would still
+    /// lose it.
+    bool save();
+    /// Discards the stored edits of the running lab, or the whole record of a cluster, and stops storing the lab.
+    void discard();
+    /// Reopens an exercise, the cluster or the dropped lab where it was left. Returns false if the tab does not have
+    /// it. `timing` applies to an exercise that starts from the beginning.
+    bool reopen(const PageLocation& location, const QString& timing = {});
+
+    /// Returns true if the browser should ask before leaving the page. Browsers do not distinguish a reload from
+    /// closing the tab. With `includeSteps`, finished steps also count as work.
+    bool shouldConfirmLeave(bool includeSteps);
+    /// Returns true if the tab has stored a cluster with unsaved changes that is not running now.
+    bool hasUnsavedClosedCluster() const;
+
+Q_SIGNALS:
+    void noticePosted(const QString& text); ///< Tells the user what was restored and what started afresh.
+    void noticeOutdated(); ///< Emitted when the last notice no longer applies because the step has changed.
+
+private:
+    struct ClusterState {
+        std::map<std::string, std::string> files; ///< The files of a lab that starts this cluster.
+        QMap<QString, lab::NodeSettings> nodes;
+    };
+
+    bool store(const QCborMap& record);
+    QCborMap clusterRecord() const;
+    void fetchClusterState();
+    bool storeOwnLab(const QString& labId, const std::string& folder);
+    bool reopenCluster();
+    bool reopenOwnLab();
+    void restoreEdits(const lab::GuideView& guide);
+    /// Returns sentences that tell the user which parts of the run could not be restored.
+    QStringList describeLostState(const lab::GuideView& guide) const;
+
+    LabController& m_controller;
+    WindowPages& m_pages;
+    LabOpener& m_labs;
+    QString m_labId;
+    QString m_key; ///< Storage key of the running lab; empty if the lab is not stored.
+    QString m_reopeningKey; ///< Storage key of the lab that reopen() is opening.
+    QCborMap m_record; ///< The record that was written last.
+    bool m_isStored = false; ///< Whether m_record will survive a reload.
+    bool m_hasLabFiles = false; ///< Whether the lab's files will be available after a reload.
+    /// Progress of restoring m_record into the running lab.
+    enum class RestoreState { None, Pending, InProgress } m_restoreState = RestoreState::None;
+    std::optional<int> m_noticeStep; ///< The step to which the last notice refers.
+    int m_runCount = 0; ///< How many times the current lab has been started.
+    std::optional<ClusterState> m_cluster; ///< std::nullopt while fetchClusterState() is pending.
+    std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the files of the dropped lab.
+};
+
+} // namespace halab::app

@@ -1,0 +1,195 @@
+#include "gui/teach/classroom/class_host.h"
+
+#include "base/hash.h"
+#include "classroom/results.h"
+#include "common/page_folder.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/teach/classroom/class_backup.h"
+#include "gui/teach/classroom/class_documents.h"
+#include "gui/teach/classroom/class_lab_package.h"
+#include "gui/teach/classroom/class_workbook.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+constexpr int rosterPollIntervalMs = 250, idlePollsMax = 4, backupIntervalMs = 5000;
+
+} // namespace
+
+ClassHost::ClassHost(QObject* parent)
+    : QObject(parent)
+{
+    m_pollTimer.setInterval(rosterPollIntervalMs);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ClassHost::poll);
+}
+
+ClassHost::~ClassHost()
+{
+    if (m_classroom)
+        ClassBackup::remove();
+}
+
+Status ClassHost::open(const SocketAddress& address, const classroom::ClassTask& task, const std::string& labFolder,
+    const std::string& bundle)
+{
+    close();
+    auto machine = makeMachineHost();
+    m_plan = DayPlan::load(QDate::currentDate());
+    auto server = classroom::Classroom::open(machine->host(), address, {});
+    HALAB_TRY(server);
+    m_machine = std::move(machine);
+    m_classroom = std::move(*server);
+    m_backupLock = ClassBackup::acquireLock();
+    locateWebBuild();
+    roster().setTask(beginTask(task, labFolder, bundle));
+    m_notifiedChanges = m_notifiedViewUpdates = m_savedChanges = m_backedUpChanges = 0;
+    m_sinceBackup.start();
+    m_pollTimer.start();
+    Q_EMIT opened();
+    Q_EMIT changed();
+    return {};
+}
+
+void ClassHost::close()
+{
+    if (!m_classroom)
+        return;
+    m_pollTimer.stop();
+    m_classroom.reset();
+    m_machine.reset();
+    ClassBackup::remove();
+    m_backupLock.reset();
+    Q_EMIT closed();
+}
+
+classroom::ClassTask ClassHost::beginTask(
+    const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
+{
+    m_lesson = readLesson(labFolder, task.timing);
+    m_lesson.id = sanitizeLine(task.lab);
+    m_lessons.pin(m_lesson);
+    m_hasLabChanged = false;
+    if (!task.lab.empty())
+        m_plan.begin(QString::fromStdString(task.lab), m_lesson.minutes, QDateTime::currentDateTime());
+    if (DayPlan::hasSavedPlan())
+        m_plan.save();
+    auto sent = m_classroom->offerLab(task, bundle);
+    sent.course = m_plan.course.toStdString();
+    return sent;
+}
+
+void ClassHost::checkLabChanged()
+{
+    if (isOpen() && roster().task().isTeachersOwnLab && !roster().task().labDigest.empty())
+        m_hasLabChanged = sha256Hex(packLabForClass(m_lesson.folder).bytes) != roster().task().labDigest;
+}
+
+void ClassHost::locateWebBuild() { m_classroom->setWebAppFolder(app::findWebBuild().value_or(std::string())); }
+
+void ClassHost::setPlan(const DayPlan& plan)
+{
+    m_plan = plan;
+    m_plan.save();
+    if (isOpen())
+        roster().setCourseName(m_plan.course.toStdString());
+    Q_EMIT planChanged();
+}
+
+void ClassHost::beginBreak()
+{
+    auto plan = m_plan;
+    plan.beginNext(QDateTime::currentDateTime());
+    setPlan(plan);
+}
+
+void ClassHost::restore(const classroom::SavedClass& interrupted)
+{
+    roster().restore(interrupted);
+    if (const auto task = roster().task();
+        task.isTeachersOwnLab && task.lab == interrupted.task.lab && task.labDigest != interrupted.task.labDigest)
+        roster().setTask(task); // the lab was modified in the meantime
+    Q_EMIT changed();
+}
+
+void ClassHost::switchExercise(
+    const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
+{
+    roster().setTask(beginTask(task, labFolder, bundle));
+    Q_EMIT lessonChanged();
+    Q_EMIT planChanged();
+    Q_EMIT changed();
+}
+
+void ClassHost::saveBackupIfDue()
+{
+    if (roster().revision() == m_backedUpChanges || !m_sinceBackup.hasExpired(backupIntervalMs))
+        return;
+    m_backedUpChanges = roster().revision();
+    m_sinceBackup.restart();
+    const auto saved = ClassBackup::save(classroom::serializeClass(roster(), now()));
+    if (std::exchange(m_lastBackupSucceeded, saved.has_value()) && !saved)
+        Q_EMIT backupFailed(saved.error());
+}
+
+void ClassHost::poll()
+{
+    saveBackupIfDue();
+    const auto changes = roster().revision(), viewUpdates = roster().previewRevision();
+    if (changes == m_notifiedChanges && viewUpdates == m_notifiedViewUpdates && ++m_idlePolls < idlePollsMax)
+        return;
+    m_notifiedChanges = changes;
+    m_notifiedViewUpdates = viewUpdates;
+    m_idlePolls = 0;
+    Q_EMIT changed();
+}
+
+bool ClassHost::hasUnsavedResults() const
+{
+    return isOpen() && !roster().seats().empty() && roster().revision() != m_savedChanges;
+}
+
+Status ClassHost::save(const QString& path)
+{
+    const bool isCsv = path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive);
+    const auto table = isCsv ? classroom::formatResultsCsv(roster()) : classWorkbook(roster(), m_lessons);
+    HALAB_TRY(m_machine->host().disk().replace(path.toStdString(), table));
+    m_savedChanges = roster().revision();
+    return {};
+}
+
+QString ClassHost::url() const
+{
+    return m_classroom->servesWebApp() ? QStringLiteral("http://") + sanitizeLine(address().toString()) : QString();
+}
+
+Status ClassHost::saveClassDocuments(const QString& folder)
+{
+    return app::writeClassDocuments(m_machine->host().disk(), folder.toStdString(), roster(), m_lessons);
+}
+
+QList<InterfaceAddress> externallyReachableAddresses()
+{
+    const auto machine = makeMachineHost();
+    auto interfaces = machine->host().network().interfaces();
+    std::ranges::stable_sort(interfaces, [](const InterfaceAddress& a, const InterfaceAddress& b) {
+        const auto rank = [](const InterfaceAddress& candidate) {
+            return (candidate.isDefault ? 0 : 2) + (candidate.address.isV4() ? 0 : 1);
+        };
+        return rank(a) < rank(b);
+    });
+    QList<InterfaceAddress> addresses;
+    for (const auto& candidate : interfaces) {
+        const bool isLinkLocal = candidate.address.toString().starts_with("fe80:");
+        const bool isKnown =
+            std::ranges::find(addresses, candidate.address, &InterfaceAddress::address) != addresses.end();
+        if (!candidate.address.isLoopback() && !candidate.address.isUnspecified() && !isLinkLocal && !isKnown)
+            addresses.append(candidate);
+    }
+    return addresses;
+}
+
+} // namespace halab::app

@@ -1,0 +1,128 @@
+#include "gui/teach/classroom/lab_preview.h"
+
+#include "cluster/nodes/kinds.h"
+#include "gui/kit/widgets/display_text.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <memory>
+
+namespace halab::app {
+
+namespace {
+
+constexpr std::array previewNodeStates{lab::NodeState::Starting, lab::NodeState::Settling, lab::NodeState::Running,
+    lab::NodeState::Stopping, lab::NodeState::Stopped, lab::NodeState::Killed, lab::NodeState::Paused,
+    lab::NodeState::Failed};
+constexpr std::array<std::pair<lab::LinkLayer, std::string_view>, 5> previewLayerNames{
+    {{lab::LinkLayer::Scrape, "scrape"}, {lab::LinkLayer::Alert, "alert"}, {lab::LinkLayer::Gossip, "gossip"},
+        {lab::LinkLayer::Notification, "notification"}, {lab::LinkLayer::Write, "write"}}};
+
+/// Returns the element of `values` called `name`, or `fallback` for an unknown name, such as one from a later version.
+template <typename Value, std::size_t Count>
+Value enumFromName(
+    const std::array<Value, Count>& values, std::string_view (*nameOf)(Value), const std::string& name, Value fallback)
+{
+    const auto found = std::ranges::find_if(values, [&](Value value) { return nameOf(value) == name; });
+    return found == values.end() ? fallback : *found;
+}
+
+std::string sanitizePreviewText(const std::string& text) { return sanitizeLine(text).toStdString(); }
+
+std::vector<classroom::PreviewCheck> currentStepChecks(const lab::GuideView& guide)
+{
+    std::vector<classroom::PreviewCheck> checks;
+    if (guide.currentStep < 0 || guide.currentStep >= int(guide.steps.size()))
+        return checks;
+    const auto& shown = guide.steps[std::size_t(guide.currentStep)].checks;
+    checks.reserve(shown.size());
+    for (const auto& check : shown)
+        checks.push_back(
+            {.title = check.title, .verdict = std::string(verdictName(check.verdict)), .text = check.text});
+    return checks;
+}
+
+} // namespace
+
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused)
+{
+    classroom::LabPreview preview;
+    preview.elapsedSeconds = int(std::chrono::floor<std::chrono::seconds>(snapshot.now - snapshot.startedAt).count());
+    preview.isPaused = isPaused;
+    preview.lastMessage = snapshot.guide.narration;
+    preview.checks = currentStepChecks(snapshot.guide);
+    const auto count = std::min(snapshot.nodes.size(), classroom::previewNodesMax);
+    preview.nodes.reserve(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        const auto& node = snapshot.nodes[i];
+        preview.nodes.push_back({.name = node.name,
+            .kind = std::string(lab::kindOf(node.kind).keyword),
+            .state = std::string(nodeStateName(node.state)),
+            .statusText = node.stateText,
+            .badge = node.badge,
+            .badgeKind = node.badgeKind,
+            .position = node.position});
+    }
+    const auto indexOf = [&](const std::string& name) {
+        const auto found = std::ranges::find(preview.nodes, name, &classroom::PreviewNode::name);
+        return found == preview.nodes.end() ? -1 : int(found - preview.nodes.begin());
+    };
+    for (const auto& link : snapshot.links) {
+        const int from = indexOf(link.from), to = indexOf(link.to);
+        const auto* const layer =
+            std::ranges::find(previewLayerNames, link.layer, &decltype(previewLayerNames)::value_type::first);
+        if (from < 0 || to < 0 || layer == previewLayerNames.end() ||
+            preview.links.size() >= classroom::previewLinksMax)
+            continue;
+        preview.links.push_back({.from = from,
+            .to = to,
+            .layer = std::string(layer->second),
+            .isBusy = link.messagesPerSecond > 0,
+            .isCut = link.cut,
+            .isDegraded = link.degraded,
+            .faultText = link.fault});
+    }
+    return preview;
+}
+
+lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
+{
+    auto snapshot = std::make_shared<lab::Snapshot>();
+    snapshot->startedAt = Time{std::chrono::seconds{1}};
+    snapshot->now = snapshot->startedAt + std::chrono::seconds{preview.elapsedSeconds};
+    snapshot->speed = preview.isPaused ? 0 : 1;
+    snapshot->guide.narration = sanitizePreviewText(preview.lastMessage);
+    snapshot->nodes.reserve(preview.nodes.size());
+    for (const auto& previewNode : preview.nodes) {
+        lab::NodeView node;
+        node.name = sanitizePreviewText(previewNode.name);
+        const auto* kind = lab::kindNamed(previewNode.kind);
+        node.kind = kind ? kind->kind : lab::NodeKind::Target; // fallback for a kind from a later version
+        node.state = enumFromName(previewNodeStates, &lab::nodeStateName, previewNode.state, lab::NodeState::Running);
+        node.stateText = sanitizePreviewText(previewNode.statusText);
+        node.stateSince = snapshot->now;
+        node.badge = sanitizePreviewText(previewNode.badge);
+        node.badgeKind = previewNode.badgeKind;
+        node.position = previewNode.position;
+        snapshot->nodes.push_back(std::move(node));
+    }
+    snapshot->links.reserve(preview.links.size());
+    for (const auto& previewLink : preview.links) {
+        const auto* const layer =
+            std::ranges::find(previewLayerNames, previewLink.layer, &decltype(previewLayerNames)::value_type::second);
+        if (layer == previewLayerNames.end())
+            continue;
+        const auto nameAt = [&](int index) { return snapshot->nodes.at(std::size_t(index)).name; };
+        snapshot->links.push_back({.from = nameAt(previewLink.from),
+            .to = nameAt(previewLink.to),
+            .layer = layer->first,
+            .cut = previewLink.isCut,
+            .degraded = previewLink.isDegraded,
+            .messagesPerSecond = previewLink.isBusy ? 1.0 : 0.0,
+            .fault = sanitizePreviewText(previewLink.faultText)});
+    }
+    return snapshot;
+}
+
+} // namespace halab::app

@@ -1,0 +1,17 @@
+#pragma once
+
+// Converts between a lab snapshot and the reduced preview that a student sends to a watching teacher.
+
+#include "classroom/lab_preview.h"
+#include "exercise/snapshot.h"
+
+namespace halab::app {
+
+/// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the current
+/// step. It includes no node files and nothing that the student typed.
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused);
+
+/// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.
+lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview);
+
+} // namespace halab::app

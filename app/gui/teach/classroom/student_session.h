@@ -1,0 +1,121 @@
+#pragma once
+
+// The student's side of a class. It reports the open lab's progress to the teacher and executes the teacher's commands.
+// The seat is saved (see SavedSeat), so that the student can rejoin after closing the program by mistake. The handling
+// of exercises is in student_session_task.cpp.
+
+#include "classroom/class_client.h"
+#include "exercise/guide_view.h"
+#include "gui/teach/classroom/saved_seat.h"
+#include "host/world.h"
+
+#include <QObject>
+#include <QString>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace halab::app {
+
+class LabController;
+class LabList;
+struct LabInfo;
+
+class StudentSession : public QObject {
+    Q_OBJECT
+
+public:
+    StudentSession(LabController& controller, LabList& labs, QObject* parent = nullptr);
+    /// Joins the class at `server`. A name used before gets its old seat, and a new name a new one. If the student is
+    /// already in this class, only changes the name.
+    void join(const Endpoint& server, const QString& name);
+    /// Rejoins with the saved address and name. With `keepsOpenLab`, stays in the exercise that is open, as after a
+    /// reload.
+    void rejoin(bool keepsOpenLab = false);
+    void leave();
+    /// Tries again to open the class's current exercise.
+    void openTask();
+
+    bool isInClass() const { return m_connection != nullptr; }
+    /// Returns true if the teacher has paused this student's lab.
+    bool isFrozen() const { return m_isFrozen; }
+    bool isWatched() const { return m_isWatched; } ///< Returns true if the teacher is viewing this student's lab.
+    /// Returns true if another window has the seat that this one had or requested.
+    bool isDisplaced() const { return m_isDisplaced; }
+    bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
+    /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
+    SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
+    /// Returns the class's name for the exercise that is open or about to be opened.
+    const std::string& exercise() const;
+    QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
+    /// Returns the status to show to the student, such as being watched, paused or disconnected. May be empty.
+    QString notice() const;
+
+Q_SIGNALS:
+    void changed();
+    /// Emitted when the teacher sends a hint or an explanation.
+    void teacherMessageReceived(const QString& text);
+    /// Asks the window to open a listed lab at `step` or, if `run` has finished steps, after those.
+    void openTaskRequested(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
+    /// The files of the open lab are about to be replaced by another version.
+    void aboutToReplaceLab();
+    /// Emitted when the student is removed or the class ends, but not after leave().
+    void ended(const QString& reason);
+
+private:
+    /// Why a task is opened: on an explicit command, on joining, or on rejoining after a reload.
+    enum class OpenReason { Command, Join, Rejoin };
+
+    classroom::ClassClient::Callbacks makeCallbacks();
+    /// Runs `action` from the event loop, unless the student has left this class by then.
+    void postIfStillJoined(std::function<void()> action);
+    /// Called when the class has accepted the student. Saves the seat, reports the progress and opens the task.
+    void welcome(const classroom::JoinResponse& welcome);
+    /// Returns the lab state for a teacher who is watching. It has no nodes if no lab is open.
+    classroom::LabPreview makeLabPreview() const;
+    void freeze(bool on);
+    void enforceFreeze();
+    void end(const QString& reason);
+    void closeConnection();
+
+    /// Makes `task` the current one and opens its lab, downloading it first if needed.
+    void acceptTask(const classroom::ClassTask& task, OpenReason cause);
+    void onLabDownloaded(const Result<std::string>& bytes, OpenReason cause);
+    void open(const LabInfo& lab, OpenReason cause, bool isReplaced);
+    /// Records why the exercise is not open and reports that to the teacher.
+    void setBlocker(classroom::TaskBlocker blocker, const QString& reason = {});
+    void onLabChanged(const lab::GuideView& guide);
+    void reportProgress(const lab::GuideView& guide);
+    /// Returns true if the open run has points that another student earned on this machine.
+    bool isOtherStudentsRun(const lab::GuideView& guide) const;
+    void saveWork(const lab::GuideView& guide);
+
+    LabController& m_controller;
+    LabList& m_labs;
+    /// The connection to the class, together with the host that must outlive it.
+    struct Connection {
+        std::unique_ptr<MachineHost> machine;
+        std::unique_ptr<classroom::ClassClient> attendance;
+    };
+
+    std::unique_ptr<Connection> m_connection;
+    /// Closed connections that are still sending their leave request.
+    std::vector<std::unique_ptr<Connection>> m_closingConnections;
+    SavedSeat m_savedSeat;
+    classroom::ClassTask m_task;
+    /// Why the class's exercise is not open, if it is not.
+    classroom::TaskBlocker m_blocker = classroom::TaskBlocker::None;
+    QString m_blockerMessage;
+    classroom::StudentProgress m_progress; ///< The progress last reported to the class.
+    std::string m_openLabName; ///< The name under which the open lab is reported to the class.
+    std::string m_openFolder; ///< Folder of that lab; empty if another lab has been opened since.
+    /// 0 until the class has assigned a seat.
+    int m_seatNumber = 0;
+    int m_joinGeneration = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
+    bool m_isFrozen = false, m_wasPausedBeforeFreeze = false, m_isWatched = false;
+    bool m_isConnectionLost = false, m_isDisplaced = false, m_keepsOpenLab = false;
+    bool m_isOtherStudentsRun = false; ///< The open run has points that another student earned.
+};
+
+} // namespace halab::app

@@ -1,0 +1,55 @@
+#include "gui/teach/classroom/web_build_notice.h"
+
+#include "common/page_folder.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+WebBuildNotice::WebBuildNotice(QWidget* parent)
+    : QFrame(parent)
+    , m_text(new WrapLabel(this))
+{
+    setObjectName(QStringLiteral("pageNotice"));
+    setProperty("card", "warning");
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 10, 14, 10);
+    m_text->setTextFormat(Qt::PlainText);
+    auto* choose = new QPushButton(tr("Choose the folder of the page…"), this);
+    choose->setObjectName(QStringLiteral("choosePage"));
+    choose->setAutoDefault(false);
+    column->addWidget(m_text);
+    column->addWidget(choose, 0, Qt::AlignLeft);
+    connect(choose, &QPushButton::clicked, this, [this] {
+        chooseFolder(
+            this, {.title = tr("Choose the folder of the page")}, [this](const QString& folder) { setFolder(folder); });
+    });
+    hide();
+}
+
+void WebBuildNotice::refresh()
+{
+    if (const auto page = findWebBuild(); !page)
+        return showProblem(sanitizeText(page.error().message));
+    hide();
+}
+
+void WebBuildNotice::setFolder(const QString& folder)
+{
+    if (const auto saved = saveWebBuildFolder(folder.toStdString()); !saved)
+        return showProblem(sanitizeText(saved.error().message));
+    hide();
+    Q_EMIT folderChanged();
+}
+
+void WebBuildNotice::showProblem(const QString& reason)
+{
+    m_text->setText(tr("Students cannot join with a browser, only with an installed HA Lab. %1").arg(reason));
+    show();
+}
+
+} // namespace halab::app

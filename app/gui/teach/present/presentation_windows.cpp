@@ -1,0 +1,139 @@
+#include "gui/teach/present/presentation_windows.h"
+
+#include "gui/kit/widgets/screens.h"
+#include "gui/session/lab_controller.h"
+#include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_view.h"
+
+#include <QScreen>
+#include <QWidget>
+
+#include <utility>
+
+namespace halab::app {
+
+PresentationWindows::PresentationWindows(LabController& controller, QWidget& window)
+    : m_presenter(std::make_unique<Presenter>(controller))
+    , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter))
+    , m_notes(std::make_unique<NotesView>(*m_presenter))
+    , m_userTheme(Theme::instance().mode())
+    , m_activeTheme(m_userTheme)
+{
+    applyTemporaryTheme(Theme::Mode::Projector);
+    connect(&Theme::instance(), &Theme::changed, this, &PresentationWindows::onThemeChanged);
+    connect(m_presenter.get(), &Presenter::notesToggleRequested, this, &PresentationWindows::toggleNotes);
+    connect(m_presenter.get(), &Presenter::endRequested, this, &PresentationWindows::onEndRequested);
+    connect(m_presenter.get(), &Presenter::comparisonToggleRequested, this, &PresentationWindows::showNextPair);
+    connect(m_presenter.get(), &Presenter::projectorColorsToggleRequested, this,
+        &PresentationWindows::toggleProjectorTheme);
+    connect(m_presenter.get(), &Presenter::themeToggleRequested, this, &PresentationWindows::themeToggleRequested);
+    connect(m_presenter.get(), &Presenter::momentChanged, this, &PresentationWindows::revealNewQuestion);
+    connect(m_notes.get(), &NotesView::projectorContentSelected, this, &PresentationWindows::setPair);
+    connect(m_notes.get(), &NotesView::stepRequested, this, &PresentationWindows::stepRequested);
+    const auto* teacherScreen = window.screen();
+    const auto* secondScreen = otherScreen(teacherScreen);
+    m_hasTwoScreens = secondScreen != nullptr;
+    m_notes->setCovering(!m_hasTwoScreens);
+    showFullScreenOn(*m_projector, m_hasTwoScreens ? secondScreen : teacherScreen);
+    if (m_hasTwoScreens)
+        showFullScreenOn(*m_notes, teacherScreen);
+    raise();
+}
+
+PresentationWindows::~PresentationWindows() { shutDown(); }
+
+/// Detaches from the lab and hides the windows immediately. If a key press ends the lesson, this object is deleted only
+/// after that event has been handled, and the lab may be gone by then.
+void PresentationWindows::shutDown()
+{
+    if (m_isShutDown)
+        return;
+    m_isShutDown = true;
+    m_notes->finishEditing();
+    m_presenter->finish();
+    m_notes->hide();
+    m_projector->hide();
+    applyTemporaryTheme(m_userTheme);
+}
+
+void PresentationWindows::raise()
+{
+    auto& front = m_hasTwoScreens ? static_cast<QWidget&>(*m_notes) : *m_projector;
+    front.raise();
+    front.activateWindow();
+    if (!m_hasTwoScreens)
+        m_projector->setFocus(); // otherwise the first key press is lost
+}
+
+/// With two screens the notes are always visible, so they are only raised.
+void PresentationWindows::toggleNotes()
+{
+    if (m_hasTwoScreens)
+        return raise();
+    if (m_notes->isVisible()) {
+        m_notes->hide();
+        return raise();
+    }
+    showFullScreenOn(*m_notes, m_projector->screen());
+    m_notes->raise();
+    m_notes->activateWindow();
+}
+
+void PresentationWindows::onEndRequested()
+{
+    if (!m_hasTwoScreens && m_notes->isVisible())
+        return toggleNotes();
+    shutDown();
+    Q_EMIT ended();
+}
+
+void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
+{
+    m_projector->setPair(pair);
+    m_notes->setProjectorContent(pair);
+}
+
+/// Closes the view that the teacher selected when a new question comes up, so that the question is visible.
+void PresentationWindows::revealNewQuestion()
+{
+    const auto* shown = m_presenter->moments().shown();
+    const auto question = shown ? shown->question.id : QString();
+    if (std::exchange(m_shownQuestionId, question) != question && !question.isEmpty() && m_projector->pair())
+        setPair(std::nullopt);
+}
+
+/// Cycles from the current moment's own content through all alternative views and back.
+void PresentationWindows::showNextPair()
+{
+    const auto live = m_presenter->liveSnapshot();
+    auto pairs = live ? projectorContentChoices(*live) : QList<ProjectorContent>();
+    if (m_shownQuestionId.isEmpty())
+        pairs.removeOne(ProjectorContent{.overview = ProjectorContent::Overview::Topology}); // already displayed
+    const auto& current = m_projector->pair();
+    const auto next = current ? pairs.indexOf(*current) + 1 : 0;
+    setPair(next < pairs.size() ? std::optional(pairs[next]) : std::nullopt);
+}
+
+void PresentationWindows::toggleProjectorTheme()
+{
+    applyTemporaryTheme(m_activeTheme == Theme::Mode::Projector ? Theme::Mode::Dark : Theme::Mode::Projector);
+}
+
+void PresentationWindows::applyTemporaryTheme(Theme::Mode mode)
+{
+    m_activeTheme = mode; // set first, so that onThemeChanged() doesn't mistake it for the user's choice
+    Theme::instance().apply(mode);
+}
+
+/// Records a theme chosen by the user. Ignores changes of the text size, which emit the same signal, and the projector
+/// theme, which must not persist after the lesson.
+void PresentationWindows::onThemeChanged()
+{
+    const auto mode = Theme::instance().mode();
+    if (mode != m_activeTheme && mode != Theme::Mode::Projector)
+        m_userTheme = mode;
+    m_activeTheme = mode;
+}
+
+} // namespace halab::app

@@ -1,0 +1,62 @@
+#pragma once
+
+// Owns the presenter and its two windows, and places them on the screens: the projector view on the second screen and
+// the notes on the teacher's. With a single screen, the N key toggles the notes.
+
+#include "gui/kit/theme/theme.h"
+#include "gui/teach/present/projector_content.h"
+
+#include <QObject>
+
+#include <memory>
+#include <optional>
+
+namespace halab::app {
+
+class LabController;
+class NotesView;
+class Presenter;
+class ProjectorView;
+
+class PresentationWindows : public QObject {
+    Q_OBJECT
+
+public:
+    /// `window` is the teacher's main window. It determines the teacher's screen and is not moved.
+    PresentationWindows(LabController& controller, QWidget& window);
+    ~PresentationWindows() override;
+
+    Presenter& presenter() { return *m_presenter; }
+    ProjectorView& projector() { return *m_projector; }
+    NotesView& notes() { return *m_notes; }
+    /// Raises and activates the window that receives the teacher's key presses.
+    void raise();
+
+Q_SIGNALS:
+    void stepRequested(int step);
+    /// Emitted for the main window's theme shortcut. That choice persists after the lesson.
+    void themeToggleRequested();
+    void ended();
+
+private:
+    void toggleNotes();
+    void onEndRequested();
+    void shutDown();
+    void revealNewQuestion();
+    void showNextPair();
+    void setPair(const std::optional<ProjectorContent>& pair);
+    void toggleProjectorTheme();
+    void applyTemporaryTheme(Theme::Mode mode); ///< Applies `mode` for the duration of the lesson only.
+    void onThemeChanged();
+
+    std::unique_ptr<Presenter> m_presenter;
+    std::unique_ptr<ProjectorView> m_projector;
+    std::unique_ptr<NotesView> m_notes;
+    QString m_shownQuestionId;
+    Theme::Mode m_userTheme; ///< Chosen by the user before or during the lesson, and restored afterwards.
+    Theme::Mode m_activeTheme;
+    bool m_hasTwoScreens = false;
+    bool m_isShutDown = false;
+};
+
+} // namespace halab::app

@@ -1,0 +1,223 @@
+#include "gui/views/sequence/step_story_panel.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/lab_time.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+/// Ten updates per second are enough for text.
+constexpr int storyRefreshIntervalMs = 100;
+
+const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::string& id)
+{
+    const auto found = std::ranges::find(guide.steps, id, &lab::StepView::id);
+    return found == guide.steps.end() ? nullptr : &*found;
+}
+
+/// Returns true if the step only asks questions and requires no action in the lab.
+bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
+{
+    static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
+    const auto* step = findGuideStep(guide, id);
+    const auto needsAction = [](const lab::CheckView& check) { return check.questions.empty(); };
+    return step &&
+        (std::ranges::find(kinds, step->kind) != kinds.end() ||
+            (!step->checks.empty() && std::ranges::none_of(step->checks, needsAction)));
+}
+
+/// Returns true if the step is waiting only for answers about what has already happened.
+bool asksAboutStory(const lab::StepView& step)
+{
+    bool hasOpenQuestion = false;
+    for (const auto& check : step.checks) {
+        const bool isOpen = check.verdict != lab::ExerciseVerdict::Pass; // a wrong answer leaves the check open
+        if (isOpen && check.questions.empty())
+            return false; // an action is still required
+        hasOpenQuestion = hasOpenQuestion || (isOpen && !check.questions.empty());
+    }
+    return hasOpenQuestion && step.kind != "predict";
+}
+
+bool anyBlockStartsBetween(const lab::StoryBuilder& reader, Time from, Time until)
+{
+    return std::ranges::any_of(
+        reader.blocks(from, until), [&](const lab::StoryBlock& block) { return block.from > from; });
+}
+
+} // namespace
+
+StoryPart findStoryPart(
+    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId)
+{
+    std::vector<const lab::StoryBuilder::Step*> storySteps;
+    Time until = now;
+    bool hasReachedStep = false;
+    for (const auto& step : reader.steps()) {
+        if (step.from > now)
+            break;
+        if (hasReachedStep) { // later events count as effects of this step until the step after the next begins
+            if (&step != &reader.steps().back())
+                until = step.from;
+            break;
+        }
+        hasReachedStep = step.id == stepId;
+        if (storySteps.empty() || !isQuestionOnlyStep(snapshot.guide, step.id))
+            storySteps.push_back(&step);
+    }
+    if (storySteps.empty())
+        return {.from = snapshot.startedAt, .until = now};
+    const bool isOver = snapshot.guide.finished || !stepId.empty();
+    while (isOver && storySteps.size() > 1 && !anyBlockStartsBetween(reader, storySteps.back()->from, until))
+        storySteps.pop_back(); // the step's task was already done during the previous step
+    return {.from = storySteps.back()->from, .passedAt = storySteps.back()->passedAt, .until = until};
+}
+
+StepStoryPanel::StepStoryPanel(QWidget* parent)
+    : QWidget(parent)
+    , m_title(new QLabel(tr("The story of this step"), this))
+    , m_note(new ElidedLabel(this))
+    , m_clock(new QLabel(this))
+    , m_view(new StepStoryView(m_reader, this))
+{
+    setObjectName(QStringLiteral("stepStory"));
+    auto* header = new QHBoxLayout;
+    header->setContentsMargins(12, 7, 12, 5);
+    header->setSpacing(12);
+    header->addWidget(m_title);
+    header->addWidget(m_note, 1);
+    header->addWidget(m_clock);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(header);
+    column->addWidget(m_view, 1);
+    m_note->setProperty("role", "muted");
+    m_clock->setObjectName(QStringLiteral("storyClock"));
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(storyRefreshIntervalMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &StepStoryPanel::refresh);
+    connect(m_view, &StepStoryView::eventRequested, this, &StepStoryPanel::eventRequested);
+    connect(m_view, &StepStoryView::nodeSelected, this, &StepStoryPanel::nodeSelected);
+    connect(&Theme::instance(), &Theme::changed, this, &StepStoryPanel::applyTheme);
+    applyTheme();
+    refreshHeader();
+}
+
+void StepStoryPanel::addEvents(const lab::EventBatch& events)
+{
+    for (const auto& event : *events)
+        m_reader.onEvent(event);
+}
+
+void StepStoryPanel::clear()
+{
+    m_reader.clear();
+    m_snapshot.reset();
+    m_frozenAt = m_shownTime = zeroTime;
+    m_frozenStepId.clear();
+    m_reviewedStep = -1;
+    refresh();
+}
+
+void StepStoryPanel::setReviewedStep(int step)
+{
+    if (std::exchange(m_reviewedStep, step) == step)
+        return;
+    m_shownTime = zeroTime;
+    if (m_snapshot)
+        updateFrozenState();
+    refresh();
+}
+
+void StepStoryPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
+{
+    const bool isFirst = !m_snapshot;
+    m_snapshot = snapshot;
+    updateFrozenState();
+    if (isFirst)
+        refresh();
+    else if (isVisible() && !m_refreshTimer.isActive())
+        m_refreshTimer.start();
+}
+
+void StepStoryPanel::showEvent(QShowEvent*) { refresh(); }
+
+void StepStoryPanel::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
+
+/// Freezes the story while a question asks about it, and unfreezes it once that is answered.
+void StepStoryPanel::updateFrozenState()
+{
+    const auto& guide = m_snapshot->guide;
+    const bool hasStep = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
+    const auto* step = hasStep ? &guide.steps[std::size_t(guide.currentStep)] : nullptr;
+    // the first step has no earlier story to ask about
+    const bool hasOpenQuestion = step && guide.currentStep > 0 && asksAboutStory(*step);
+    if (!hasOpenQuestion) {
+        m_frozenAt = zeroTime;
+        m_frozenStepId.clear();
+    } else if (m_frozenStepId != step->id && m_reviewedStep < 0) { // freeze when the question becomes visible
+        m_frozenStepId = step->id;
+        m_frozenAt = m_snapshot->now;
+    }
+}
+
+void StepStoryPanel::refresh()
+{
+    refreshHeader();
+    if (!m_snapshot)
+        return m_view->clear();
+    // Redraw only after new events, or once per second to extend the blocks in progress.
+    const auto now = isFrozen() ? m_frozenAt : m_snapshot->now;
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);
+    if (m_shownRevision == m_reader.revision() && m_shownTime == second)
+        return;
+    m_shownRevision = m_reader.revision();
+    m_shownTime = second;
+    const auto& steps = m_snapshot->guide.steps;
+    const auto last = m_reviewedStep >= 0 && m_reviewedStep < int(steps.size()) ? steps[std::size_t(m_reviewedStep)].id
+                                                                                : std::string();
+    m_view->showPart(findStoryPart(m_reader, *m_snapshot, now, last), *m_snapshot);
+}
+
+void StepStoryPanel::refreshHeader()
+{
+    const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
+    // the question isn't visible while a finished step is reviewed
+    const bool hasOpenQuestion = isFrozen() && m_reviewedStep < 0;
+    const auto note = hasOpenQuestion ? tr("stopped at %1 until you answer the question").arg(timeOf(m_frozenAt))
+                                      : tr("main events only · scroll left for earlier steps");
+    if (m_note->text() != note)
+        m_note->setText(note);
+    const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
+    const bool isPaused = m_snapshot && m_snapshot->speed <= 0;
+    const auto text = !m_snapshot ? QString() : isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
+    if (text == m_clock->text())
+        return;
+    // Use a fixed size, or the entire window would be laid out ten times per second.
+    const QFontMetrics metrics(m_clock->font());
+    const QSize neededSize(metrics.horizontalAdvance(text) + metrics.averageCharWidth(), metrics.height());
+    if (neededSize.width() > m_clock->width() || neededSize.height() != m_clock->height())
+        m_clock->setFixedSize(neededSize);
+    m_clock->setText(text);
+}
+
+void StepStoryPanel::applyTheme()
+{
+    m_title->setFont(Theme::font(1, QFont::DemiBold));
+    m_clock->setFont(Theme::font(0.95, QFont::DemiBold));
+    m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_clock->setStyleSheet(QStringLiteral("color:%1;").arg(Theme::instance().colors().ok.name()));
+}
+
+} // namespace halab::app

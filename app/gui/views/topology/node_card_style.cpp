@@ -1,0 +1,201 @@
+#include "gui/views/topology/node_card_style.h"
+
+#include "base/i18n.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/views/topology/figure_painting.h"
+
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+namespace halab::app {
+
+namespace {
+
+/// A font scale and column gap to try. The tables below go from spacious to tight.
+struct CardDensity {
+    qreal fontScale, gap;
+};
+constexpr std::array<CardDensity, 8> screenDensities{
+    {{1.12, 90}, {1.05, 74}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
+constexpr std::array<CardDensity, 9> projectorDensities{
+    {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
+/// Smaller fonts are illegible.
+constexpr qreal cardFontPixelsMin = 10.5;
+constexpr qreal cardWidthMax = 17.5, largeCardWidthMax = 13.5; ///< In em.
+
+qreal widestNameWidth(const std::vector<lab::NodeView>& nodes, const QFont& font, bool withTargets)
+{
+    const QFontMetricsF metrics(font);
+    qreal longest = 0;
+    for (const auto& node : nodes)
+        if (withTargets || node.kind != lab::NodeKind::Target)
+            longest = std::max(longest, metrics.horizontalAdvance(sanitizeLine(node.name)));
+    return longest;
+}
+
+/// Returns a width that also fits the text that a card may show later, so that cards don't resize when their text
+/// changes.
+qreal cardTextWidth(const std::vector<lab::NodeView>& nodes, const NodeCardStyle& style)
+{
+    const auto sampleText = QString::fromStdString(I18n::tr("sent %n notification|sent %n notifications", nullptr, 1));
+    const QFontMetricsF metrics(style.pillFont());
+    qreal pillWidth = metrics.horizontalAdvance(sampleText) - style.em() / 2;
+    if (style.kind == NodeCardStyle::Kind::Large) { // the text may wrap onto two lines
+        pillWidth = 0;
+        for (const auto& word : sampleText.split(u' '))
+            pillWidth = std::max(pillWidth, metrics.horizontalAdvance(word) + style.em() / 2);
+    }
+    return std::max(widestNameWidth(nodes, style.nameFont(), false), pillWidth);
+}
+
+QSizeF minimumCardSize(const std::vector<lab::NodeView>& nodes, const NodeCardStyle& style)
+{
+    const qreal name = QFontMetricsF(style.nameFont()).height();
+    if (style.kind == NodeCardStyle::Kind::Icon)
+        return {widestNameWidth(nodes, style.nameFont(), true) + 6, style.iconSize() + 2 * name + 4};
+    if (style.kind == NodeCardStyle::Kind::Large)
+        return {cardTextWidth(nodes, style) + 2 * style.padding(), 1.1 * style.padding() + 3 * name + style.em() * 0.4};
+    const bool isLow = style.kind == NodeCardStyle::Kind::Compact;
+    const qreal role = isLow ? 0 : QFontMetricsF(style.roleFont()).height() + 2;
+    return {cardTextWidth(nodes, style) + 2 * style.padding(),
+        2 * style.padding() * (isLow ? 0.4 : 1) + name + role + style.em() * (isLow ? 0.15 : 0.45) +
+            style.pillHeight()};
+}
+
+QSizeF targetSizeFor(const NodeCardStyle& style)
+{
+    return (style.kind == NodeCardStyle::Kind::Large ? QSizeF(5.4, 6.2) : QSizeF(6, 5.6)) * style.em();
+}
+
+NodeCardStyle cardStyleWith(const lab::picture::DiagramPlan& plan, NodeCardStyle::Kind kind, const CardDensity& density)
+{
+    auto style = smallestCardStyle(plan.nodes, kind, density.fontScale);
+    style.columnGap = density.gap;
+    style.rowGap = std::max(density.gap / 2, style.em() * 0.9);
+    return style;
+}
+
+/// Returns the style for `kind` and `density`, or std::nullopt if the cards don't fit.
+std::optional<NodeCardStyle> tryCardStyle(const lab::picture::DiagramPlan& plan, const QSizeF& available,
+    NodeCardStyle::Kind kind, const CardDensity& density)
+{
+    auto style = cardStyleWith(plan, kind, density);
+    const auto spare = spareWidth(plan, measureTopology(plan, style, available), available);
+    if (!spare)
+        return std::nullopt;
+    std::set<std::size_t> columns; // columns with cards, which share the spare width
+    for (const auto& node : plan.nodes)
+        if (node.kind != lab::NodeKind::Target)
+            columns.insert(lab::columnOf(node.kind));
+    const qreal cardFraction = plan.bundles.empty() ? 1 : 0.3; // many lines need wide gaps
+    const qreal limit = (kind == NodeCardStyle::Kind::Large ? largeCardWidthMax : cardWidthMax) * style.em();
+    if (kind != NodeCardStyle::Kind::Icon && !columns.empty())
+        widenCards(
+            style, plan.nodes, std::min(style.cardSize.width() + *spare * cardFraction / qreal(columns.size()), limit));
+    return style;
+}
+
+/// Returns the size of a node's card. `heightPerTarget` is the height available to each scrape target.
+lab::picture::DiagramMetrics::Card measureCard(
+    const lab::picture::DiagramPlan& plan, const lab::NodeView& node, const NodeCardStyle& style, qreal heightPerTarget)
+{
+    constexpr qreal circleDiameter = 3.5, heightScaleMin = 0.72, chipMargin = 30;
+    const auto* job = plan.jobOf(node.name);
+    if (!job && node.kind == lab::NodeKind::Target) {
+        const QFontMetricsF name(style.targetFont());
+        const qreal height =
+            std::clamp(heightPerTarget, style.targetSize.height() * heightScaleMin, style.targetSize.height());
+        return {
+            .size = {std::max(style.targetSize.width(), name.horizontalAdvance(sanitizeLine(node.name)) + 2), height},
+            .anchorSize = std::min(circleDiameter * style.em(), height - name.height() - 2)};
+    }
+    if (!job && style.kind == NodeCardStyle::Kind::Icon)
+        return {.size = {style.cardSize.width(), style.cardSize.height()}, .anchorSize = style.iconSize()};
+    auto size = job ? jobCardSize(*job, style.em(), paintedTextWidth)
+                    : lab::picture::Size{style.cardSize.width(), style.cardSize.height()};
+    if (const auto marks = sanitizeLine(lab::picture::nodeTagsText(node)); !marks.isEmpty()) {
+        size.width = std::max(size.width, QFontMetricsF(style.chipFont()).horizontalAdvance(marks) + chipMargin);
+        size.height += !job && style.kind == NodeCardStyle::Kind::Compact ? style.em() * 0.7 : 0;
+    }
+    return {.size = size};
+}
+
+} // namespace
+
+QFont NodeCardStyle::font(qreal scale, QFont::Weight weight) const { return Theme::font(fontScale * scale, weight); }
+QFont NodeCardStyle::nameFont() const
+{
+    return font(kind == Kind::Large ? 1 : kind == Kind::Icon ? 0.92 : 1.12, QFont::DemiBold);
+}
+QFont NodeCardStyle::roleFont() const { return font(kind == Kind::Large ? 1 : 0.98); }
+QFont NodeCardStyle::pillFont() const { return font(kind == Kind::Large ? 1 : 0.92, QFont::DemiBold); }
+QFont NodeCardStyle::targetFont() const { return pillFont(); }
+QFont NodeCardStyle::targetStateFont() const { return font(kind == Kind::Large ? 1 : 0.8); }
+QFont NodeCardStyle::chipFont() const { return font(0.78, QFont::DemiBold); }
+qreal NodeCardStyle::em() const { return fontScale * Theme::letter(); }
+qreal NodeCardStyle::pillHeight() const { return em() * (kind == Kind::Compact ? 1.5 : 1.75); }
+
+NodeCardStyle smallestCardStyle(const std::vector<lab::NodeView>& nodes, NodeCardStyle::Kind kind, qreal fontScale)
+{
+    NodeCardStyle style;
+    style.kind = kind;
+    style.fontScale = fontScale;
+    style.targetSize = targetSizeFor(style);
+    style.cardSize = minimumCardSize(nodes, style);
+    return style;
+}
+
+void widenCards(NodeCardStyle& style, const std::vector<lab::NodeView>& nodes, qreal width)
+{
+    style.cardSize.setWidth(std::max(style.cardSize.width(), width));
+    const qreal besideName =
+        style.cardSize.width() - 2 * style.padding() - widestNameWidth(nodes, style.nameFont(), false);
+    style.showsIcon = besideName >= QFontMetricsF(style.nameFont()).height() + style.em() / 2;
+}
+
+lab::picture::DiagramMetrics measureTopology(
+    const lab::picture::DiagramPlan& plan, const NodeCardStyle& style, const QSizeF& available)
+{
+    constexpr qreal verticalMargin = 24, targetSpacing = 4;
+    lab::picture::DiagramMetrics out{
+        .em = style.em(), .columnGap = style.columnGap, .rowGap = style.rowGap, .alertmanagerGap = style.rowGap};
+    const auto targets =
+        std::max(1.0, qreal(std::ranges::count(plan.nodes, lab::NodeKind::Target, &lab::NodeView::kind)));
+    for (const auto& node : plan.nodes)
+        out.cards[node.name] =
+            measureCard(plan, node, style, (available.height() - verticalMargin) / targets - targetSpacing);
+    for (const auto& frame : plan.frames)
+        out.titleWidths.push_back(titleWidth(frame, style.em(), paintedTextWidth));
+    return out;
+}
+
+std::optional<qreal> spareWidth(
+    const lab::picture::DiagramPlan& plan, const lab::picture::DiagramMetrics& measures, const QSizeF& available)
+{
+    constexpr qreal tolerance = 0.01;
+    const auto minimumSize = minimumDiagramSize(plan, measures);
+    if (minimumSize.width > available.width() + tolerance || minimumSize.height > available.height() + tolerance)
+        return std::nullopt;
+    return std::max(0.0, available.width() - minimumSize.width);
+}
+
+NodeCardStyle chooseCardStyle(
+    const lab::picture::DiagramPlan& plan, const QSizeF& available, bool isPreview, bool isProjector)
+{
+    using Kind = NodeCardStyle::Kind;
+    for (const auto& density : projectorDensities)
+        if (const auto style = isProjector ? tryCardStyle(plan, available, Kind::Large, density) : std::nullopt)
+            return *style;
+    for (const auto kind : {Kind::Full, Kind::Compact, Kind::Icon})
+        for (const auto& density : screenDensities)
+            if (density.fontScale * Theme::letter() >= cardFontPixelsMin && !(isPreview && kind == Kind::Full))
+                if (const auto style = tryCardStyle(plan, available, kind, density))
+                    return *style;
+    return cardStyleWith(plan, Kind::Compact, {.fontScale = 0.92, .gap = 24});
+}
+
+} // namespace halab::app

@@ -1,0 +1,222 @@
+#include "gui/views/topology/state_card_style.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/views/topology/state_texts.h"
+
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+
+namespace halab::app {
+
+namespace {
+
+/// A card variant and density to try. The table below goes from spacious to tight.
+struct StateStyleCandidate {
+    NodeCardStyle::Kind kind;
+    qreal fontScale;
+    qreal gap; ///< Minimum gap between columns.
+};
+constexpr auto fullCard = NodeCardStyle::Kind::Full, compactCard = NodeCardStyle::Kind::Compact;
+constexpr std::array<StateStyleCandidate, 7> stateStyleCandidates{
+    {{fullCard, 1.08, 60}, {fullCard, 1, 46}, {fullCard, 0.94, 34}, {compactCard, 1, 46}, {fullCard, 0.88, 24},
+        {compactCard, 0.94, 34}, {compactCard, 0.88, 24}}};
+constexpr qreal stateFontPixelsMin = 11; ///< Minimum size of the base font, from which the other fonts are derived.
+// Sizes in em.
+constexpr qreal stateCardWidthMax = 18, phoneWidthMax = 14.5, targetCardWidthMax = 12;
+/// Alertmanagers need a larger gap, for travelling log entries and the marker of a cut link.
+constexpr qreal gossipGapEm = 2.9, rowGapEm = 1;
+constexpr int phoneNotificationsMin = 2, phoneNotificationsMax = 4;
+
+qreal paddedTextWidth(const QFont& font, const QString& text)
+{
+    return QFontMetricsF(font).horizontalAdvance(text) + 1;
+}
+
+/// Computes card widths that also fit any text that a card may show later, so that cards don't resize when their text
+/// changes.
+class CardWidthCalculator {
+public:
+    CardWidthCalculator(const lab::picture::DiagramPlan& plan, const TopologyState& state, const NodeCardStyle& style)
+        : m_plan(plan)
+        , m_state(state)
+        , m_style(style)
+        , m_metrics(style)
+    {
+    }
+
+    qreal cardWidth(const lab::NodeView& node, const NodeCardState& card) const
+    {
+        const qreal name = paddedTextWidth(m_style.nameFont(), sanitizeLine(node.name));
+        if (card.phone)
+            return std::max(name, phoneContentWidth()) + 2 * (m_metrics.phoneBorderWidth + m_metrics.spacing);
+        return std::max(node.kind == lab::NodeKind::Target ? name + 2 * m_style.em() : 0, contentWidth(card)) +
+            2 * m_style.padding();
+    }
+
+private:
+    /// Drops the timestamp, which is the first thing omitted when space is short.
+    static QString firstClause(const QString& text) { return text.section(QStringLiteral(" · "), 0, 0); }
+
+    qreal senderTextWidth() const
+    {
+        qreal width = 0;
+        for (const auto& node : m_plan.nodes)
+            if (node.kind == lab::NodeKind::Alertmanager)
+                width = std::max(
+                    width, paddedTextWidth(m_metrics.plainFont, StateText::notificationSender({.sender = node.name})));
+        return width;
+    }
+
+    qreal contentWidth(const NodeCardState& card) const
+    {
+        constexpr int sampleCount = 888;
+        const auto& m = m_metrics;
+        qreal width = 0;
+        for (const auto& link : m_plan.links)
+            if (card.strip && link.layer == lab::LinkLayer::Scrape)
+                width = std::max(width, paddedTextWidth(m.plainFont, StateText::stripCaption(link.from, link.to)));
+        for (const auto& count : card.scrapeCounts)
+            width = std::max(
+                {width, m.iconWidth + paddedTextWidth(m.plainFont, StateText::scrapesBy({count.server, sampleCount})),
+                    paddedTextWidth(m.boldFont, StateText::totalScrapes({{count.server, sampleCount}}))});
+        if (card.log || card.silences)
+            width = std::max({width, m.iconWidth + m.spacing * 2 + senderTextWidth(),
+                paddedTextWidth(m.boldFont, StateText::logHeading() + QStringLiteral(" +8")),
+                paddedTextWidth(m.plainFont, StateText::noEntry({.isComplete = false}))});
+        return width;
+    }
+
+    qreal phoneContentWidth() const
+    {
+        constexpr int sampleCount = 88;
+        const auto& m = m_metrics;
+        const qreal textWidth =
+            std::max({senderTextWidth(), m.iconWidth + paddedTextWidth(m.boldFont, StateText::noHeartbeat()),
+                m.iconWidth +
+                    paddedTextWidth(m.boldFont,
+                        firstClause(
+                            StateText::notificationKind({.kind = PhoneNotification::Kind::FalseResolved}, m_state)))});
+        return std::max(textWidth + 2 * m.spacing, paddedTextWidth(m.countFont, StateText::receivedCount(sampleCount)));
+    }
+
+    const lab::picture::DiagramPlan& m_plan;
+    const TopologyState& m_state;
+    const NodeCardStyle& m_style;
+    StateCardMetrics m_metrics;
+};
+
+/// Returns the height of a card with state. A phone gets space for `notificationCount` notifications.
+qreal stateCardHeight(
+    const lab::NodeView& node, const NodeCardState& card, const NodeCardStyle& style, int notificationCount)
+{
+    const StateCardMetrics m(style);
+    if (card.phone)
+        return 2 * m.phoneBorderWidth + m.phoneHeaderHeight + notificationCount * (m.notificationHeight + m.spacing) +
+            m.lineHeight;
+    const bool lacksPill = node.kind == lab::NodeKind::Target && style.kind == NodeCardStyle::Kind::Full;
+    return style.cardSize.height() + m.heightOf(card) - (lacksPill ? style.pillHeight() : 0);
+}
+
+/// Gives part of the `spare` width to the cards and leaves the rest for the links.
+void distributeSpareWidth(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, qreal spare, StateCardStyle& out)
+{
+    constexpr qreal cardFraction = 0.55;
+    std::array<qreal, lab::columnCount> needed{}, widest{};
+    for (const auto& node : plan.nodes) {
+        const auto* card = state.findCard(node.name);
+        qreal widthMaxEm = card && card->phone ? phoneWidthMax : stateCardWidthMax;
+        if (node.kind == lab::NodeKind::Target)
+            widthMaxEm = card ? targetCardWidthMax : 0;
+        const auto column = lab::columnOf(node.kind);
+        needed[column] = std::max(needed[column], out.measures.cards[node.name].size.width);
+        widest[column] = std::max({widest[column], needed[column], widthMaxEm * out.cards.em()});
+    }
+    const qreal desiredGrowth =
+        std::accumulate(widest.begin(), widest.end(), 1.0) - std::accumulate(needed.begin(), needed.end(), 0.0);
+    const qreal growth = std::min(1.0, spare * cardFraction / desiredGrowth);
+    qreal narrowest = std::ranges::max(widest);
+    for (const auto& node : plan.nodes) {
+        const auto column = lab::columnOf(node.kind);
+        const qreal width = needed[column] + (widest[column] - needed[column]) * growth;
+        out.measures.cards[node.name].size.width = width;
+        if (node.kind != lab::NodeKind::Target)
+            narrowest = std::min(narrowest, width);
+    }
+    widenCards(out.cards, plan.nodes, narrowest);
+}
+
+std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+    const QSizeF& available, StateStyleCandidate candidate)
+{
+    auto style = smallestCardStyle(plan.nodes, candidate.kind, candidate.fontScale);
+    style.columnGap = candidate.gap;
+    style.rowGap = rowGapEm * style.em();
+    StateCardStyle out{.cards = style, .measures = measureTopology(plan, style, available)};
+    out.measures.alertmanagerGap = gossipGapEm * style.em();
+    const CardWidthCalculator widths(plan, state, style);
+    for (int notificationCount = phoneNotificationsMax; notificationCount >= phoneNotificationsMin;
+         --notificationCount) {
+        for (const auto& node : plan.nodes) {
+            const auto* card = plan.jobOf(node.name) ? nullptr : state.findCard(node.name);
+            if (auto& measured = out.measures.cards[node.name]; card)
+                measured = {.size = {std::max(measured.size.width, widths.cardWidth(node, *card)),
+                                stateCardHeight(node, *card, style, notificationCount)}};
+        }
+        if (const auto spare = spareWidth(plan, out.measures, available)) {
+            distributeSpareWidth(plan, state, *spare, out);
+            return out;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+StateCardMetrics::StateCardMetrics(const NodeCardStyle& style)
+    : plainFont(style.font(0.92))
+    , boldFont(style.font(0.92, QFont::DemiBold))
+    , countFont(style.font(1.2, QFont::Bold))
+    , lineHeight(QFontMetricsF(boldFont).height())
+    , spacing(style.em() * 0.4)
+    , iconWidth(style.em() * 1.35)
+    , stripHeight(style.em() * 2.1)
+    , recordHeight(2 * lineHeight + spacing)
+    , notificationHeight(3 * lineHeight + 1.5 * spacing)
+    , phoneBorderWidth(style.em() * 0.5)
+    , phoneHeaderHeight(
+          2 * spacing + QFontMetricsF(style.nameFont()).height() + QFontMetricsF(countFont).height() + spacing)
+{
+}
+
+qreal StateCardMetrics::heightOf(const NodeCardState& state) const
+{
+    qreal height = spacing;
+    if (state.strip)
+        height += lineHeight + stripHeight + spacing;
+    if (!state.scrapeCounts.empty())
+        height += lineHeight * qreal(1 + state.scrapeCounts.size()) + spacing;
+    for (const auto* records : {&state.log, &state.silences})
+        if (*records)
+            height += lineHeight + 2 + recordHeight + spacing;
+    return height;
+}
+
+std::optional<StateCardStyle> chooseStateCardStyle(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available)
+{
+    const auto hasState = [&](const lab::NodeView& node) { return state.findCard(node.name) != nullptr; };
+    if (std::ranges::none_of(plan.nodes, hasState) || !plan.bundles.empty())
+        return std::nullopt;
+    for (const auto& candidate : stateStyleCandidates)
+        if (candidate.fontScale * Theme::letter() >= stateFontPixelsMin)
+            if (auto style = tryStateCardStyle(plan, state, available, candidate))
+                return style;
+    return std::nullopt;
+}
+
+} // namespace halab::app

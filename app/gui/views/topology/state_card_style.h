@@ -1,0 +1,41 @@
+#pragma once
+
+// Sizes the node cards that display internal state. If the full state doesn't fit at a legible font size, the topology
+// view falls back to plain cards with a one-line summary.
+
+#include "gui/views/topology/node_card_style.h"
+#include "gui/views/topology/topology_state.h"
+
+#include <QSizeF>
+
+#include <optional>
+
+namespace halab::app {
+
+/// Fonts and pixel sizes of the state displayed below a card's header.
+struct StateCardMetrics {
+    explicit StateCardMetrics(const NodeCardStyle& style);
+
+    /// Returns the total height of all parts of `state` except a phone.
+    qreal heightOf(const NodeCardState& state) const;
+
+    QFont plainFont, boldFont, countFont;
+    qreal lineHeight = 0;
+    qreal spacing = 0; ///< Gap between parts, and padding around text in a box.
+    qreal iconWidth = 0; ///< Width of an icon before a text, including the gap.
+    qreal stripHeight = 0, recordHeight = 0, notificationHeight = 0; ///< Heights without the heading.
+    qreal phoneBorderWidth = 0, phoneHeaderHeight = 0;
+};
+
+/// The style and sizes of cards that display their node's full state.
+struct StateCardStyle {
+    NodeCardStyle cards; ///< Its cardSize covers only a card's header.
+    lab::picture::DiagramMetrics measures; ///< Holds the full size of each node's card.
+};
+
+/// Returns the largest style that fits, or std::nullopt if no node has state to show, links are bundled, or `available`
+/// is too small.
+std::optional<StateCardStyle> chooseStateCardStyle(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available);
+
+} // namespace halab::app

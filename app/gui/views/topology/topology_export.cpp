@@ -1,0 +1,99 @@
+#include "gui/views/topology/topology_export.h"
+
+#include "cli/draw.h"
+#include "cluster/picture/svg.h"
+#include "common/report_file.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/platform/running.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/topology_view.h"
+
+#include <QApplication>
+#include <QBuffer>
+#include <QImage>
+
+#include <clocale>
+#include <cmath>
+
+namespace halab::app {
+
+namespace {
+
+struct TopologyExportText {
+    Q_DECLARE_TR_FUNCTIONS(TopologyExportText)
+};
+
+/// Renders at double resolution, or lower if the image would be too large.
+Result<std::string> renderPng(const QSizeF& size, const std::function<void(QPainter&)>& paint)
+{
+    constexpr qreal pixelRatioMax = 2, pixelCountMax = 40e6, sideMax = 30'000;
+    const qreal pixelRatio = std::min({pixelRatioMax, std::sqrt(pixelCountMax / (size.width() * size.height())),
+        sideMax / std::max(size.width(), size.height())});
+    QImage image((size * pixelRatio).toSize(), QImage::Format_RGB32);
+    if (!image.isNull()) {
+        image.fill(Theme::instance().colors().canvas);
+        QPainter painter(&image);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.scale(pixelRatio, pixelRatio);
+        paint(painter);
+    }
+    QBuffer buffer;
+    if (!image.save(&buffer, "PNG"))
+        return fail(ErrorKind::InvalidInput,
+            TopologyExportText::tr("The picture is too large for PNG. Save it as SVG.").toStdString());
+    return buffer.data().toStdString();
+}
+
+} // namespace
+
+Result<std::string> renderSheetAsPng(const lab::picture::DiagramSheet& sheet)
+{
+    const QRectF bounds(0, 0, sheet.size.width, sheet.size.height);
+    return renderPng(bounds.size(), [&](QPainter& painter) { paintFigures(painter, sheet.figures, bounds); });
+}
+
+Status writeTopologyImage(TopologyView& view, const QString& path)
+{
+    const auto snapshot = view.snapshot();
+    if (!snapshot)
+        return fail(ErrorKind::InvalidInput, TopologyExportText::tr("There is no picture yet.").toStdString());
+    if (path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive))
+        return writeReportFile(path.toStdString(),
+            lab::picture::renderSvg(
+                lab::picture::buildDiagramSheet(*snapshot, snapshot->guide.title), Theme::instance().isDark()));
+    if (!path.endsWith(QStringLiteral(".png"), Qt::CaseInsensitive))
+        return fail(
+            ErrorKind::InvalidInput, TopologyExportText::tr("The name must end with .svg or .png.").toStdString());
+    const auto size = view.scene().layout.size;
+    const auto bytes = renderPng({size.width, size.height}, [&](QPainter& painter) { view.paintEntireScene(painter); });
+    HALAB_TRY(bytes);
+    return writeReportFile(path.toStdString(), *bytes);
+}
+
+void saveTopologyImageAs(TopologyView& view, const QString& format)
+{
+    const FileDialogOptions dialogOptions{.title = TopologyExportText::tr("Save the picture"),
+        .filters = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
+        .initialPath = QStringLiteral("cluster.") + format.toLower()};
+    chooseNewFile(&view, dialogOptions, [&view](const QString& path) {
+        if (const auto status = writeTopologyImage(view, path))
+            deliverSavedFile(path);
+        else
+            showMessageBox(view.window(), sanitizeText(status.error().toString()));
+    });
+}
+
+int runDrawCommandWithFonts(const Arguments& arguments)
+{
+    const auto application = makeApplication();
+    std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
+    return drawDiagram(arguments, [](const lab::picture::DiagramSheet& sheet, bool isDark) {
+        Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
+        return renderSheetAsPng(sheet);
+    });
+}
+
+} // namespace halab::app

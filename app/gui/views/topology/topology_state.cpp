@@ -1,0 +1,55 @@
+#include "gui/views/topology/topology_state.h"
+
+#include "base/i18n.h"
+#include "explain/group_history.h"
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+
+namespace halab::app {
+
+const NodeCardState* TopologyState::findCard(const std::string& node) const
+{
+    const auto found = cards.find(node);
+    return found == cards.end() ? nullptr : &found->second;
+}
+
+int TopologyState::serverIndexOf(const std::string& server) const
+{
+    const auto found = std::ranges::find(servers, server);
+    return found == servers.end() ? -1 : int(found - servers.begin());
+}
+
+bool TopologyState::hasSameParts(const TopologyState& other) const
+{
+    const auto partsOf = [](const auto& entry) {
+        const NodeCardState& card = entry.second;
+        return std::make_tuple(entry.first, card.strip.has_value(), card.scrapeCounts.size(), card.log.has_value(),
+            card.silences.has_value(), card.phone.has_value());
+    };
+    return parts == other.parts && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
+}
+
+std::string alertTitle(const Event& event)
+{
+    constexpr std::size_t titleMax = 200;
+    auto name = event.fieldText("alertname"), instance = event.fieldText("instances");
+    if (name.empty()) {
+        auto labels = explain::parseGroupKey(event.fieldText("group")).values;
+        name = labels["alertname"];
+        instance = labels["instance"];
+    }
+    // Omit default ports. Other ports stay, because they distinguish an alert about app:9100 from one about app.
+    for (const std::string_view defaultPort : {":80", ":8080", ":9090", ":9093"})
+        if (instance.ends_with(defaultPort))
+            instance.resize(instance.size() - defaultPort.size());
+    const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
+    if (!name.empty() && alerts > 1)
+        name += " · " + I18n::tr("%n alert|%n alerts", nullptr, int(alerts));
+    else if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
+        name += " · " + instance;
+    return name.substr(0, titleMax);
+}
+
+} // namespace halab::app

@@ -1,0 +1,130 @@
+#pragma once
+
+// Value types for the nodes' internal state at one time, limited to the parts that the current step shows in the
+// topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws them.
+
+#include "exercise/step_display.h"
+#include "explain/notification_classifier.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::app {
+
+/// A miniature chart of one Prometheus's scrapes of one target. All strips in a diagram share the same time axis.
+struct SampleStrip {
+    struct Sample {
+        double x = 0; ///< From 0 at the left edge to 1 at the newest scrape of any server.
+        bool isUp = true;
+
+        bool operator==(const Sample&) const = default;
+    };
+
+    std::string target;
+    std::vector<Sample> samples = {};
+    std::vector<double> folds = {}; ///< X positions at which the axis omits a period without changes.
+
+    bool operator==(const SampleStrip&) const = default;
+};
+
+/// How often one Prometheus has scraped a target.
+struct ScrapeCount {
+    std::string server;
+    int count = 0; ///< Successful scrapes since the start of the run.
+
+    bool operator==(const ScrapeCount&) const = default;
+};
+
+/// An entry of a notification log, or a silence.
+struct StoredRecord {
+    enum class State { Active, Resolved, Pending, Expired };
+
+    std::string title; ///< The alert's title or the silence's matchers.
+    State state = State::Active;
+    bool isLocal = true; ///< True if this node wrote it, false if it arrived by gossip.
+    std::string peer = {}; ///< The peer that gossiped it; empty if unknown.
+    Time at = zeroTime;
+    bool isNew = false; ///< It was stored less than recentHighlightDuration ago.
+
+    bool operator==(const StoredRecord&) const = default;
+};
+
+/// Summary of an Alertmanager's notification log or of its silences.
+struct StoredRecords {
+    std::optional<StoredRecord> newest = {};
+    int otherCount = 0; ///< Number of log entries or active silences besides `newest`.
+    /// False if the node may hold records that the trace doesn't show, such as those loaded from disk.
+    bool isComplete = true;
+
+    bool operator==(const StoredRecords&) const = default;
+};
+
+/// A notification that reached a receiver, or a series of failed attempts to deliver one.
+struct PhoneNotification {
+    using Kind = explain::NotificationKind;
+
+    Kind kind = Kind::Firing;
+    bool isResolved = false;
+    std::string title = {}, sender = {};
+    Time at = zeroTime;
+    int attempts = 1; ///< Number of consecutive failed attempts.
+
+    bool operator==(const PhoneNotification&) const = default;
+};
+
+/// The state of a receiver, which the topology view draws as a phone.
+struct PhoneState {
+    int receivedCount = 0; ///< Notifications since the start of the run.
+    std::vector<PhoneNotification> recentNotifications = {}; ///< Newest first.
+    /// A notification arrived less than recentHighlightDuration ago.
+    bool isRinging = false;
+    Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
+
+    bool operator==(const PhoneState&) const = default;
+};
+
+/// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
+struct NodeCardState {
+    std::optional<SampleStrip> strip = {};
+    std::vector<ScrapeCount> scrapeCounts = {};
+    std::optional<StoredRecords> log = {}, silences = {};
+    std::optional<PhoneState> phone = {};
+
+    bool operator==(const NodeCardState&) const = default;
+};
+
+/// Gossip that was sent into a link which is still cut.
+struct LostGossip {
+    std::string from, to;
+    bool isSilence = false; ///< True for a silence, false for a notification log entry.
+
+    bool operator==(const LostGossip&) const = default;
+};
+
+/// The internal state of all nodes that the topology view displays at one time.
+struct TopologyState {
+    lab::TopologyDisplayOptions parts = {};
+    Time labStartTime = zeroTime;
+    /// The Prometheus servers. The index determines each one's marker shape and colour.
+    std::vector<std::string> servers = {};
+    std::map<std::string, NodeCardState> cards = {}; ///< Keyed by node name. Nodes that display no state are omitted.
+    std::vector<LostGossip> lostGossip = {};
+
+    /// Returns the state of `node`, or nullptr if it displays none.
+    const NodeCardState* findCard(const std::string& node) const;
+    /// Returns the index of `server` in `servers`, or -1.
+    int serverIndexOf(const std::string& server) const;
+    /// Returns true if the same nodes show the same parts in both states, so that the cards keep their sizes.
+    bool hasSameParts(const TopologyState& other) const;
+};
+
+/// Lab time for which a record is highlighted as new and a phone rings.
+inline constexpr std::chrono::seconds recentHighlightDuration{3};
+
+/// Returns a title such as "AppDown · app-2" for the notification or alert group of `event`, or an empty string if it
+/// names no alert.
+std::string alertTitle(const Event& event);
+
+} // namespace halab::app

@@ -1,0 +1,25 @@
+#include "gui/views/topology/topology_style.h"
+
+#include "gui/views/topology/state_card_style.h"
+#include "gui/views/topology/state_painting.h"
+
+namespace halab::app {
+
+TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+    const QSizeF& available, bool isPreview, bool isProjector)
+{
+    if (auto style = isProjector ? std::nullopt : chooseStateCardStyle(plan, state, available))
+        return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true};
+    const auto plain = chooseCardStyle(plan, available, isPreview, isProjector);
+    // show one line of state if all cards can grow by it
+    if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {
+        auto banded = plain;
+        banded.cardSize.rheight() += StatePainter::bandHeight(plain);
+        banded.rowGap = plain.em();
+        if (auto measures = measureTopology(plan, banded, available); spareWidth(plan, measures, available))
+            return {.cards = banded, .measures = std::move(measures), .showsBands = true};
+    }
+    return {.cards = plain, .measures = measureTopology(plan, plain, available)};
+}
+
+} // namespace halab::app

@@ -1,0 +1,22 @@
+#pragma once
+
+// Chooses the overall style of the topology view: the largest font and the most node state that fit into the available
+// space.
+
+#include "gui/views/topology/node_card_style.h"
+#include "gui/views/topology/topology_state.h"
+
+namespace halab::app {
+
+struct TopologyStyle {
+    NodeCardStyle cards;
+    lab::picture::DiagramMetrics measures;
+    /// Whether cards show their node's full state, or only a one-line summary (a band).
+    bool showsState = false, showsBands = false;
+};
+
+/// Returns the most detailed style that fits. See chooseCardStyle() for `isPreview` and `isProjector`.
+TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+    const QSizeF& available, bool isPreview, bool isProjector);
+
+} // namespace halab::app

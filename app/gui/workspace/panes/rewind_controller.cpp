@@ -1,0 +1,155 @@
+#include "gui/workspace/panes/rewind_controller.h"
+
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/session/past_messages.h"
+#include "gui/session/past_moment.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/views/sequence/sequence_page.h"
+#include "gui/views/sequence/sequence_view.h"
+#include "gui/views/timeline/time_bar.h"
+#include "gui/views/timeline/time_line.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/views/topology/topology_view.h"
+
+#include <QWidget>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+static_assert(ViewHistory::bytesMax + EventModel::bytesMax <= 60'000'000, "what the past of a run may take");
+
+} // namespace
+
+RewindController::RewindController(const Panes& panes, QWidget* parent)
+    : QObject(parent)
+    , m_panes(panes)
+    , m_timeLine(new TimeLine(m_playhead, parent))
+    , m_sequence(new SequencePage(panes.events, m_playhead, parent))
+{
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(0);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &RewindController::showPlayheadMoment);
+    connect(&m_playhead, &Playhead::moved, this, [this] {
+        m_refreshTimer.start();
+        Q_EMIT moved();
+    });
+    auto* sequenceView = m_sequence->view();
+    connect(sequenceView, &SequenceView::scaleChanged, this, [this, sequenceView] {
+        const bool isShown = sequenceView->isVisible();
+        m_timeLine->bar()->setHighlightedRange(
+            isShown ? sequenceView->scale().from : zeroTime, isShown ? sequenceView->scale().to : zeroTime);
+    });
+    connect(sequenceView, &SequenceView::nodeSelected, this, &RewindController::nodeSelected);
+    connect(sequenceView, &SequenceView::eventActivated, this, &RewindController::goToEvent);
+    connect(&panes.events, &EventsPanel::eventChosen, this, &RewindController::goToEvent);
+}
+
+void RewindController::clear()
+{
+    m_latestSnapshot.reset();
+    m_panes.inspector.showPast({});
+    m_history.clear();
+    m_stateHistory.clear();
+    m_reviewedStep = -1;
+    m_playhead.clear();
+    m_timeLine->clear();
+    m_sequence->view()->clear();
+    m_refreshTimer.stop();
+}
+
+void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
+{
+    m_latestSnapshot = snapshot;
+    m_timeLine->showGuide(snapshot->guide);
+    const auto begin = std::max(m_history.begin(), m_panes.events.model()->wholeSince());
+    m_playhead.setRange(snapshot->startedAt, begin, snapshot->now);
+    m_panes.inspector.showSnapshot(snapshot);
+    if (!isLive())
+        return;
+    showTopology(snapshot);
+    m_panes.table.showSnapshot(snapshot);
+    m_sequence->view()->showSnapshot(snapshot);
+}
+
+void RewindController::showTopology(const lab::SnapshotPtr& snapshot)
+{
+    const auto& guide = m_latestSnapshot->guide;
+    const bool isReviewing = m_reviewedStep >= 0 && m_reviewedStep < int(guide.steps.size());
+    const auto parts = isReviewing ? guide.steps[std::size_t(m_reviewedStep)].topologyOptions
+                                   : m_stateHistory.partsAt(guide, snapshot->now);
+    m_panes.topology.showSnapshot(snapshot, m_stateHistory.at(*snapshot, parts));
+}
+
+void RewindController::setReviewedStep(int step)
+{
+    m_reviewedStep = step;
+    if (m_latestSnapshot && isLive())
+        showTopology(m_latestSnapshot);
+}
+
+void RewindController::addEvents(const lab::EventBatch& events)
+{
+    m_stateHistory.add(*events);
+    m_timeLine->addEvents(events);
+    m_panes.inspector.addEvents(events);
+    m_panes.events.add(events);
+}
+
+void RewindController::showMessages(const std::vector<MovingGlyph>& messages)
+{
+    if (isLive())
+        m_panes.topology.showMessages(messages);
+}
+
+/// Moves the playhead to an event, selects its node and opens the relevant inspector page.
+void RewindController::goToEvent(EventId id)
+{
+    const auto& events = m_panes.events.model()->events();
+    const auto found = std::ranges::lower_bound(events, id, {}, &Event::id);
+    if (found == events.end() || found->id != id)
+        return;
+    const auto& event = *found;
+    m_playhead.goTo(event.at, id);
+    Q_EMIT nodeSelected(QString::fromStdString(event.node));
+    m_panes.inspector.showPageOf(event);
+}
+
+void RewindController::showPlayheadMoment()
+{
+    m_panes.events.showMoment(isLive() ? std::nullopt : std::optional(m_playhead.moment()), m_playhead.selectedEvent());
+    if (!m_latestSnapshot)
+        return;
+    if (isLive()) {
+        m_panes.inspector.showPast({});
+        m_panes.topology.showMessages({});
+        return showSnapshot(m_latestSnapshot);
+    }
+    const auto moment =
+        std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
+    m_panes.inspector.showPast(moment);
+    showTopology(moment->snapshot());
+    // During a replay, make each message arrive when its effect appears, as it does live.
+    const auto lookAhead = m_replay.isRunning() ? pastMessageTravelTime : Duration{};
+    m_panes.topology.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + lookAhead));
+    m_panes.table.showSnapshot(moment->snapshot());
+    m_sequence->view()->showSnapshot(moment->snapshot());
+}
+
+bool RewindController::hasNode(const QString& name) const
+{
+    const auto hasName = [name = name.toStdString()](const lab::NodeView& node) { return node.name == name; };
+    return (m_latestSnapshot && std::ranges::any_of(m_latestSnapshot->nodes, hasName)) ||
+        !m_panes.topology.cardRect(name).isNull();
+}
+
+QString RewindController::agoText() const
+{
+    return tr("PAST, %1 ago").arg(spanText(seconds(m_playhead.end() - m_playhead.moment())));
+}
+
+} // namespace halab::app

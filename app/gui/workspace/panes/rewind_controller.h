@@ -1,0 +1,88 @@
+#pragma once
+
+// Lets a lab's panes show any past moment of the run and return to live. It records the run and sits between the lab
+// and the panes, which receive new state only while the playhead is live. The guide is not rewound.
+
+#include "exercise/snapshot.h"
+#include "gui/session/message_animator.h"
+#include "gui/session/playhead.h"
+#include "gui/session/view_history.h"
+#include "gui/views/topology/state_history.h"
+#include "gui/workspace/panes/instant_replay.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <vector>
+
+namespace halab::app {
+
+class EventsPanel;
+class InspectorPanel;
+class NodeTable;
+class SequencePage;
+class TimeLine;
+class TopologyView;
+
+class RewindController : public QObject {
+    Q_OBJECT
+
+public:
+    /// The views that follow the playhead.
+    struct Panes {
+        TopologyView& topology;
+        NodeTable& table;
+        InspectorPanel& inspector;
+        EventsPanel& events;
+    };
+
+    /// Creates the timeline and the sequence page as children of `parent`, for the caller to add to a layout.
+    RewindController(const Panes& panes, QWidget* parent);
+
+    TimeLine* timeLine() const { return m_timeLine; }
+    SequencePage* sequence() const { return m_sequence; }
+    Playhead& playhead() { return m_playhead; }
+    bool isLive() const { return m_playhead.isLive(); }
+    /// Returns true if the node exists now or at the displayed moment.
+    bool hasNode(const QString& name) const;
+    /// Returns how far the playhead is behind the present, such as "PAST, 5.6 s ago".
+    QString agoText() const;
+
+    void clear();
+    /// These store the lab's state for rewinding, without displaying it.
+    void recordSnapshot(const lab::SnapshotPtr& snapshot) { m_history.add(*snapshot); }
+    void recordEvents(const lab::EventBatch& events) { m_history.recordEventTimes(*events); }
+    /// These forward updates that are due for display to the panes.
+    void showSnapshot(const lab::SnapshotPtr& snapshot);
+    void addEvents(const lab::EventBatch& events);
+    void showMessages(const std::vector<MovingGlyph>& messages);
+    void goToEvent(EventId id);
+    /// Makes the topology show the state parts of the finished step that the user is reviewing. `step` is 0-based, or
+    /// -1 for none.
+    void setReviewedStep(int step);
+    void replayLastSeconds() { m_replay.start(); }
+
+    const StateHistory& stateHistory() const { return m_stateHistory; }
+
+Q_SIGNALS:
+    /// Emitted when the playhead has moved.
+    void moved();
+    void nodeSelected(const QString& node);
+
+private:
+    void showPlayheadMoment();
+    void showTopology(const lab::SnapshotPtr& snapshot);
+
+    Panes m_panes;
+    Playhead m_playhead;
+    InstantReplay m_replay{m_playhead};
+    ViewHistory m_history;
+    StateHistory m_stateHistory;
+    int m_reviewedStep = -1;
+    lab::SnapshotPtr m_latestSnapshot;
+    TimeLine* m_timeLine;
+    SequencePage* m_sequence;
+    QTimer m_refreshTimer; ///< Coalesces playhead moves, so that dragging renders only as often as there is time for.
+};
+
+} // namespace halab::app

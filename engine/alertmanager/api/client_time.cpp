@@ -1,0 +1,92 @@
+#include "alertmanager/api/client_time.h"
+
+#include "base/ascii.h"
+#include "base/rfc3339.h"
+
+namespace halab::alertmanager::api {
+
+namespace {
+
+/// Earlier timestamps are not shifted, because Go's zero time and 1970 mean "never" or "not set". The year 9999, which
+/// means "forever", is not shifted either.
+constexpr Time earliestShiftableTime{std::chrono::hours{24 * 365}};
+
+bool isTimestampField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }
+bool isUserTextField(std::string_view name) { return name == "labels" || name == "annotations"; }
+
+/// Returns `date` shifted by `shift`. It has three decimals if the input had three, otherwise as many as needed.
+std::string shiftTimestamp(std::string_view date, Duration shift)
+{
+    auto shifted = parseApiDateTime(date);
+    if (!shifted || shifted->instant < earliestShiftableTime ||
+        (shift > Duration::zero() && shifted->instant > Time::max() - shift))
+        return std::string(date);
+    shifted->instant += shift;
+    constexpr std::size_t decimalPointIndex = 19;
+    const bool hasThreeDecimals = date.size() > decimalPointIndex && date[decimalPointIndex] == '.' &&
+        date.find_first_not_of("0123456789", decimalPointIndex + 1) == decimalPointIndex + 4;
+    return hasThreeDecimals ? formatRfc3339Milli(*shifted) : formatRfc3339Nano(*shifted);
+}
+
+/// Returns the index after the closing quote of the string that starts at `from`, or the size of `json` if it is
+/// unterminated.
+std::size_t endOfString(std::string_view json, std::size_t from)
+{
+    for (auto at = from + 1; at < json.size(); ++at) {
+        if (json[at] == '\\')
+            ++at;
+        else if (json[at] == '"')
+            return at + 1;
+    }
+    return json.size();
+}
+
+} // namespace
+
+std::string shiftTimestamps(std::string_view json, Duration shift)
+{
+    std::string out;
+    out.reserve(json.size());
+    std::string field;
+    int depth = 0, userTextDepth = 0; // The nesting depth of the enclosing labels or annotations is 0 outside them.
+    for (std::size_t at = 0; at < json.size();) {
+        const char c = json[at];
+        if (c != '"') {
+            if (c == '{' && ++depth > 0 && userTextDepth == 0 && isUserTextField(field))
+                userTextDepth = depth;
+            if (c == '}') {
+                if (depth-- == userTextDepth)
+                    userTextDepth = 0;
+                field.clear();
+            }
+            out += c;
+            ++at;
+            continue;
+        }
+        const auto end = endOfString(json, at);
+        const auto string = json.substr(at, end - at);
+        const auto next = json.find_first_not_of(" \t\r\n", end);
+        const bool isName = next != std::string_view::npos && json[next] == ':';
+        const bool isTerminated = string.size() >= 2 && string.back() == '"';
+        if (isName && isTerminated)
+            field = userTextDepth == 0 ? lowerAscii(std::string(string.substr(1, string.size() - 2))) : std::string();
+        if (!isName && isTerminated && isTimestampField(field))
+            out += '"' + shiftTimestamp(string.substr(1, string.size() - 2), shift) + '"';
+        else
+            out += string;
+        at = end;
+    }
+    return out;
+}
+
+http::Request convertToLabTime(http::Request request, Duration ahead, const http::Responder& responder)
+{
+    request.body = shiftTimestamps(request.body, -ahead);
+    responder.edit([ahead](http::Response& response) {
+        if (response.headers.value("Content-Type").starts_with("application/json"))
+            response.body = shiftTimestamps(response.body, ahead);
+    });
+    return request;
+}
+
+} // namespace halab::alertmanager::api

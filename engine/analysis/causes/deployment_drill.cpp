@@ -1,0 +1,275 @@
+#include "analysis/causes/deployment_drill.h"
+
+#include "analysis/causes/root_cause.h"
+#include "base/durations.h"
+#include "base/edit/text_edit.h"
+#include "base/i18n.h"
+#include "base/text.h"
+#include "check/linter.h"
+#include "deploy/secrets.h"
+#include "host/world.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+namespace drill = lab::drill;
+
+constexpr std::size_t analyzedFindingsMax = 60, testedRepairsMax = 10;
+
+/// Returns true if all alerting rules were read. An unread one, such as a chart's default rule, may be the one that
+/// reports a failure.
+bool wereAllRulesRead(const Deployment& deployment)
+{
+    return std::ranges::none_of(gapsOf(deployment), [](const GapWithServers& listed) {
+        return listed.gap.aspect == ServerAspect::Rules || listed.gap.key == "defaultRules";
+    });
+}
+
+/// Returns the options for the drill's runs: four fifths of the budget, and by default no Noticed promise if some rules
+/// were not read.
+drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
+{
+    options.timeBudget -= options.timeBudget / 5;
+    if (options.promises.empty() && !wereAllRulesRead(deployment))
+        std::ranges::remove_copy(drill::promises, std::back_inserter(options.promises), drill::DrillPromise::Noticed);
+    return options;
+}
+
+/// Returns true if both have the same keyword, advice and first location. Without locations, the explanations are
+/// compared.
+bool isSameCause(const RootCause& a, const RootCause& b)
+{
+    if (a.keyword != b.keyword || a.advice != b.advice)
+        return false;
+    if (a.locations.empty() || b.locations.empty())
+        return a.explanation == b.explanation;
+    return a.locations.front().location == b.locations.front().location;
+}
+
+template <class Item> void appendIfAbsent(std::vector<Item>& items, const Item& item)
+{
+    if (std::ranges::find(items, item) == items.end())
+        items.push_back(item);
+}
+
+void redactResult(DeploymentDrillResult& result, const redact::SecretSet& secrets)
+{
+    const auto redactMessage = [&](std::string& text) { text = redact::redactMessage(text, secrets); };
+    const auto redactLine = [&](std::string& line) { line = redact::redactExcerpt(line, secrets); };
+    redactMessage(result.report.headline);
+    std::ranges::for_each(result.report.assumptions, redactMessage);
+    std::ranges::for_each(result.report.notTested, redactMessage);
+    for (auto& finding : result.report.findings) {
+        redactMessage(finding.headline);
+        for (auto& line : finding.story)
+            redactMessage(line.text);
+    }
+    for (RootCause& cause : result.causes) {
+        redactMessage(cause.explanation);
+        redactMessage(cause.advice);
+        for (QuotedLocation& location : cause.locations)
+            redactLine(location.lineText);
+        if (!cause.repair)
+            continue;
+        for (edit::ChangedLines& lines : cause.repair->changedLines) {
+            std::ranges::for_each(lines.before, redactLine);
+            std::ranges::for_each(lines.after, redactLine);
+        }
+    }
+}
+
+} // namespace
+
+class DeploymentDrill::State {
+public:
+    State(DrillInput drillInput, lab::drill::DrillOptions options)
+        : input(std::move(drillInput))
+        , drill(input.cluster, optionsForRuns(options, input.source.deployment))
+        , m_options(std::move(options))
+        , m_startTime(steadyTime())
+    {
+    }
+
+    /// Analyzes one finding, or advances the test of a repair through `runDrill`. Returns true when there is no work
+    /// left.
+    bool advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill);
+    DeploymentDrillResult result() const;
+
+    DrillInput input;
+    lab::drill::Drill drill;
+    std::optional<lab::drill::DrillReport> report; ///< Set when the runs are finished.
+    bool isFinished = false;
+
+private:
+    void analyzeFinding(std::size_t findingIndex);
+    void startRepairTest(RootCause& cause);
+    void finishRepairTest(RootCause& cause);
+    Duration timeLeft() const { return m_options.timeBudget - (steadyTime() - m_startTime); }
+
+    lab::drill::DrillOptions m_options;
+    Duration m_startTime;
+    redact::SecretSet m_secrets = findSecrets(input.source.deployment);
+    std::vector<lint::CheckFinding> m_checkFindings;
+    std::vector<RootCause> m_causes;
+    /// The number of findings analyzed, and of causes whose repair has been tested.
+    std::size_t m_analyzedCount = 0, m_testedCount = 0;
+    std::optional<lab::drill::Drill> m_repairDrill;
+    lab::drill::DrillOptions m_repairDrillOptions;
+};
+
+void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
+{
+    if (findingIndex == 0)
+        m_checkFindings = lint::checkDeployment(input.source);
+    const auto scenario = drill.scenario();
+    const auto trace = TraceQuery::replay(*scenario, report->findings[findingIndex]);
+    if (!trace)
+        return;
+    RootCause cause = findRootCause({input, m_checkFindings, *scenario, report->findings[findingIndex], *trace});
+    auto existing =
+        std::ranges::find_if(m_causes, [&](const RootCause& candidate) { return isSameCause(candidate, cause); });
+    if (existing == m_causes.end())
+        existing = m_causes.insert(existing, std::move(cause));
+    existing->findingIndices.push_back(findingIndex);
+}
+
+/// Starts a drill of the repaired deployment. It repeats the failures of each promise's first finding, at all of their
+/// times.
+void DeploymentDrill::State::startRepairTest(RootCause& cause)
+{
+    auto changed = withRepairApplied(input, cause.repair->edits);
+    if (!changed)
+        return;
+    m_repairDrillOptions = {.simultaneousFailures = 0,
+        .allowedDelay = m_options.allowedDelay,
+        .seed = m_options.seed,
+        .isBrief = m_options.isBrief,
+        .cores = m_options.cores};
+    if (m_options.timeBudget > Duration{})
+        m_repairDrillOptions.timeBudget = std::max(timeLeft(), Duration{1});
+    for (const std::size_t index : cause.findingIndices) {
+        const lab::drill::DrillFinding& finding = report->findings[index];
+        const std::size_t previousCount = m_repairDrillOptions.promises.size();
+        appendIfAbsent(m_repairDrillOptions.promises, finding.promise);
+        if (m_repairDrillOptions.promises.size() > previousCount && !finding.run.failures.empty())
+            appendIfAbsent(m_repairDrillOptions.explicitFailures, finding.run.failures);
+    }
+    m_repairDrill.emplace(std::move(changed->cluster), m_repairDrillOptions);
+}
+
+void DeploymentDrill::State::finishRepairTest(RootCause& cause)
+{
+    using lab::drill::DrillFinding, lab::drill::DrillReport;
+    const DrillReport repairedReport = m_repairDrill ? m_repairDrill->report() : DrillReport{};
+    m_repairDrill.reset();
+    if (!repairedReport.isComplete ||
+        (repairedReport.outcome == DrillReport::Outcome::NotEvaluated && !repairedReport.notifiesNobody)) {
+        cause.repair.reset();
+        return;
+    }
+    DrillRepair& repair = *cause.repair;
+    const auto broken = std::ranges::find(repairedReport.findings, false, &DrillFinding::isUnavoidable);
+    const std::string failures = m_repairDrillOptions.explicitFailures.empty()
+        ? I18n::tr("no failure")
+        : joined(m_repairDrillOptions.explicitFailures, "; ",
+              [](const auto& combination) { return lab::drill::describeFailures(combination); });
+    repair.changedLines = edit::changedLines(input.source.files, repair.edits);
+    repair.isEffective = broken == repairedReport.findings.end();
+    repair.resultText = repair.isEffective
+        ? formatText(I18n::tr("Tried with this change (%1): this no longer happens."), {failures})
+        : formatText(I18n::tr("Tried with this change (%1): it is not enough. %2"), {failures, broken->headline});
+}
+
+bool DeploymentDrill::State::advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill)
+{
+    if (!report)
+        report = drill.report();
+    const auto& findings = report->findings;
+    isFinished = isFinished || !drill.scenario() || (m_options.timeBudget > Duration{} && timeLeft() <= Duration{});
+    if (isFinished)
+        return true;
+    if (m_analyzedCount < std::min(findings.size(), analyzedFindingsMax) &&
+        !findings[m_analyzedCount].isUnavoidable()) {
+        analyzeFinding(m_analyzedCount++);
+    } else if (m_testedCount < std::min(m_causes.size(), testedRepairsMax)) {
+        RootCause& cause = m_causes[m_testedCount];
+        if (cause.repair && !m_repairDrill)
+            startRepairTest(cause);
+        if (m_repairDrill && !runDrill(*m_repairDrill))
+            return false;
+        finishRepairTest(cause);
+        ++m_testedCount;
+    } else {
+        isFinished = true;
+    }
+    return isFinished;
+}
+
+DeploymentDrillResult DeploymentDrill::State::result() const
+{
+    DeploymentDrillResult out{.report = report ? *report : drill.report(), .causes = m_causes};
+    for (std::size_t i = m_testedCount; i < out.causes.size(); ++i)
+        out.causes[i].repair.reset(); // An untested repair is not offered.
+    auto& notTried = out.report.notTested;
+    if (m_options.promises.empty() && !wereAllRulesRead(input.source.deployment))
+        notTried.push_back(I18n::tr("Whether somebody learns of a failure, because not all rules were read."));
+    notTried.insert(notTried.end(), input.untestedNotes.begin(), input.untestedNotes.end());
+    for (std::size_t i = 0; isFinished && i < out.report.findings.size(); ++i)
+        if (!out.report.findings[i].isUnavoidable() && out.causeOf(i) == nullptr)
+            appendIfAbsent(notTried, I18n::tr("The drill ended before it had looked for all causes."));
+    redactResult(out, m_secrets);
+    return out;
+}
+
+const RootCause* DeploymentDrillResult::causeOf(std::size_t findingIndex) const
+{
+    const auto found = std::ranges::find_if(causes, [&](const RootCause& cause) {
+        return std::ranges::find(cause.findingIndices, findingIndex) != cause.findingIndices.end();
+    });
+    return found == causes.end() ? nullptr : &*found;
+}
+
+DeploymentDrill::DeploymentDrill(DrillInput input, lab::drill::DrillOptions options)
+    : m_state(std::make_unique<State>(std::move(input), std::move(options)))
+{
+}
+
+DeploymentDrill::~DeploymentDrill() = default;
+
+bool DeploymentDrill::advance()
+{
+    if (!m_state->report && !m_state->drill.advance())
+        return false;
+    return m_state->advanceAnalysis(&lab::drill::Drill::advance);
+}
+
+void DeploymentDrill::finish(const std::function<void()>& progress, const std::function<bool()>& isCancelled)
+{
+    if (!m_state->report)
+        m_state->drill.finish(progress, isCancelled);
+    const auto runDrill = [&](lab::drill::Drill& repairDrill) {
+        repairDrill.finish({}, isCancelled);
+        return true;
+    };
+    for (;;) {
+        m_state->isFinished = m_state->isFinished || (isCancelled && isCancelled());
+        if (m_state->advanceAnalysis(runDrill))
+            return;
+        if (progress)
+            progress();
+    }
+}
+
+std::size_t DeploymentDrill::runCount() const { return m_state->drill.runs(); }
+std::size_t DeploymentDrill::completedRunCount() const { return m_state->drill.runsDone(); }
+bool DeploymentDrill::isAnalyzing() const { return m_state->report && !m_state->isFinished; }
+DeploymentDrillResult DeploymentDrill::result() const { return m_state->result(); }
+std::shared_ptr<const lab::drill::Scenario> DeploymentDrill::scenario() const { return m_state->drill.scenario(); }
+const DrillInput& DeploymentDrill::input() const { return m_state->input; }
+
+} // namespace halab::deploy

@@ -1,0 +1,67 @@
+#include "analysis/cluster/export_with_diagram.h"
+
+#include "analysis/cluster/cluster_nodes.h"
+#include "base/display_escape.h"
+#include "cluster/picture/svg.h"
+#include "deploy/sources/source.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+Result<std::string> renderExportDiagram(const ExportResult& exported)
+{
+    std::map<std::string, std::string> texts;
+    for (const ExportedFile& file : exported.files)
+        texts[file.path] = textOf(file.lines);
+    auto cluster = makeClusterNodes(readDeployment(std::move(texts)).deployment);
+    HALAB_TRY(cluster);
+    // Remove the nodes that a lab only adds to have some activity.
+    std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
+        return node.plays.empty() && std::ranges::none_of(cluster->nodeNameByServer, [&](const auto& entry) {
+            return entry.second == node.name;
+        });
+    });
+    lab::Exercise exercise;
+    exercise.nodes = std::move(cluster->nodes);
+    exercise.site = std::move(cluster->site);
+    return lab::renderTopologySvg(exercise);
+}
+
+AnnotatedLines unannotatedLines(const std::string& text)
+{
+    AnnotatedLines out = linesOf(text);
+    for (AnnotatedLine& line : out)
+        line = {.text = line.text};
+    return out;
+}
+
+} // namespace
+
+Result<ExportResult> exportWithDiagram(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers)
+{
+    auto out = exportDeployment(deployment, target, answers);
+    HALAB_TRY(out);
+    const auto diagram = renderExportDiagram(*out);
+    const auto readmeSection = unannotatedLines(diagram
+            ? "\n![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
+                ")\n\nHA Lab drew this from the exported files. Stand-ins show your targets and receivers." +
+                (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n")
+            : "\nThere is no picture, because HA Lab cannot run these files yet: " +
+                escapeLineForDisplay(diagram.error().toString()) + "\n");
+    AnnotatedLines& readme = std::ranges::find(out->files, "README.md", &ExportedFile::path)->lines;
+    const auto title =
+        std::ranges::find_if(readme, [](const AnnotatedLine& line) { return line.text.starts_with("# "); });
+    readme.insert(title + 1, readmeSection.begin(), readmeSection.end());
+    if (diagram)
+        out->files.push_back({.path = exportDiagramFileName, .lines = unannotatedLines(*diagram)});
+    std::ranges::sort(out->files, {}, &ExportedFile::path);
+    return out;
+}
+
+} // namespace halab::deploy

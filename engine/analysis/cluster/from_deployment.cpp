@@ -1,0 +1,167 @@
+// Converts a deployment into a lab cluster. Its servers run with their own files, the addresses in these resolve to lab
+// nodes, and stand-ins replace what is missing.
+
+#include "analysis/cluster/operated_nodes.h"
+#include "analysis/cluster/reachability.h"
+#include "analysis/cluster/server_node.h"
+#include "analysis/cluster/spurious_alerts.h"
+#include "analysis/cluster/translation.h"
+#include "base/display_escape.h"
+#include "base/durations.h"
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/design/lab_text.h"
+#include "deploy/secrets.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::deploy {
+
+namespace translation {
+
+namespace {
+
+/// Returns the time needed for startup, two scrapes and two evaluations. Intervals count as two minutes at most.
+Duration settlingTimeOf(const Deployment& deployment)
+{
+    constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};
+    Duration longest{};
+    for (const DeployedServer& server : deployment.servers) {
+        if (!server.prometheus)
+            continue;
+        longest = std::max({longest, server.prometheus->scrapeInterval, server.prometheus->evaluationInterval});
+        for (const ScrapeJob& job : server.prometheus->jobs)
+            longest = std::max(longest, job.interval.value_or(longest));
+    }
+    return start + 2 * std::min(longest, intervalMax);
+}
+
+/// Adds notes about the findings that the lab does not reproduce: one per rule, with all its locations.
+void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, std::vector<std::string>& notes)
+{
+    std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
+    for (const lint::CheckFinding& finding : findings)
+        if (isMaskedByLab(finding))
+            byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
+                .first->second.first.insert(formatFileAndLine(finding.location));
+    for (const auto& [rule, locationsAndMessage] : byRule)
+        notes.push_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
+            {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
+}
+
+/// Adds notes about the unread parts of the deployment that matter to a lab.
+void addGapNotes(Deployment deployment, std::vector<std::string>& notes)
+{
+    for (DeployedServer& server : deployment.servers)
+        std::erase_if(server.flags, [](const ServerFlag& flag) { return isLabManagedFlag(flag.name); });
+    for (const GapWithServers& listed : gapsOf(deployment))
+        if (const ServerAspect aspect = listed.gap.aspect;
+            aspect != ServerAspect::Storage && aspect != ServerAspect::Release)
+            notes.push_back(formatGapLine(listed));
+}
+
+} // namespace
+
+Result<ClusterNodes> DeploymentTranslator::run(const std::vector<std::string>& earlierNotes)
+{
+    HALAB_TRY(addServers());
+    if (m_nodes.empty())
+        return fail(ErrorKind::NotFound, "it contains neither a Prometheus nor an Alertmanager");
+    ClusterNodes out;
+    for (const DeployedServer& server : m_input.deployment.servers) {
+        if (server.prometheus) {
+            connectAlerts(server);
+            connectScrapes(server);
+        } else if (server.kind == ServerKind::Alertmanager) {
+            connectAlertmanager(server);
+        }
+        if (server.kind != ServerKind::Other)
+            out.nodeNameByServer[server.name] = nodesOf(server).front()->name;
+        for (const NodeSpec* node : nodesOf(server))
+            out.serverNameByNode[node->name] = server.name;
+    }
+    addMissingNodes();
+    addExpectedSeries(m_input.deployment, m_nodes, m_notes);
+    publishWebPorts();
+    simplifyAliases();
+    for (const UnreachableAddress& unreachable : m_unreachable) {
+        keepUnreachable(unreachable);
+        if (unreachable.purpose == AddressPurpose::Scrape)
+            out.unreachableTargets.insert(unreachable.address.value);
+    }
+    static constexpr std::array order{
+        NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
+    std::ranges::stable_sort(m_nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
+    out.site = m_machines.siteOf(m_nodes);
+    m_machines.addAssumptionNotes(m_nodes, m_faultNotes);
+    out.nodes = std::move(m_nodes);
+    out.settlingTime = settlingTimeOf(m_input.deployment);
+    out.notes = std::move(m_faultNotes);
+    out.notes.insert(out.notes.end(), earlierNotes.begin(), earlierNotes.end());
+    out.notes.insert(out.notes.end(), m_notes.begin(), m_notes.end());
+    return out;
+}
+
+} // namespace translation
+
+lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
+{
+    const auto name = nodeNameByServer.find(server);
+    const auto node =
+        name == nodeNameByServer.end() ? nodes.end() : std::ranges::find(nodes, name->second, &lab::NodeSpec::name);
+    return node == nodes.end() ? nullptr : &*node;
+}
+
+Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
+{
+    auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
+                                         : lint::checkDeployment(translation::toDeploymentInput(deployment));
+    std::vector<std::string> notes;
+    translation::addUnreproducedFaultNotes(findings, notes);
+    translation::addGapNotes(deployment, notes);
+    auto withFiles = withOperatorFiles(deployment, notes);
+    auto cluster = translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes);
+    const auto secrets = findSecrets(deployment);
+    if (!cluster) {
+        cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
+        return cluster;
+    }
+    for (std::string& note : cluster->notes)
+        note = redact::redactMessage(note, secrets);
+    return cluster;
+}
+
+ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
+{
+    std::vector<std::string> notes;
+    std::set<std::string> seenNotes; // Several nodes can produce the same note.
+    for (const std::string& note : cluster.notes)
+        if (seenNotes.insert(note).second)
+            notes.push_back(escapeLineForDisplay(note));
+    std::string setup;
+    for (const ClusterSilence& silence : cluster.silences)
+        setup += "- silence.create:\n    at: " + silence.node +
+            "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
+            "\n    for: " + formatGoDuration(silence.duration) +
+            "\n    comment: " + yaml::quoteScalar(silence.comment) + "\n";
+    const lab::ClusterMetadata head{.title = title,
+        .timingsYaml = {},
+        .notes = notes,
+        .setupYaml = setup.empty() ? setup : "setup:\n" + setup,
+        .site = cluster.site};
+    return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
+}
+
+Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title)
+{
+    auto cluster = makeClusterNodes(deployment);
+    HALAB_TRY(cluster);
+    if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
+        silenceSpuriousAlerts(
+            *cluster, [&](const std::string& alert, const std::string& /*labels*/) { return alerts.contains(alert); });
+    return toLabFolder(*cluster, title);
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,57 @@
+#include "analysis/trial/export_trial.h"
+
+#include "base/i18n.h"
+#include "deploy/sources/source.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+TrialSteps readBackAndBeginTrial(const ExportResult& exported, const TrialProgress& progress)
+{
+    std::map<std::string, std::string> texts;
+    for (const ExportedFile& file : exported.files)
+        texts[file.path] = textOf(file.lines);
+    Deployment deployment = readDeployment(std::move(texts)).deployment;
+    std::size_t count = 0;
+    for (DeployedServer& server : deployment.servers) {
+        count += server.prometheus || server.alertmanager ? 1 : 0;
+        if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
+            server.version =
+                server.kind == ServerKind::Prometheus ? Version{.major = 2, .minor = 53} : Version{.minor = 28};
+    }
+    if (count == exported.serverCount)
+        return beginTrial(deployment, exported.trialPlan, progress);
+    const auto reason = formatText(I18n::tr("HA Lab finds %1 of the %2 servers when it reads these files back."),
+        {std::to_string(count), std::to_string(exported.serverCount)});
+    return [plan = exported.trialPlan, reason] { return skippedTrialOutcomes(plan, reason); };
+}
+
+} // namespace
+
+std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress)
+{
+    return [what = std::move(exported), progress = std::move(progress),
+               steps = TrialSteps()]() mutable -> std::optional<ExportResult> {
+        if (!steps)
+            steps = readBackAndBeginTrial(what, progress);
+        auto outcomes = steps();
+        if (!outcomes)
+            return std::nullopt;
+        recordTrialOutcomes(what, std::move(*outcomes));
+        return std::move(what);
+    };
+}
+
+ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress)
+{
+    for (const auto step = beginExportTrial(std::move(exported), progress);;)
+        if (auto out = step())
+            return std::move(*out);
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,137 @@
+#pragma once
+
+// Edits a user's YAML file while preserving everything else: comments, order, quotes and blank lines. New content
+// follows the user's indentation. Each line records how it was changed, and why.
+
+#include "base/edit/annotated_line.h"
+#include "base/result.h"
+#include "base/yaml.h"
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::edit {
+
+/// A path of map keys and list indices, such as {"receivers", "0", "name"}.
+using YamlPath = std::vector<std::string>;
+
+inline YamlPath operator/(YamlPath path, std::string_view name)
+{
+    path.emplace_back(name);
+    return path;
+}
+
+inline YamlPath operator/(YamlPath path, std::size_t index)
+{
+    path.push_back(std::to_string(index));
+    return path;
+}
+
+class YamlEditor {
+public:
+    enum class InsertAt { First, Last };
+
+    /// Parses `text`. Accepts UTF-16 and any line endings, and strips insignificant trailing whitespace.
+    static Result<YamlEditor> open(std::string_view text, std::string file);
+    /// Like open(), but keeps line endings and trailing whitespace.
+    static Result<YamlEditor> openVerbatim(std::string_view text, std::string file);
+
+    const yaml::Node& root() const { return m_root; }
+    /// Returns the node at `path`, or nullptr if it is missing or null.
+    const yaml::Node* at(const YamlPath& path) const;
+    /// Returns true if `path` exists, even with a null value.
+    bool has(const YamlPath& path) const { return find(path).value != nullptr; }
+    /// Returns whether a node of root() defines an anchor.
+    bool hasAnchor(const yaml::Node& node) const;
+    const AnnotatedLines& lines() const { return m_lines; }
+
+    // A `block` argument is YAML with two-space indentation and unindented lists. Its comments precede the line that
+    // they describe; when adding to a flow collection, they go above the collection's line. An empty first line is
+    // preserved.
+
+    /// Adds one or more "key: value" members to a map. Creates the map if it is missing or null.
+    Status addMembers(
+        const YamlPath& map, std::string_view block, const EditReason& reason, InsertAt where = InsertAt::Last);
+    /// Adds a "- item" block to an existing list.
+    Status addItem(
+        const YamlPath& list, std::string_view block, const EditReason& reason, InsertAt where = InsertAt::Last);
+    /// Removes a list item and the comments above it. In a flow list, the item must be a scalar. An emptied list
+    /// becomes [].
+    Status removeItem(const YamlPath& item, const EditReason& reason);
+    /// Removes a member of a block mapping, if it exists. Its key must be the first thing on its line.
+    Status removeMember(const YamlPath& member);
+    /// Calls `edit` with each block mapping in a list, as a document of its own. Every edit parses its document again,
+    /// so this keeps edits to all items of a long list linear.
+    Status editItems(const YamlPath& list, const std::function<Status(YamlEditor& item)>& edit);
+    /// Replaces a scalar with the YAML text `source`, which is neither quoted nor reformatted. A missing last key
+    /// becomes the first member of its mapping. The path may lead through merge keys.
+    Status substitute(const YamlPath& scalar, std::string_view source);
+    /// Replaces a scalar's value and preserves its quoting style. Does nothing if it already has that value.
+    Status replace(const YamlPath& scalar, std::string_view value, const EditReason& reason);
+    /// Replaces both the key and the scalar value of a member, for example password with password_file.
+    Status replaceMember(
+        const YamlPath& scalar, std::string_view key, std::string_view value, const EditReason& reason);
+    /// Replaces any node, including a list or a block, with `value`. It is inserted verbatim if YAML can parse it that
+    /// way ("[a, b]" is a list), otherwise in quotes. Does nothing if the file already has that value.
+    Status set(const YamlPath& path, std::string_view value, const EditReason& reason);
+    /// Inserts `text` as a comment above the first line of an item or member, unless it is already there. Each line is
+    /// prefixed with "# ".
+    void addCommentAbove(const YamlPath& path, std::string_view text, const EditReason& reason);
+    /// Removes the comment at the end of the line on which a scalar ends.
+    void removeCommentAfter(const YamlPath& scalar, const EditReason& reason);
+    /// Inserts `text` as a comment at the top of the file.
+    void addHeaderComment(std::string_view text, const EditReason& reason);
+
+private:
+    /// The node at a path. `value` is nullptr if the path does not exist.
+    struct PathMatch {
+        const yaml::Node* key = nullptr; ///< nullptr unless the node is a member of a map.
+        const yaml::Node* value = nullptr;
+    };
+    /// A position in m_lines. Both numbers are 0-based, and `byte` can be one past the end of the line.
+    struct TextPosition {
+        std::size_t line = 0, byte = 0;
+    };
+
+    YamlEditor() = default;
+
+    /// Parses m_lines into m_root.
+    Status reparse();
+    PathMatch find(const YamlPath& path) const;
+    static PathMatch findChild(const yaml::Node& parent, const std::string& name);
+    TextPosition positionOf(const yaml::Node& node) const;
+    char charAt(TextPosition position) const;
+    /// Returns where the node's value begins, after any anchor and tag.
+    TextPosition valueStart(const yaml::Node& node) const;
+    bool isFlowStyle(const yaml::Node& node) const;
+    std::size_t firstLineOf(const PathMatch& found) const; ///< Returns the line of the node's key or list dash.
+    /// Returns the index of the line after the last line of a map or list.
+    std::size_t endLineOf(const yaml::Node& node) const;
+    /// Returns the position after the closing quote of the scalar that starts at `open`.
+    TextPosition endOfQuoted(TextPosition open) const;
+    TextPosition endOfScalar(const PathMatch& found, bool isInFlow) const;
+    TextPosition findClosingBracket(TextPosition open) const;
+    /// Returns true if an ancestor of the node at `path` is a flow collection.
+    bool isPathInFlow(const YamlPath& path) const;
+
+    /// Returns the lines of `block`, converted to the user's indentation style and indented by `indent`.
+    std::vector<std::string> reindent(std::string_view block, std::size_t indent) const;
+    void insertLines(std::size_t line, const std::vector<std::string>& texts, const EditReason& reason);
+    void replaceRange(TextPosition from, TextPosition to, std::string_view text, const EditReason& reason);
+    /// Replaces a member's block or null value with `text` on the key's line. A comment on that line is preserved.
+    void replaceBlock(const PathMatch& found, const std::string& text, const EditReason& reason);
+    Status addToFlowCollection(
+        const yaml::Node& node, std::string_view block, const EditReason& reason, InsertAt where);
+    void detectIndentation(const yaml::Node& node);
+
+    std::string m_file;
+    AnnotatedLines m_lines;
+    yaml::Node m_root;
+    /// The user's indentation of maps within maps, and of lists within maps.
+    std::size_t m_mapIndent = 0, m_listIndent = 0;
+    bool m_isListIndentKnown = false;
+};
+
+} // namespace halab::edit

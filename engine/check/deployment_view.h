@@ -1,0 +1,97 @@
+#pragma once
+
+// An indexed view of a deployment for lint rules. It groups servers into replicas, resolves addresses to servers, and
+// caches parsed expressions.
+
+#include "check/address_book.h"
+#include "check/file_rejections.h"
+#include "check/finding.h"
+#include "deploy/sources/source.h"
+#include "promql/ast.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace halab::deploy::lint {
+
+/// Servers of one kind that are replicas of each other.
+struct ReplicaGroup {
+    ServerKind kind = ServerKind::Other;
+    std::vector<const DeployedServer*> servers;
+    bool isSizeKnown = true; ///< false if the real number of replicas may differ
+};
+
+/// The servers that an address leads to.
+struct ResolvedAddress {
+    std::vector<const DeployedServer*> servers;
+    const ServiceFrontend* frontend = nullptr; ///< the Service or proxy that owns the name, or nullptr
+    std::uint16_t port = 0; ///< the servers' own port, after port mapping; 0 if the address has none
+    bool isKnown = true; ///< false if the address may belong to a host that the files do not define
+
+    bool resolvesToNothing() const { return isKnown && servers.empty() && frontend == nullptr; }
+    bool includes(const DeployedServer& server) const;
+    /// Returns true if the address leads neither to a frontend nor to a server in the site of `server`.
+    bool isOutsideSiteOf(const DeployedServer& server) const;
+};
+
+class DeploymentView {
+public:
+    explicit DeploymentView(const DeploymentInput& input);
+
+    const Deployment& deployment() const { return m_input.deployment; }
+    const std::vector<ReplicaGroup>& groups() const { return m_groups; }
+    const ReplicaGroup& groupOf(const DeployedServer& server) const;
+    /// Returns the resource that creates the server, such as its StatefulSet, or nullptr.
+    const WorkloadResource* resourceOf(const DeployedServer& server) const;
+    /// Returns the alert's parsed expression, or nullptr if it cannot be parsed, for example because of a newer
+    /// function or a template.
+    const promql::Expr* expressionOf(const AlertRule& alert) const;
+    /// Returns the errors that the servers would report when loading their files.
+    const std::vector<FileRejection>& fileRejections() const;
+
+    /// Resolves an address such as "alertmanager-1:9093" from the configuration or flags of the server `from`. If
+    /// several servers share the name, selects those of `wantedKind`.
+    ResolvedAddress resolveAddress(const DeployedServer& from, const SourceValue& address, ServerKind wantedKind) const;
+    /// Returns true if the server certainly does not listen at this host and port.
+    bool isKnownNotToListen(const DeployedServer& server, const std::string& host, std::uint16_t port) const;
+    /// Returns true if the address could not be resolved but has a port that fits the server.
+    static bool mayReferTo(const ResolvedAddress& resolved, const DeployedServer& server);
+
+    const edit::SourceFiles& files() const { return m_files; }
+
+private:
+    using SiteAndName = std::pair<std::string_view, std::string_view>;
+
+    void findGroups();
+    ResolvedAddress resolveLoopback(
+        const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
+    ResolvedAddress resolveViaFrontend(
+        const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
+    /// Returns true if a name that no server of the site has may belong to a host outside the files.
+    bool mayBeExternalHost(const std::string& site, const std::string& host) const;
+    /// Returns true for an unqualified pod name such as "alertmanager-0" if the files show a Service for that pod. Such
+    /// a name resolves only with the Service's name appended.
+    bool isBarePodName(const std::string& site, const std::string& host) const;
+
+    const DeploymentInput& m_input;
+    edit::SourceFiles m_files{m_input.files};
+    AddressBook m_addresses; ///< resolves the addresses of machines in other sites
+    std::multimap<SiteAndName, const DeployedServer*> m_serversByHostName;
+    std::multimap<SiteAndName, const ServiceFrontend*> m_frontendsByHostName;
+    std::map<std::string_view, const DeployedServer*> m_serversByName;
+    std::multimap<std::string_view, const DeployedServer*> m_serversBySite;
+    std::map<SiteAndName, const WorkloadResource*> m_resources;
+    /// results of mayBeExternalHost(), by site and host
+    mutable std::map<std::pair<std::string, std::string>, bool> m_externalHostCache;
+    std::vector<ReplicaGroup> m_groups;
+    std::map<const DeployedServer*, std::size_t> m_groupIndexByServer;
+    mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< parse cache, by expression text
+    mutable std::optional<std::vector<FileRejection>> m_fileRejections; ///< computed on first use
+};
+
+} // namespace halab::deploy::lint

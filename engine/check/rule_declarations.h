@@ -1,0 +1,46 @@
+#pragma once
+
+// Declares the lint rules for the table in rules.cpp, grouped by the file that defines them.
+
+#include "check/rule.h"
+
+namespace halab::deploy::lint {
+
+// replica_labels.cpp: external labels that distinguish Prometheus replicas and must not reach Alertmanager
+extern const LintRule replicaLabelInAlerts, sameExternalLabels, replicaVariableUnset, replicaVariableNotExpanded;
+// alert_delivery.cpp: the path of an alert from every Prometheus to every Alertmanager
+extern const LintRule alertsThroughLoadBalancer, alertmanagerNotTargeted, gossipPortAsTarget, pathPrefixMissing,
+    alertmanagerUnknown;
+// gossip.cpp: Alertmanagers that cannot reach each other
+extern const LintRule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, duplicatePeerKeyInHelmValues,
+    peerNotResolvable;
+// membership.cpp: advertised addresses, cluster labels and peer names
+extern const LintRule advertiseAddressMissing, advertiseAddressIsAName, advertisedAddressUnreachable,
+    clusterWithoutALabel, clusterLabelsDiffer, peerNamesEqual;
+// notifying.cpp: routes, receivers and their timings
+extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, peerTimeoutTooShort,
+    peerWaitExceedsGroupInterval;
+// receivers.cpp: receivers that do not reach a person
+extern const LintRule leftoverLabReceiver, nobodyIsNotified;
+// discontinued_services.cpp: integrations whose service is being discontinued
+extern const LintRule opsgenieEnds, teamsWebhooksEnded;
+// heartbeat.cpp: the always-firing alert that shows that monitoring works
+extern const LintRule noDeadMansSwitch, deadMansSwitchMuted;
+// placement.cpp: replicas that fail together, disruption budgets and scheduling
+extern const LintRule replicasOnOneMachine, replicasInOneZone, replicasOnSameNode, singleReplica, drainedTogether,
+    queriesAlternateBetweenReplicas;
+extern const LintRule budgetBlocksDrains, disruptionBudgetRejected, podUnschedulable;
+// storage.cpp: data directories, volumes and mounts
+extern const LintRule sharedDataFolder, storageNotPersistent, fileMountedAlone, networkFileSystem, killedWhileReplaying;
+// alerts.cpp: alerts that fail to fire, or fire falsely
+extern const LintRule vanishedTargetNotDetected, forShorterThanAScrape, ruleFileMissing, valueInLabel;
+// pairs.cpp: replicas that should have the same configuration and monitor each other
+extern const LintRule prometheusServersDiffer, serverNotMonitored, downWithoutAlert;
+// refusals.cpp: flags and files that the deployed release rejects
+extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVersionRejected;
+// scrapes.cpp: the path at which a server of the deployment is scraped
+extern const LintRule scrapePathWrong;
+// surroundings.cpp: the operator, Helm charts and exposed endpoints
+extern const LintRule namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
+
+} // namespace halab::deploy::lint

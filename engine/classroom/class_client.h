@@ -1,0 +1,84 @@
+#pragma once
+
+// The student's side of a class: joins it, reports progress and receives the teacher's commands. It runs on the thread
+// of its transport and must not outlive the transport's owner.
+//
+// A lost connection is retried indefinitely, and the ticket restores the same seat.
+
+#include "classroom/class_transport.h"
+#include "classroom/lab_download.h"
+#include "classroom/messages.h"
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace halab::classroom {
+
+class ClassClient {
+public:
+    /// Reports are sent periodically as a keep-alive. A change is reported sooner, but not before the minimum interval.
+    static constexpr std::chrono::milliseconds reportInterval{1000}, reportIntervalMin{250};
+    static constexpr std::chrono::seconds retryDelayMax{1}; ///< so that all students reconnect within two seconds
+    static constexpr std::size_t queuedProgressMax = 60;
+
+    struct Callbacks {
+        /// called again after rejoining, for example if the class was restarted
+        std::function<void(const JoinResponse&)> onJoined;
+        std::function<void(const TeacherCommand&)> onCommand;
+        /// Called when the teacher freezes or unfreezes this student's lab.
+        std::function<void(bool)> onFrozenChanged;
+        std::function<void(const std::string&)> onConnectionLost; ///< receives the reason; the client keeps retrying
+        std::function<void()> onReconnected;
+        std::function<void(const std::string&)> onEnded; ///< receives the reason; the client stops retrying
+        std::function<void(bool)> onWatchedChanged = {}; ///< called when the teacher starts or stops watching this lab
+        std::function<LabPreview()> captureLabPreview = {}; ///< called only while the teacher is watching
+        std::function<void()> onDisplaced = {}; ///< another window has taken the seat; the client stops retrying
+    };
+
+    ClassClient(ClassTransport transport, JoinRequest joinRequest, Callbacks callbacks);
+    ClassClient(const ClassClient&) = delete;
+    ClassClient& operator=(const ClassClient&) = delete;
+
+    /// Updates the progress to report. If the student leaves an exercise before its last state was acknowledged, that
+    /// state is queued and still delivered.
+    void setProgress(const StudentProgress& progress);
+    void setTaskBlocker(TaskBlocker blocker) { m_taskBlocker = blocker; }
+    void rename(const std::string& name); ///< keeps the seat and calls `onJoined` again
+    /// Downloads the task's lab, cancelling any download in progress. With an empty `done`, it only cancels.
+    void downloadLab(const ClassTask& task, LabDownload::DoneCallback done);
+    /// Notifies the class that the student is leaving. Calls `done` once, even if the server does not respond.
+    void leave(std::function<void()> done);
+
+private:
+    void sendJoinRequest();
+    void sendReport();
+    void post(
+        const char* path, std::string body, void (ClassClient::*onResponse)(const Result<ClassTransport::Response>&));
+    void onJoinResponse(const Result<ClassTransport::Response>& response);
+    void onReportResponse(const Result<ClassTransport::Response>& response);
+    void applyReply(const ReportResponse& reply);
+    void scheduleRetry(const std::string& reason);
+    void notifyDisplaced() const;
+    void setWatched(bool on);
+    void scheduleReport(Duration delay);
+
+    ClassTransport m_transport;
+    JoinRequest m_joinRequest;
+    Callbacks m_callbacks;
+    Call m_pendingRequest;
+    Timer m_nextRequestTimer;
+    std::unique_ptr<LabDownload> m_labDownload;
+    StudentProgress m_progress;
+    StudentProgress m_sentProgress, m_acknowledgedProgress;
+    std::deque<StudentProgress> m_queuedProgress; ///< final states of earlier exercises, reported before m_progress
+    TaskBlocker m_taskBlocker = TaskBlocker::None;
+    std::uint64_t m_lastCommandNumber = 0;
+    Duration m_reportedAt{}, m_retryDelay = reportIntervalMin;
+    bool m_hasUnreportedProgress = false;
+    bool m_isJoining = true;
+    bool m_isSeated = false, m_isConnectionLost = false, m_isFrozen = false, m_isWatched = false, m_hasLeft = false;
+};
+
+} // namespace halab::classroom

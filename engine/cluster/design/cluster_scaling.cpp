@@ -1,0 +1,384 @@
+#include "cluster/design/cluster_scaling.h"
+
+#include "base/edit/yaml_editor.h"
+#include "base/url.h"
+#include "cluster/design/receiver_route.h"
+#include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/names.h"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+
+namespace halab::lab {
+
+namespace {
+
+using namespace edit;
+
+constexpr std::string_view peerFlag = "cluster.peer";
+
+std::vector<const NodeSpec*> nodesOfKind(const std::vector<NodeSpec>& nodes, NodeKind kind)
+{
+    std::vector<const NodeSpec*> out;
+    for (const NodeSpec& node : nodes)
+        if (node.kind == kind)
+            out.push_back(&node);
+    return out;
+}
+
+/// Splits "alertmanager-2" into "alertmanager-" and 2. A name without a number gets a trailing dash and 0.
+std::pair<std::string, int> splitNumberSuffix(const std::string& name)
+{
+    const auto end = name.find_last_not_of("0123456789") + 1;
+    if (end == name.size() || end == 0 || name.size() - end > 6)
+        return {name + "-", 0};
+    return {name.substr(0, end), std::stoi(name.substr(end))};
+}
+
+/// Returns the next unused name or label value in a sequence: "b" after "a", "prometheus-3" after "prometheus-2".
+std::string nextFreeName(const std::string& last, const std::function<bool(const std::string&)>& isTaken)
+{
+    if (last.size() == 1 && last.front() >= 'a' && last.front() < 'z') {
+        for (std::string next{static_cast<char>(last.front() + 1)}; next.front() <= 'z'; ++next.front())
+            if (!isTaken(next))
+                return next;
+    }
+    const auto [stem, number] = splitNumberSuffix(last);
+    for (int next = number == 0 ? 2 : number + 1;; ++next)
+        if (auto name = stem + std::to_string(next); !isTaken(name))
+            return name;
+}
+
+std::vector<std::string> flagValuesOf(const NodeSpec& node, std::string_view flag)
+{
+    const std::string prefix = "--" + std::string(flag) + "=";
+    std::vector<std::string> out;
+    for (const std::string& argument : node.arguments)
+        if (argument.starts_with(prefix))
+            out.push_back(argument.substr(prefix.size()));
+    return out;
+}
+
+void setFlagValues(NodeSpec& node, std::string_view flag, std::vector<std::string> values)
+{
+    node.arguments = withFlags(std::move(node.arguments), {{std::string(flag), std::move(values)}});
+}
+
+/// Maps each published port of `sibling` to the next host port that no node uses.
+std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
+    const std::vector<NodeSpec>& nodes, const NodeSpec& sibling)
+{
+    std::set<std::uint16_t> taken;
+    for (const NodeSpec& node : nodes)
+        for (const auto& [nodePort, hostPort] : node.publish)
+            taken.insert(hostPort);
+    std::map<std::uint16_t, std::uint16_t> out;
+    for (const auto& [nodePort, hostPort] : sibling.publish) {
+        auto port = hostPort;
+        while (port != 0 && taken.contains(port))
+            ++port;
+        if (port != 0)
+            taken.insert(out[nodePort] = port);
+    }
+    return out;
+}
+
+bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
+
+/// Returns the labels or variables whose value is unique to the last sibling. If there is only one sibling, returns
+/// those whose value is its name or whose name suggests a replica.
+std::set<std::string> findReplicaKeys(
+    const std::vector<std::map<std::string, std::string>>& siblingValues, const std::string& sibling)
+{
+    std::set<std::string> out;
+    for (const auto& [name, value] : siblingValues.back()) {
+        const auto has = [&, &name = name, &value = value](const auto& other) {
+            const auto found = other.find(name);
+            return found != other.end() && found->second == value;
+        };
+        const bool isAlone = siblingValues.size() == 1;
+        const bool isOwn = value == sibling || name.find("replica") != std::string::npos || name == "REPLICA";
+        if (value.find('$') == std::string::npos && (isAlone ? isOwn : std::ranges::count_if(siblingValues, has) == 1))
+            out.insert(name);
+    }
+    return out;
+}
+
+std::string nextReplicaValue(const std::vector<std::map<std::string, std::string>>& siblingValues,
+    const std::string& name, const std::string& sibling, const std::string& node)
+{
+    const std::string& last = siblingValues.back().at(name);
+    if (last == sibling)
+        return node;
+    return nextFreeName(last, [&](const std::string& value) {
+        return std::ranges::any_of(
+            siblingValues, [&](const auto& other) { return other.contains(name) && other.at(name) == value; });
+    });
+}
+
+std::map<std::string, std::string> parseExternalLabels(const std::string& text)
+{
+    std::map<std::string, std::string> out;
+    const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
+    const auto* global = root ? root->find("global") : nullptr;
+    const auto* labels = global ? global->find("external_labels") : nullptr;
+    for (std::size_t i = 0; labels && i < labels->members.size(); ++i)
+        out[labels->members[i].key.scalar] = labels->members[i].value.scalar;
+    return out;
+}
+
+/// Gives the node its own values for replica labels and variables, so that its samples differ from those of its
+/// siblings.
+void assignReplicaLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec& node)
+{
+    const std::string& last = siblings.back()->name;
+    std::vector<std::map<std::string, std::string>> environments;
+    environments.reserve(siblings.size());
+    for (const NodeSpec* other : siblings)
+        environments.push_back(other->environment);
+    for (const auto& name : findReplicaKeys(environments, last))
+        node.environment[name] = nextReplicaValue(environments, name, last, node.name);
+    for (auto& [path, text] : node.files) {
+        std::vector<std::map<std::string, std::string>> labels;
+        for (const NodeSpec* other : siblings)
+            if (const auto file = other->files.find(path); file != other->files.end())
+                labels.push_back(parseExternalLabels(file->second));
+        auto file = YamlEditor::open(text, path);
+        if (!file || labels.empty() || labels.back().empty())
+            continue;
+        for (const auto& name : findReplicaKeys(labels, last))
+            (void)file->replace(
+                {"global", "external_labels", name}, nextReplicaValue(labels, name, last, node.name), {});
+        text = edit::textOf(file->lines());
+    }
+}
+
+/// Calls `visit` with each static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
+void forEachTargetList(
+    const YamlEditor& file, const std::function<void(const YamlPath& owner, const YamlPath& list)>& visit)
+{
+    for (const YamlPath& section : {YamlPath{"alerting", "alertmanagers"}, YamlPath{"scrape_configs"}}) {
+        const auto* owners = file.at(section);
+        for (std::size_t i = 0; owners && i < owners->items.size(); ++i) {
+            const YamlPath groups = section / i / "static_configs";
+            const auto* staticConfigs = file.at(groups);
+            for (std::size_t k = 0; staticConfigs && k < staticConfigs->items.size(); ++k)
+                if (file.at(groups / k / "targets"))
+                    visit(section / i, groups / k / "targets");
+        }
+    }
+}
+
+/// A target to add, and the list to add it to.
+struct TargetInsertion {
+    YamlPath list;
+    std::string target;
+};
+
+/// Returns one insertion for each job and Alertmanager entry that lists a sibling of `node` but not `node` itself.
+std::vector<TargetInsertion> findTargetInsertions(
+    const YamlEditor& file, const NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+{
+    const NodeNameResolver names(nodes);
+    std::map<YamlPath, TargetInsertion> out;
+    std::set<YamlPath> alreadyListed;
+    forEachTargetList(file, [&](const YamlPath& owner, const YamlPath& list) {
+        for (const yaml::Node& target : file.at(list)->items) {
+            if (kernel::HostAliasTable::isLocalhost(target.scalar.substr(0, target.scalar.rfind(':'))))
+                continue; // each server scrapes itself at localhost
+            for (const std::string& name : names.resolve(server, target.scalar)) {
+                const auto sibling = std::ranges::find(nodes, name, &NodeSpec::name);
+                if (name == node.name)
+                    alreadyListed.insert(owner);
+                else if (sibling != nodes.end() && sibling->kind == node.kind)
+                    out[owner] = {.list = list, .target = node.name + ":" + std::to_string(node.webPort)};
+            }
+        }
+    });
+    std::vector<TargetInsertion> insertions;
+    for (const auto& [owner, insertion] : out)
+        if (!alreadyListed.contains(owner))
+            insertions.push_back(insertion);
+    return insertions;
+}
+
+/// Adds a node that has no sibling in the file. An Alertmanager is added under `alerting`, and a target joins the first
+/// job. Other kinds are not added.
+Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
+{
+    const std::string item = "- " + node.name + ":" + std::to_string(node.webPort) + "\n";
+    const std::string list = "- static_configs:\n  - targets:\n    " + item;
+    if (node.kind == NodeKind::Alertmanager)
+        return file.at({"alerting", "alertmanagers"}) ? file.addItem({"alerting", "alertmanagers"}, list, {})
+                                                      : file.addMembers({"alerting"}, "alertmanagers:\n" + list, {});
+    if (node.kind != NodeKind::Target)
+        return {};
+    const YamlPath jobs{"scrape_configs"},
+        first = jobs / std::size_t{0} / "static_configs" / std::size_t{0} / "targets";
+    if (file.at(first))
+        return file.addItem(first, item, {});
+    const std::string job = "- job_name: " + node.name + "\n  static_configs:\n  - targets:\n    " + item;
+    return file.at(jobs) ? file.addItem(jobs, job, {}) : file.addMembers({}, "scrape_configs:\n" + job, {});
+}
+
+Status addToTargetLists(NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+{
+    for (auto& [path, text] : server.files) {
+        auto file = YamlEditor::open(text, path);
+        if (!file || !isPrometheusConfig(file->root()))
+            continue;
+        const auto insertions = findTargetInsertions(*file, server, nodes, node);
+        for (const TargetInsertion& insertion : insertions)
+            HALAB_TRY(file->addItem(insertion.list, "- " + insertion.target + "\n", {}));
+        bool isNamed = !insertions.empty();
+        forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
+            for (const yaml::Node& target : file->at(list)->items)
+                isNamed = isNamed || target.scalar.starts_with(node.name + ":");
+        });
+        if (!isNamed)
+            HALAB_TRY(addFirstTargetOfKind(*file, node));
+        text = edit::textOf(file->lines());
+    }
+    return {};
+}
+
+Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, const std::string& node)
+{
+    for (auto& [path, text] : server.files) {
+        auto file = YamlEditor::open(text, path);
+        if (!file || !isPrometheusConfig(file->root()))
+            continue;
+        const auto next = [&] {
+            std::optional<YamlPath> found;
+            forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
+                const auto& items = file->at(list)->items;
+                for (std::size_t i = 0; !found && i < items.size(); ++i)
+                    if (names.resolve(server, items[i].scalar) == std::vector{node})
+                        found = list / i;
+            });
+            return found;
+        };
+        bool isChanged = false;
+        for (auto item = next(); item; item = next()) {
+            HALAB_TRY(file->removeItem(*item, {}));
+            isChanged = true;
+        }
+        if (isChanged)
+            text = edit::textOf(file->lines());
+    }
+    return {};
+}
+
+/// Returns the flag with which the node lists Alertmanagers, as peers or as load balancer backends. Empty if it has
+/// none.
+std::string_view alertmanagerListFlag(const NodeSpec& node)
+{
+    return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
+}
+
+/// Returns true if --cluster.listen-address is empty. Such a member gets no peers.
+bool hasGossipDisabled(const NodeSpec& member)
+{
+    const auto listen = flagValuesOf(member, "cluster.listen-address");
+    return !listen.empty() && listen.back().empty();
+}
+
+/// Adds a new Alertmanager to the peer lists of the cluster and to the backends of its load balancers.
+void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added)
+{
+    const NodeNameResolver names(nodes);
+    const auto listsNode = [&](const NodeSpec& other, const std::vector<std::string>& values, const std::string& name) {
+        return std::ranges::any_of(
+            values, [&](const std::string& value) { return names.resolve(other, value) == std::vector{name}; });
+    };
+    // all members share one peer list
+    const bool peersListThemselves = std::ranges::any_of(nodes, [&](const NodeSpec& other) {
+        return other.kind == added.kind && other.name != added.name &&
+            listsNode(other, flagValuesOf(other, peerFlag), other.name);
+    });
+    for (NodeSpec& other : nodes) {
+        const auto flag = alertmanagerListFlag(other);
+        auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
+        const bool isMember = other.kind == added.kind;
+        if (flag.empty() || (isMember ? hasGossipDisabled(other) : values.empty()))
+            continue;
+        const std::string port = std::to_string(isMember ? kindOf(added.kind).secondaryPort : added.webPort);
+        for (const NodeSpec* member : nodesOfKind(nodes, added.kind)) {
+            const bool isWanted = member->name == other.name ? peersListThemselves
+                                                             : other.name == added.name || member->name == added.name;
+            if (isWanted && !hasGossipDisabled(*member) && !listsNode(other, values, member->name))
+                values.push_back(member->name + ":" + port);
+        }
+        setFlagValues(other, flag, values);
+    }
+}
+
+} // namespace
+
+NodeSpec makeAdditionalNode(
+    const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames)
+{
+    auto siblings = nodesOfKind(nodes, kind);
+    if (kind == NodeKind::Receiver) // a new receiver is not a stand-in
+        std::erase_if(siblings, [](const NodeSpec* other) { return !other->plays.empty(); });
+    const auto isTaken = [&](const std::string& name) {
+        return reservedNames.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+    };
+    if (siblings.empty()) {
+        auto node = workshopNode(kind, nodes);
+        if (isTaken(node.name))
+            node.name = nextFreeName(node.name, isTaken);
+        node.publish = allocatePublishedPorts(nodes, node);
+        return node;
+    }
+    const NodeSpec& sibling = *siblings.back();
+    NodeSpec node = sibling;
+    node.name = nextFreeName(sibling.name, isTaken);
+    node.publish = allocatePublishedPorts(nodes, sibling);
+    node.names.clear();
+    node.start = true;
+    node.plays.clear();
+    node.blocked.clear();
+    node.machine.clear(); // the caller chooses the machine
+    node.mayShareMachine = false;
+    if (kind == NodeKind::Prometheus)
+        assignReplicaLabels(siblings, node);
+    return node;
+}
+
+Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpec node)
+{
+    nodes.push_back(std::move(node));
+    const NodeSpec added = nodes.back();
+    for (NodeSpec& other : nodes) {
+        if (other.kind == NodeKind::Prometheus)
+            HALAB_TRY(addToTargetLists(other, nodes, added));
+        if (other.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver && added.plays.empty())
+            HALAB_TRY(addReceiverRoute(other, added));
+    }
+    if (added.kind == NodeKind::Alertmanager)
+        addToPeerLists(nodes, added);
+    return nodes;
+}
+
+Result<std::vector<NodeSpec>> withNodeRemoved(std::vector<NodeSpec> nodes, const std::string& name)
+{
+    const NodeNameResolver names(nodes);
+    std::erase_if(nodes, [&](const NodeSpec& node) { return node.name == name; });
+    for (NodeSpec& other : nodes) {
+        if (other.kind == NodeKind::Prometheus)
+            HALAB_TRY(removeFromTargetLists(other, names, name));
+        if (other.kind == NodeKind::Alertmanager)
+            HALAB_TRY(removeReceiverRoute(other, name));
+        const auto flag = alertmanagerListFlag(other);
+        auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
+        if (std::erase_if(
+                values, [&](const std::string& value) { return names.resolve(other, value) == std::vector{name}; }) > 0)
+            setFlagValues(other, flag, values);
+    }
+    return nodes;
+}
+
+} // namespace halab::lab

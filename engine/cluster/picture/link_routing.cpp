@@ -1,0 +1,296 @@
+#include "cluster/picture/link_routing.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace halab::lab::picture {
+
+namespace {
+
+constexpr double linkClearance = 6; ///< the distance between a link and a card that it passes
+constexpr double layerOffset = 8; ///< separates links of different layers between the same nodes
+constexpr double trunkSpacing = 10;
+constexpr double trunkMargin = 18;
+
+/// Returns the cards and frame titles that a link through the column must avoid.
+std::vector<Box> obstaclesIn(const DiagramLayout& layout, std::size_t column)
+{
+    std::vector<Box> boxes;
+    for (const auto& [name, cardGeometry] : layout.cards)
+        if (cardGeometry.column == column)
+            boxes.push_back(cardGeometry.card);
+    for (const auto& frame : layout.frames)
+        if (frame.column == column)
+            boxes.push_back(frame.title);
+    return boxes;
+}
+
+/// Returns the y nearest to `preferredY` at which a link can cross the column. There is always one above all cards.
+double nearestFreeY(const DiagramLayout& layout, std::size_t column, double preferredY)
+{
+    const auto boxes = obstaclesIn(layout, column);
+    double best = std::numeric_limits<double>::infinity();
+    const auto consider = [&](double y) {
+        const auto covers = [y](const Box& box) {
+            return y > box.y - linkClearance && y < box.bottom() + linkClearance;
+        };
+        if (std::abs(y - preferredY) < std::abs(best - preferredY) && std::ranges::none_of(boxes, covers))
+            best = y;
+    };
+    consider(preferredY);
+    for (const auto& box : boxes) {
+        consider(box.y - linkClearance);
+        consider(box.bottom() + linkClearance);
+    }
+    return best;
+}
+
+/// Extends the path to `end` with a curve that is horizontal at both ends.
+void bendTo(Polyline& path, const Point& end)
+{
+    const Point start = path.back();
+    const double middle = (start.x + end.x) / 2;
+    curveTo(path, {middle, start.y}, {middle, end.y}, end);
+}
+
+/// Returns the horizontal segment from the card's anchor to its edge. A link that bent earlier would cross the name
+/// below the shape.
+Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
+{
+    const double offsetMax = std::max(0.0, cardGeometry.anchor.height / 2 - 2);
+    const double y = cardGeometry.anchor.center().y + std::clamp(offset, -offsetMax, offsetMax);
+    return {{isRight ? cardGeometry.anchor.right() : cardGeometry.anchor.x, y},
+        {isRight ? cardGeometry.card.right() : cardGeometry.card.x, y}};
+}
+
+/// Returns the path through the columns between `from` and `to`, which is empty if there are none. It stays closer to
+/// the height of `start`, so that two crossing links pass a card on different sides.
+Polyline crossInnerColumns(
+    const DiagramLayout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
+{
+    Polyline path;
+    for (auto i = std::min(from, to) + 1; i < std::max(from, to); ++i) {
+        const auto& column = layout.columns[i];
+        if (column.left == column.right)
+            continue;
+        const double fraction = ((column.left + column.right) / 2 - start.x) / (end.x - start.x);
+        const Point entry{column.left, nearestFreeY(layout, i, start.y + (end.y - start.y) * fraction / 2)};
+        if (path.empty())
+            path.push_back(entry);
+        else
+            bendTo(path, entry);
+        path.push_back({column.right, entry.y});
+    }
+    if (to < from)
+        std::ranges::reverse(path);
+    return path;
+}
+
+Polyline routeAcrossColumns(
+    const DiagramLayout& layout, const CardGeometry& from, const CardGeometry& to, double offset)
+{
+    const bool isRight = to.column > from.column;
+    auto path = exitStub(from, isRight, offset);
+    const auto end = exitStub(to, !isRight, offset);
+    if (const auto middle = crossInnerColumns(layout, from.column, to.column, path.back(), end.back());
+        !middle.empty()) {
+        bendTo(path, middle.front());
+        path.insert(path.end(), middle.begin() + 1, middle.end());
+    }
+    bendTo(path, end.back());
+    path.push_back(end.front());
+    return path;
+}
+
+/// Returns a straight line if nothing lies between the cards. Otherwise returns an arc on the right that widens with
+/// their distance.
+Polyline routeWithinColumn(const DiagramLayout& layout, const CardGeometry& from, const CardGeometry& to, double offset)
+{
+    const bool isDown = to.card.y > from.card.y;
+    const auto &upper = isDown ? from : to, &lower = isDown ? to : from;
+    const auto boxes = obstaclesIn(layout, from.column);
+    const double top = upper.card.bottom(), gapHeight = lower.card.y - top;
+    for (const double x : {lower.anchor.center().x + 2 * offset, lower.anchor.right() - 2 * layerOffset + offset / 2}) {
+        const Box strip{x - linkClearance / 2, top + 1, linkClearance, gapHeight - 2};
+        if (std::ranges::none_of(boxes, [&](const Box& box) { return box.intersects(strip); }))
+            return isDown ? Polyline{{x, top}, {x, lower.anchor.y}} : Polyline{{x, lower.anchor.y}, {x, top}};
+    }
+    constexpr double bulgeMin = 10, bulgePerPixel = 0.06, curveExtent = 0.75;
+    const auto& column = layout.columns[from.column];
+    const double pastTrunk = layout.bundles.empty() ? 0 : 2 * trunkSpacing;
+    const double bulge = std::min(
+        layout.frameOverhang + bulgeMin + pastTrunk + gapHeight * bulgePerPixel, column.gapAfter - linkClearance);
+    auto path = exitStub(from, true, offset);
+    const auto end = exitStub(to, true, offset);
+    const double controlX = column.right + bulge / curveExtent;
+    curveTo(path, {controlX, path.back().y}, {controlX, end.back().y}, end.back());
+    path.push_back(end.front());
+    return path;
+}
+
+std::size_t columnOfCards(const DiagramPlan& plan, const std::set<std::string>& cards)
+{
+    return lab::columnOf(plan.cardOf(*cards.begin())->kind);
+}
+
+/// Returns the bundles that have a trunk in the gap between two adjacent non-empty columns.
+std::vector<const LinkBundle*> trunksBetween(
+    const DiagramPlan& plan, std::size_t column, std::size_t next, bool isGossip)
+{
+    std::vector<const LinkBundle*> out;
+    for (const auto& bundle : plan.bundles) {
+        const auto a = columnOfCards(plan, bundle.from), b = columnOfCards(plan, bundle.to);
+        const bool crosses = a != b && column != next && (std::min(a, b) == column || std::max(a, b) == next);
+        if (isGossip ? a == b && a == column : crosses)
+            out.push_back(&bundle);
+    }
+    return out;
+}
+
+/// Reserves width for every possible gossip bundle, so that cards do not move when peers connect.
+double gossipTrunkWidth(const DiagramPlan& plan, std::size_t column)
+{
+    constexpr std::ptrdiff_t peersPerBundleMin = 4;
+    const auto peers = std::ranges::count(plan.nodes, NodeKind::Alertmanager, &NodeView::kind);
+    const auto lanes = column == lab::columnOf(NodeKind::Alertmanager) ? peers / peersPerBundleMin : 0;
+    return double(lanes) * trunkSpacing;
+}
+
+class BundleRouter {
+public:
+    BundleRouter(const DiagramPlan& plan, const DiagramLayout& layout)
+        : m_plan(plan)
+        , m_layout(layout)
+    {
+    }
+
+    BundleGeometry route(const LinkBundle& bundle)
+    {
+        const auto from = columnOfCards(m_plan, bundle.from), to = columnOfCards(m_plan, bundle.to);
+        const bool isRight = to >= from;
+        BundleGeometry geometry;
+        const double sourceX = trunkX(bundle, from, isRight),
+                     targetX = from == to ? sourceX : trunkX(bundle, to, !isRight);
+        auto first = addStubs(bundle, bundle.from, sourceX, geometry.sourceStubs);
+        auto second = from == to ? first : addStubs(bundle, bundle.to, targetX, geometry.targetStubs);
+        geometry.crossing = crossInnerColumns(m_layout, from, to, boundsOf(first).center(), boundsOf(second).center());
+        if (geometry.crossing.empty()) {
+            first.insert(first.end(), second.begin(), second.end());
+            geometry.trunk = {verticalSpan(first)};
+            return geometry;
+        }
+        first.push_back({sourceX, geometry.crossing.front().y});
+        second.push_back({targetX, geometry.crossing.back().y});
+        geometry.crossing.insert(geometry.crossing.begin(), first.back());
+        geometry.crossing.push_back(second.back());
+        geometry.trunk = {verticalSpan(first), geometry.crossing, verticalSpan(second)};
+        return geometry;
+    }
+
+private:
+    /// Returns the vertical line that covers all the points.
+    static Polyline verticalSpan(const Polyline& points)
+    {
+        const auto box = boundsOf(points);
+        return {{box.x, box.y}, {box.x, box.bottom()}};
+    }
+
+    /// Returns the nearest column with cards on the given side, or `column` if there is none.
+    std::size_t adjacentColumn(std::size_t column, bool isRight) const
+    {
+        for (auto i = column; isRight ? i + 1 < columnCount : i > 0;) {
+            i = isRight ? i + 1 : i - 1;
+            if (m_layout.columns[i].left != m_layout.columns[i].right)
+                return i;
+        }
+        return column;
+    }
+
+    /// Returns the x position of the bundle's trunk beside a column. Gossip trunks stay close to their cards.
+    double trunkX(const LinkBundle& bundle, std::size_t column, bool isRight) const
+    {
+        const auto left = isRight ? column : adjacentColumn(column, false), next = adjacentColumn(left, true);
+        const bool isGossip = bundle.layer == LinkLayer::Gossip;
+        const auto trunks = trunksBetween(m_plan, left, next, isGossip);
+        const auto lane = double(std::ranges::find(trunks, &bundle) - trunks.begin() + 1);
+        const double begin = m_layout.columns[left].right + m_layout.frameOverhang;
+        if (isGossip)
+            return begin + 2 + lane * trunkSpacing;
+        const double from = begin + gossipTrunkWidth(m_plan, left),
+                     to = m_layout.columns[next].left - m_layout.frameOverhang;
+        return from + (to - from) * lane / double(trunks.size() + 1);
+    }
+
+    /// Adds a stub from each card to the trunk at `x`, avoiding the stubs of other bundles. Returns the points where
+    /// they meet the trunk.
+    Polyline addStubs(
+        const LinkBundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Polyline>& stubs)
+    {
+        Polyline joints;
+        for (const auto& card : cards) {
+            const auto& cardGeometry = m_layout.cards.at(card);
+            auto& stub = stubs[card];
+            for (const double offset : {0.0, 10.0, -10.0, 5.0, -5.0, 15.0, -15.0}) {
+                stub = exitStub(
+                    cardGeometry, x > cardGeometry.card.x, bundle.layer == LinkLayer::Gossip ? offset + 10 : offset);
+                stub.back().x = x;
+                const auto box = boundsOf(stub).expanded(2);
+                const auto covers = [&](const auto& other) {
+                    return other.first != &bundle && other.second.intersects(box);
+                };
+                if (std::ranges::none_of(m_stubBounds, covers))
+                    break;
+            }
+            m_stubBounds.emplace_back(&bundle, boundsOf(stub).expanded(2));
+            joints.push_back(stub.back());
+        }
+        return joints;
+    }
+
+    const DiagramPlan& m_plan;
+    const DiagramLayout& m_layout;
+    std::vector<std::pair<const LinkBundle*, Box>> m_stubBounds;
+};
+
+} // namespace
+
+Polyline routeLink(const DiagramLayout& layout, const LinkView& link)
+{
+    const auto from = layout.cards.find(link.from), to = layout.cards.find(link.to);
+    if (from == layout.cards.end() || to == layout.cards.end() || from == to)
+        return {};
+    double offset = link.layer == LinkLayer::Scrape ? layerOffset : -layerOffset;
+    if (link.layer == LinkLayer::Gossip) // both directions share one line
+        offset = 0;
+    return from->second.column == to->second.column ? routeWithinColumn(layout, from->second, to->second, offset)
+                                                    : routeAcrossColumns(layout, from->second, to->second, offset);
+}
+
+Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link)
+{
+    auto path = geometry.sourceStubs.at(link.from);
+    const auto& end = (geometry.targetStubs.empty() ? geometry.sourceStubs : geometry.targetStubs).at(link.to);
+    path.insert(path.end(), geometry.crossing.begin(), geometry.crossing.end());
+    path.insert(path.end(), end.rbegin(), end.rend());
+    return path;
+}
+
+double gapWidthForLinks(const DiagramPlan& plan, std::size_t column, std::size_t next)
+{
+    const double lanes =
+        gossipTrunkWidth(plan, column) + double(trunksBetween(plan, column, next, false).size()) * trunkSpacing;
+    return lanes > 0 ? lanes + trunkMargin : 0;
+}
+
+std::vector<BundleGeometry> routeBundles(const DiagramPlan& plan, const DiagramLayout& layout)
+{
+    BundleRouter router(plan, layout);
+    std::vector<BundleGeometry> geometries;
+    geometries.reserve(plan.bundles.size());
+    for (const auto& bundle : plan.bundles)
+        geometries.push_back(router.route(bundle));
+    return geometries;
+}
+
+} // namespace halab::lab::picture

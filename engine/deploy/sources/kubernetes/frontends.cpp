@@ -1,0 +1,177 @@
+// Converts Services and Ingresses to frontends of the deployment.
+
+#include "deploy/sources/kubernetes/cluster_context.h"
+#include "deploy/yaml_values.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace halab::deploy::kubernetes {
+
+namespace {
+
+/// Resolves a port number or a named container port. Returns 0 if it is unknown.
+std::uint16_t resolvePort(const yaml::Node* port, const PodGroup& pods)
+{
+    if (const auto number = numberOf(port))
+        return static_cast<std::uint16_t>(*number);
+    return pods.portNamed(port);
+}
+
+/// Records `port` as a gossip path if `server` is an Alertmanager with a fixed advertise address. Its peers then
+/// connect through the Service, for both TCP and UDP.
+void addGossipPort(DeployedServer& server, const PublishedPort& port)
+{
+    const SourceValue* advertised = server.flag("cluster.advertise-address");
+    const bool advertisesFixedAddress = advertised != nullptr && advertised->known && !advertised->value.empty();
+    if (server.kind != ServerKind::Alertmanager || !advertisesFixedAddress || port.port != gossipPortOf(server))
+        return;
+    if (server.gossipIngressPorts.empty()) {
+        server.gossipIngressPorts.push_back(port);
+        return;
+    }
+    server.gossipIngressPorts.front().tcp = server.gossipIngressPorts.front().tcp || port.tcp;
+    server.gossipIngressPorts.front().udp = server.gossipIngressPorts.front().udp || port.udp;
+}
+
+/// Returns the pod groups that `service` selects, or std::nullopt if it has no selector or the match is unknown.
+std::optional<std::vector<const PodGroup*>> selectedPods(const ClusterContext& site, const Manifest& service)
+{
+    const auto* selector = memberAt(service.root.get(), "spec.selector");
+    if (selector == nullptr)
+        return std::nullopt;
+    std::vector<const PodGroup*> out;
+    const auto requiredLabels = stringMapOf(selector);
+    for (const PodGroup& pods : site.podGroups) {
+        if (!mayBeSameNamespace(pods.nameSpace, service.nameSpace))
+            continue;
+        const Tristate isSelected = matchesLabels(requiredLabels, pods.labels);
+        if (isSelected == Tristate::Unknown)
+            return std::nullopt;
+        if (isSelected == Tristate::Yes)
+            out.push_back(&pods);
+    }
+    return out;
+}
+
+/// Publishes a NodePort or LoadBalancer port on all servers of `pods`.
+void publishPort(ClusterContext& site, const PodGroup& pods, const PublishedPort& port)
+{
+    for (const auto index : pods.serverIndexes) {
+        site.deployment.servers[index].publishedPorts.push_back(port);
+        addGossipPort(site.deployment.servers[index], port);
+    }
+}
+
+void addServiceFrontend(ClusterContext& site, const Manifest& manifest)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const std::string type = memberText(spec, "type");
+    const bool isHeadless = memberText(spec, "clusterIP") == "None";
+    const auto backends = selectedPods(site, manifest);
+    ServiceFrontend frontend;
+    frontend.names = serviceDnsNames(manifest.name, manifest.nameSpace);
+    frontend.site = site.cluster.site;
+    frontend.routing = isHeadless ? ServiceFrontend::Routing::AddressPerServer : ServiceFrontend::Routing::LoadBalanced;
+    frontend.hasSessionAffinity = memberText(spec, "sessionAffinity") == "ClientIP" ? Tristate::Yes : Tristate::No;
+    frontend.publishesNotReadyAddresses =
+        isTrue(memberOf(spec, "publishNotReadyAddresses")) ? Tristate::Yes : Tristate::No;
+    frontend.location = nameLocation(manifest);
+    for (const PodGroup* pods : backends.value_or(std::vector<const PodGroup*>{})) {
+        for (const auto index : pods->serverIndexes)
+            frontend.servers.push_back(site.deployment.servers[index].name);
+        for (const auto& port : itemsOf(memberOf(spec, "ports"))) {
+            const auto* target = memberOf(&port, "targetPort");
+            const auto servicePort = numberOf(memberOf(&port, "port"));
+            const auto targetPort = resolvePort(target != nullptr ? target : memberOf(&port, "port"), *pods);
+            if (!servicePort || targetPort == 0)
+                continue;
+            if (!isHeadless)
+                frontend.ports[static_cast<std::uint16_t>(*servicePort)] = targetPort;
+            const bool isUdp = memberText(&port, "protocol") == "UDP";
+            const int externalPort =
+                type == "NodePort" ? numberOf(memberOf(&port, "nodePort")).value_or(0) : *servicePort;
+            if (type == "NodePort" || type == "LoadBalancer")
+                publishPort(site, *pods,
+                    {.port = targetPort,
+                        .address = {},
+                        .hostPort = static_cast<std::uint16_t>(externalPort),
+                        .tcp = !isUdp,
+                        .udp = isUdp,
+                        .location = locationOf(port, manifest.location.file)});
+        }
+    }
+    // Only StatefulSet pods have DNS names under the Service; those of a Deployment do not.
+    if (!frontend.servers.empty())
+        for (const auto& name : frontend.names)
+            site.deployment.knownDomains.push_back({.name = name, .site = frontend.site, .coversOnlyPodNames = true});
+    site.deployment.frontends.push_back(std::move(frontend));
+}
+
+const ServiceFrontend* findServiceFrontend(
+    const ClusterContext& site, const std::string& service, const std::string& nameSpace)
+{
+    const auto* manifest = site.cluster.find("Service", nameSpace, service);
+    if (manifest == nullptr)
+        return nullptr;
+    const auto found = std::ranges::find_if(site.deployment.frontends, [&](const ServiceFrontend& frontend) {
+        return frontend.site == site.cluster.site && frontend.location == nameLocation(*manifest);
+    });
+    return found == site.deployment.frontends.end() ? nullptr : &*found;
+}
+
+/// Returns whether the Ingress annotations enable sticky sessions. The controller connects to the pods directly, so the
+/// Service's affinity does not apply.
+Tristate hasStickySessions(const Manifest& ingress)
+{
+    for (const auto& [name, value] : stringMapOf(memberAt(ingress.root.get(), "metadata.annotations")))
+        if (name.ends_with("/affinity") || name.find("sticky") != std::string::npos ||
+            name.ends_with("/upstream-hash-by"))
+            return Tristate::Yes;
+    return Tristate::No;
+}
+
+void addIngressFrontends(ClusterContext& site, const Manifest& manifest)
+{
+    constexpr std::uint16_t http = 80;
+    constexpr std::uint16_t https = 443;
+    for (const auto& rule : itemsOf(memberAt(manifest.root.get(), "spec.rules"))) {
+        const auto* host = memberOf(&rule, "host");
+        if (host == nullptr || isTemplate(host->scalar))
+            continue;
+        for (const auto& path : itemsOf(memberAt(&rule, "http.paths"))) {
+            const auto* service = memberAt(&path, "backend.service");
+            const std::string name = service != nullptr ? memberText(service, "name")
+                                                        : memberText(memberOf(&path, "backend"), "serviceName");
+            const ServiceFrontend* backend = findServiceFrontend(site, name, manifest.nameSpace);
+            if (backend == nullptr)
+                continue;
+            const auto port = numberOf(memberAt(service, "port.number"));
+            const auto targetPort = backend->ports.find(static_cast<std::uint16_t>(port.value_or(0)));
+            ServiceFrontend frontend{.names = {host->scalar},
+                .site = backend->site,
+                .hasSessionAffinity = hasStickySessions(manifest),
+                .servers = backend->servers,
+                .ports = {},
+                .location = locationOf(*host, manifest.location.file)};
+            if (targetPort != backend->ports.end())
+                frontend.ports = {{http, targetPort->second}, {https, targetPort->second}};
+            site.deployment.frontends.push_back(std::move(frontend));
+        }
+    }
+}
+
+} // namespace
+
+void addFrontends(ClusterContext& site)
+{
+    for (const Manifest& manifest : site.cluster.objects)
+        if (manifest.kind == "Service" && manifest.group.empty())
+            addServiceFrontend(site, manifest);
+    for (const Manifest& manifest : site.cluster.objects)
+        if (manifest.kind == "Ingress")
+            addIngressFrontends(site, manifest);
+}
+
+} // namespace halab::deploy::kubernetes

@@ -1,0 +1,367 @@
+// Builds the configuration of an operator-managed Alertmanager from its Secret and AlertmanagerConfig resources.
+
+#include "alertmanager/config/config.h"
+#include "base/i18n.h"
+#include "base/text.h"
+#include "deploy/sources/kubernetes/alertmanager_configs.h"
+#include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/patch.h"
+#include "deploy/yaml_serializer.h"
+#include "deploy/yaml_values.h"
+#include "promql/ast.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace halab::deploy::kubernetes {
+
+namespace {
+
+using yaml::Node;
+
+constexpr std::string_view operatorConfigPath = "/etc/alertmanager/config_out/alertmanager.env.yaml";
+/// The configuration that the operator uses if there is no Secret.
+constexpr std::string_view operatorDefaultConfig = "{route: {receiver: 'null'}, receivers: [{name: 'null'}]}";
+
+/// Returns true if the operator restricts the AlertmanagerConfig `configuration` to alerts from its own namespace.
+bool hasNamespaceMatcher(const Manifest& alertmanager, const Manifest& configuration)
+{
+    const std::string strategy =
+        memberText(memberAt(alertmanager.root.get(), "spec.alertmanagerConfigMatcherStrategy"), "type");
+    const bool isSameNamespace = configuration.nameSpace == alertmanager.nameSpace;
+    return strategy != "None" && !(strategy == "OnNamespaceExceptForAlertmanagerNamespace" && isSameNamespace);
+}
+
+/// Returns true if `configuration` is the top-level AlertmanagerConfig named in `spec.alertmanagerConfiguration`. The
+/// operator adds no matcher to it.
+bool isBaseConfigOf(const Manifest& alertmanager, const Manifest& configuration)
+{
+    const std::string name = memberText(memberAt(alertmanager.root.get(), "spec.alertmanagerConfiguration"), "name");
+    return !name.empty() && configuration.originalName == name &&
+        mayBeSameNamespace(alertmanager.nameSpace, configuration.nameSpace);
+}
+
+/// Converts an AlertmanagerConfig to a fragment of alertmanager.yml. Unless `nameSpace` is empty, the fragment only
+/// matches alerts from that namespace.
+Node toConfigFragment(const Manifest& configuration, const std::string& nameSpace)
+{
+    Node out = convertAlertmanagerConfig(
+        *memberOf(configuration.root.get(), "spec"), configuration.nameSpace + "/" + configuration.name + "/");
+    if (nameSpace.empty())
+        return out;
+    if (memberOf(&out, "route") != nullptr)
+        addNamespaceMatcher(ensureMember(out, "route"), "matchers", nameSpace);
+    if (memberOf(&out, "inhibit_rules") != nullptr)
+        for (Node& rule : ensureMember(out, "inhibit_rules").items)
+            for (const auto* side : {"source_matchers", "target_matchers"})
+                addNamespaceMatcher(rule, side, nameSpace);
+    return out;
+}
+
+/// Parses a configuration fragment. Its route inherits missing settings from `parentRoute`, which may be nullptr.
+AlertmanagerSetup readFragmentSetup(Node settings, const SourceLocation& location, const Node* parentRoute)
+{
+    Node& route = ensureMember(settings, "route");
+    for (const auto* key : {"receiver", "group_by", "group_wait", "group_interval", "repeat_interval"})
+        if (const auto* value = memberOf(parentRoute, key); value != nullptr && memberOf(&route, key) == nullptr) {
+            Node inherited = *value;
+            setPosition(inherited, route);
+            ensureMember(route, key) = std::move(inherited);
+        }
+    return readAlertmanagerSetup(
+        {.text = {}, .location = location, .root = std::make_shared<const Node>(std::move(settings))});
+}
+
+/// Merges `fragment` into `config` like the operator's AddAlertmanagerConfigs: its route is inserted at `position` with
+/// `continue: true`. Without a route, only its inhibit rules are merged.
+void mergeConfig(Node& config, Node fragment, std::size_t position)
+{
+    const bool hasRoute = memberOf(&fragment, "route") != nullptr;
+    for (const std::string key : {"inhibit_rules", "receivers", "mute_time_intervals", "time_intervals"}) {
+        const auto& items = itemsOf(memberOf(&fragment, key));
+        if (items.empty() || (!hasRoute && key != "inhibit_rules"))
+            continue;
+        Node& list = ensureMember(config, key);
+        list.kind = Node::Kind::Sequence;
+        list.items.insert(list.items.end(), items.begin(), items.end());
+    }
+    if (!hasRoute)
+        return;
+    Node& route = ensureMember(fragment, "route");
+    ensureMember(route, "continue") = parseSnippetAt("true", route);
+    Node& routes = ensureMember(ensureMember(config, "route"), "routes");
+    routes.kind = Node::Kind::Sequence;
+    routes.items.insert(routes.items.begin() + static_cast<std::ptrdiff_t>(position), std::move(route));
+}
+
+/// Returns the error with which Alertmanager would reject `fragment`, or an empty string if it is valid or still has
+/// placeholders.
+std::string validateFragment(const Node& fragment, const Node* global)
+{
+    Node config = parseSnippetAt(operatorDefaultConfig, fragment);
+    if (global != nullptr)
+        ensureMember(config, "global") = *global;
+    mergeConfig(config, fragment, 0);
+    const std::string text = toBlockYaml(config);
+    const auto loaded = alertmanager::loadConfig(text, {}, alertmanager::newestRelease());
+    if (loaded || text.find("${") != std::string::npos)
+        return {};
+    std::string out = loaded.error().message;
+    std::ranges::replace(out, '\n', ' ');
+    return out;
+}
+
+/// Assembles the configuration of one Alertmanager resource and stores it in the server.
+class OperatorConfigReader {
+public:
+    OperatorConfigReader(const ClusterContext& site, const Manifest& manifest, DeployedServer& server)
+        : m_cluster(site.cluster)
+        , m_manifest(manifest)
+        , m_spec(memberOf(manifest.root.get(), "spec"))
+        , m_server(server)
+    {
+    }
+
+    void read()
+    {
+        ServerFile file;
+        file.path = operatorConfigPath;
+        file.document.known = false;
+        file.mountLocation = m_server.location;
+        if (const auto* base = memberAt(m_spec, "alertmanagerConfiguration.name"))
+            loadBaseConfig(*base);
+        else
+            loadSecret(file.document);
+        if (m_mergedConfig.kind != Node::Kind::Map)
+            m_mergedConfig = parseSnippetAt(operatorDefaultConfig, *m_manifest.root);
+        for (const Manifest* manifest : selectedConfigs())
+            mergeResource(*manifest);
+        m_server.areFilesKnown = file.document.known;
+        m_server.files.push_back(std::move(file));
+        if (m_mergedResources.empty())
+            return;
+        m_server.operatorGeneratedFiles = m_server.files;
+        const SourceLocation location =
+            m_server.alertmanager ? m_server.alertmanager->location : m_mergedResources.front()->location;
+        m_server.operatorGeneratedFiles.back().document =
+            makeDocument("# As prometheus-operator merges it with the AlertmanagerConfig " +
+                    joined(m_mergedResources, ", ", &Manifest::name) + ".\n" + toBlockYaml(m_mergedConfig),
+                {.file = location.file}); // generated, so no line number
+    }
+
+private:
+    void addGap(Gap::Reason reason, const SourceLocation& location, std::string text,
+        ServerAspect aspect = ServerAspect::Configuration)
+    {
+        m_server.gaps.push_back({.reason = reason, .aspect = aspect, .location = location, .text = std::move(text)});
+    }
+
+    void loadSecret(SourceDocument& document)
+    {
+        const std::string configSecret = memberText(m_spec, "configSecret");
+        const std::string name = configSecret.empty() ? "alertmanager-" + m_manifest.name : configSecret;
+        const auto* secret = m_cluster.find("Secret", m_manifest.nameSpace, name);
+        for (auto& [key, file] : secret != nullptr ? filesOf(*secret) : std::map<std::string, SourceDocument>()) {
+            if (key == "alertmanager.yaml")
+                document = std::move(file);
+            else if (key.ends_with(".tmpl"))
+                m_server.files.push_back({.path = "/etc/alertmanager/config/" + key,
+                    .document = std::move(file),
+                    .mountLocation = m_server.location});
+        }
+        if (!document.known)
+            addGap(Gap::Reason::Unknown, m_server.location,
+                formatText(
+                    I18n::tr("Its configuration is in the Secret %1, which is not among the files, or is encrypted."),
+                    {name}));
+        if (!document.root)
+            return;
+        m_mergedConfig = *document.root;
+        m_server.alertmanager = readAlertmanagerSetup(document, m_server.alertmanagerRelease());
+    }
+
+    /// Loads the top-level AlertmanagerConfig `name`. The operator then ignores the Secret.
+    void loadBaseConfig(const Node& name)
+    {
+        const auto* base = m_cluster.find("AlertmanagerConfig", m_manifest.nameSpace, name.scalar);
+        if (base == nullptr || memberAt(base->root.get(), "spec.route") == nullptr) {
+            addGap(Gap::Reason::Unknown, locationOf(name, m_manifest.location.file),
+                formatText(I18n::tr("Its configuration is the AlertmanagerConfig %1, which is not among the files."),
+                    {name.scalar}));
+            return;
+        }
+        m_mergedConfig = toConfigFragment(*base, {});
+        m_server.alertmanager = readFragmentSetup(m_mergedConfig, base->location, nullptr);
+        if (const auto* global = memberAt(m_spec, "alertmanagerConfiguration.global"))
+            ensureMember(m_mergedConfig, "global") = convertGlobalConfig(*global);
+        if (const auto error = validateFragment(m_mergedConfig, memberOf(&m_mergedConfig, "global")); !error.empty())
+            addGap(Gap::Reason::Unreadable, base->location,
+                formatText(I18n::tr("Alertmanager refuses what this AlertmanagerConfig says: %1"), {error}));
+        m_mergedResources.push_back(base);
+    }
+
+    /// Returns the AlertmanagerConfigs that the selectors match, in the operator's order. Adds gaps for the others.
+    std::vector<const Manifest*> selectedConfigs()
+    {
+        std::vector<const Manifest*> out;
+        for (const Manifest& manifest : m_cluster.objects) {
+            if (manifest.kind != "AlertmanagerConfig" || memberAt(manifest.root.get(), "spec") == nullptr ||
+                isBaseConfigOf(m_manifest, manifest))
+                continue;
+            const Tristate isSelected = selectsResource(m_cluster, m_manifest, "alertmanagerConfig", manifest);
+            if (isSelected == Tristate::Yes)
+                out.push_back(&manifest);
+            else if (isSelected == Tristate::Unknown)
+                addGap(Gap::Reason::Unknown, manifest.location,
+                    I18n::tr(
+                        "This AlertmanagerConfig is left out. The files do not show whether the selectors choose it."));
+            else
+                addGap(Gap::Reason::Skipped, manifest.location,
+                    I18n::tr(
+                        "This AlertmanagerConfig is left out, because the Alertmanager's selectors do not choose it."),
+                    ServerAspect::Other);
+        }
+        std::ranges::stable_sort(
+            out, {}, [](const Manifest* manifest) { return manifest->nameSpace + "/" + manifest->name; });
+        return out;
+    }
+
+    void mergeResource(const Manifest& configuration)
+    {
+        const bool hasMatcher = hasNamespaceMatcher(m_manifest, configuration);
+        const auto& nameSpace = configuration.nameSpace.empty() ? m_manifest.nameSpace : configuration.nameSpace;
+        Node fragment = toConfigFragment(configuration, hasMatcher ? nameSpace : std::string());
+        if (const auto error = validateFragment(fragment, memberOf(&m_mergedConfig, "global")); !error.empty()) {
+            addGap(Gap::Reason::Unreadable, configuration.location,
+                formatText(
+                    I18n::tr("This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1"),
+                    {error}));
+            return;
+        }
+        if (hasMatcher && configuration.nameSpace.empty())
+            addGap(Gap::Reason::Assumed, configuration.location,
+                nameSpace.empty()
+                    ? I18n::tr(
+                          "It takes only alerts of its own namespace, which no file names. Here it takes all alerts.")
+                    : formatText(
+                          I18n::tr(
+                              "It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1."),
+                          {nameSpace}));
+        const bool hasRoute = memberOf(&fragment, "route") != nullptr;
+        if (auto& setup = m_server.alertmanager; setup && hasRoute) {
+            auto fragmentSetup =
+                readFragmentSetup(fragment, configuration.location, memberOf(&m_mergedConfig, "route"));
+            fragmentSetup.route.continues = true;
+            setup->route.routes.insert(setup->route.routes.begin() + static_cast<std::ptrdiff_t>(m_insertedRouteCount),
+                std::move(fragmentSetup.route));
+            std::ranges::move(fragmentSetup.receivers, std::back_inserter(setup->receivers));
+        }
+        mergeConfig(m_mergedConfig, std::move(fragment), m_insertedRouteCount);
+        m_insertedRouteCount += hasRoute ? 1 : 0;
+        m_mergedResources.push_back(&configuration);
+    }
+
+    const ManifestCluster& m_cluster;
+    const Manifest& m_manifest;
+    const Node* m_spec;
+    DeployedServer& m_server;
+    Node m_mergedConfig;
+    std::vector<const Manifest*> m_mergedResources;
+    std::size_t m_insertedRouteCount = 0; ///< Number of routes inserted before those of the base configuration.
+};
+
+bool hasVectorSelector(const promql::Expr& expression)
+{
+    if (expression.as<promql::VectorSelector>() != nullptr)
+        return true;
+    const auto children = promql::childrenOf(expression);
+    return std::ranges::any_of(children, [](const promql::ExprPtr* child) { return hasVectorSelector(**child); });
+}
+
+/// Returns true if the alert certainly has no `namespace` label: none is configured, and its expression selects no
+/// series.
+bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
+{
+    if (alert.labels.contains("namespace") || setup.externalLabels.contains("namespace"))
+        return false;
+    const auto expression = promql::parseOfAnyRelease(alert.expression.value);
+    return expression && !hasVectorSelector(*expression);
+}
+
+/// Records the routes of `configuration` that would match an alert of `prometheus`, but miss it because it has no
+/// namespace.
+void recordUnreachableRoutes(ClusterContext& site, const Manifest& configuration, const PrometheusSetup& prometheus)
+{
+    AlertmanagerSetup setup; // a match-all root with this route as its child
+    setup.route.routes.push_back(
+        readFragmentSetup(toConfigFragment(configuration, {}), configuration.location, nullptr).route);
+    for (const AlertRule& alert : prometheus.alerts) {
+        if (!hasNoNamespace(alert, prometheus))
+            continue;
+        auto labels = alert.labels;
+        labels["alertname"] = alert.name.value;
+        for (const DeployedRoute* route : setup.matchingRoutes(labels)) {
+            const bool isRecorded =
+                std::ranges::any_of(site.deployment.ignoredSettings, [&](const IgnoredSetting& entry) {
+                    return entry.key.location == route->location && entry.subject == alert.name.value;
+                });
+            if (!route->matchers.empty() && !isRecorded)
+                site.deployment.ignoredSettings.push_back({.reason = IgnoredSetting::Reason::NamespaceMatcher,
+                    .key = {.value = configuration.name, .location = route->location},
+                    .subject = alert.name.value});
+        }
+    }
+}
+
+} // namespace
+
+Tristate selectsResource(
+    const ManifestCluster& cluster, const Manifest& owner, std::string_view selectorPrefix, const Manifest& candidate)
+{
+    const auto* spec = memberOf(owner.root.get(), "spec");
+    const auto* selector = spec == nullptr ? nullptr : spec->find(std::string(selectorPrefix) + "Selector");
+    const auto* nameSpaces = spec == nullptr ? nullptr : spec->find(std::string(selectorPrefix) + "NamespaceSelector");
+    if (selector == nullptr || selector->isNull())
+        return Tristate::No;
+    const Tristate isSelected = selects(selector, candidate.labels);
+    if (isSelected == Tristate::No)
+        return isSelected;
+    if (nameSpaces == nullptr || nameSpaces->isNull())
+        return mayBeSameNamespace(owner.nameSpace, candidate.nameSpace) ? isSelected : Tristate::No;
+    if (nameSpaces->members.empty())
+        return isSelected;
+    auto labels = std::map<std::string, std::string>{{"kubernetes.io/metadata.name", candidate.nameSpace}};
+    const auto* nameSpace = cluster.find("Namespace", {}, candidate.nameSpace);
+    if (nameSpace != nullptr)
+        labels.insert(nameSpace->labels.begin(), nameSpace->labels.end());
+    const Tristate namespaceMatches = selects(nameSpaces, labels);
+    if (namespaceMatches == Tristate::Yes)
+        return isSelected;
+    return nameSpace != nullptr ? namespaceMatches : Tristate::Unknown;
+}
+
+void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, DeployedServer& server)
+{
+    OperatorConfigReader(site, manifest, server).read();
+}
+
+void recordNamespaceMismatches(ClusterContext& site)
+{
+    for (const Manifest& alertmanager : site.cluster.objects) {
+        if (alertmanager.group != operatorGroup || alertmanager.kind != "Alertmanager")
+            continue;
+        for (const Manifest& manifest : site.cluster.objects) {
+            if (manifest.kind != "AlertmanagerConfig" || memberAt(manifest.root.get(), "spec.route") == nullptr ||
+                isBaseConfigOf(alertmanager, manifest) || !hasNamespaceMatcher(alertmanager, manifest) ||
+                selectsResource(site.cluster, alertmanager, "alertmanagerConfig", manifest) != Tristate::Yes)
+                continue;
+            for (const DeployedServer& server : site.deployment.servers)
+                if (server.site == site.cluster.site && server.prometheus)
+                    recordUnreachableRoutes(site, manifest, *server.prometheus);
+        }
+    }
+}
+
+} // namespace halab::deploy::kubernetes

@@ -1,0 +1,340 @@
+// Creates the servers that prometheus-operator runs for Prometheus and Alertmanager resources.
+
+#include "base/durations.h"
+#include "base/i18n.h"
+#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/probes.h"
+#include "deploy/sources/kubernetes/volumes.h"
+#include "deploy/sources/programs.h"
+#include "deploy/yaml_values.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace halab::deploy::kubernetes {
+
+namespace {
+
+constexpr int operatorPodsMax = 50; ///< Maximum number of pods modelled per resource.
+constexpr std::uint16_t prometheusWebPort = 9090;
+constexpr std::uint16_t alertmanagerWebPort = 9093;
+constexpr std::uint16_t meshPort = 9094;
+
+/// Appends flags to a server, from fixed values or from fields of the resource's spec.
+class FlagBuilder {
+public:
+    FlagBuilder(const yaml::Node* spec, SourceLocation location, DeployedServer& server)
+        : m_spec(spec)
+        , m_location(std::move(location))
+        , m_server(server)
+    {
+    }
+
+    void add(std::string name, std::string value, bool known = true)
+    {
+        m_server.flags.push_back({.name = std::move(name),
+            .value = {.value = std::move(value),
+                .location = m_location,
+                .known = known,
+                .originIfKnown = ValueOrigin::Default}});
+    }
+
+    /// Adds a flag with the value of the spec's `field`, or else with `defaultValue` unless that is empty.
+    void addFromField(std::string name, std::string_view field, const std::string& defaultValue = {})
+    {
+        const auto* value = memberOf(m_spec, field);
+        if (value != nullptr)
+            m_server.flags.push_back({.name = std::move(name), .value = scalarOf(value, m_location.file)});
+        else if (!defaultValue.empty())
+            add(std::move(name), defaultValue);
+    }
+
+    void addAdditionalArgs()
+    {
+        for (const auto& argument : itemsOf(memberOf(m_spec, "additionalArgs")))
+            m_server.flags.push_back({.name = memberText(&argument, "name"),
+                .value = scalarOf(memberOf(&argument, "value"), m_location.file)});
+    }
+
+private:
+    const yaml::Node* m_spec;
+    SourceLocation m_location;
+    DeployedServer& m_server;
+};
+
+std::optional<int> replicasOf(const yaml::Node* spec)
+{
+    const auto* replicas = memberOf(spec, "replicas");
+    return replicas == nullptr ? std::optional(1) : numberOf(replicas);
+}
+
+ServerStorage storageOf(
+    const ClusterContext& site, const yaml::Node* spec, const std::string& pod, const SourceLocation& location)
+{
+    const auto* storage = memberOf(spec, "storage");
+    ServerStorage out;
+    if (const auto* claim = memberOf(storage, "volumeClaimTemplate")) {
+        out = PodVolumes::claimTemplateStorage(site.cluster, *claim, pod, locationOf(*storage, location.file));
+    } else {
+        out.identity = site.cluster.site + "/pod:" + pod;
+        out.outlivesServer =
+            storage != nullptr && storage->kind == yaml::Node::Kind::Scalar ? Tristate::Unknown : Tristate::No;
+        out.isNetworkFileSystem = Tristate::No;
+        out.location = storage != nullptr ? locationOf(*storage, location.file) : location;
+    }
+    return out;
+}
+
+std::string namespacedName(const Manifest& manifest)
+{
+    return manifest.nameSpace.empty() ? manifest.name : manifest.nameSpace + "/" + manifest.name;
+}
+
+void setOperatorFlags(const Manifest& manifest, const std::string& service, DeployedServer& server)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    FlagBuilder flags(spec, nameLocation(manifest), server);
+    flags.addFromField("web.external-url", "externalUrl");
+    flags.addFromField("web.route-prefix", "routePrefix", "/");
+    flags.add("web.config.file",
+        "/etc/" + std::string(server.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager") +
+            "/web_config/web-config.yaml");
+    if (server.kind == ServerKind::Prometheus) {
+        flags.add("storage.tsdb.path", "/prometheus");
+        flags.addFromField(
+            "storage.tsdb.retention.time", "retention", memberOf(spec, "retentionSize") == nullptr ? "24h" : "");
+        flags.addFromField("storage.tsdb.retention.size", "retentionSize");
+        flags.add("web.enable-lifecycle", "");
+        for (const auto& feature : itemsOf(memberOf(spec, "enableFeatures")))
+            server.flags.push_back({.name = "enable-feature", .value = scalarOf(&feature, manifest.location.file)});
+        if (isTrue(memberOf(spec, "enableAdminAPI")))
+            flags.add("web.enable-admin-api", "");
+        flags.addAdditionalArgs();
+        return;
+    }
+    flags.add("config.file", "/etc/alertmanager/config_out/alertmanager.env.yaml");
+    flags.add("storage.path", "/alertmanager");
+    flags.addFromField("data.retention", "retention", "120h");
+    const auto replicas = replicasOf(spec);
+    server.areFlagsKnown = replicas.has_value();
+    if (replicas == 1 && !isTrue(memberOf(spec, "forceEnableClusterMode"))) {
+        flags.add("cluster.listen-address", "");
+    } else {
+        flags.add("cluster.listen-address", "[$(POD_IP)]:9094", false);
+        flags.addFromField("cluster.advertise-address", "clusterAdvertiseAddress");
+        for (int i = 0; i < std::min(replicas.value_or(0), operatorPodsMax); ++i)
+            flags.add(
+                "cluster.peer", "alertmanager-" + manifest.name + "-" + std::to_string(i) + "." + service + ":9094");
+    }
+    for (const auto& peer : itemsOf(memberOf(spec, "additionalPeers")))
+        server.flags.push_back({.name = "cluster.peer", .value = scalarOf(&peer, manifest.location.file)});
+    flags.addFromField("cluster.label", "clusterLabel", namespacedName(manifest));
+    flags.addFromField("cluster.peer-timeout", "clusterPeerTimeout");
+    flags.addFromField("cluster.gossip-interval", "clusterGossipInterval");
+    flags.addFromField("cluster.pushpull-interval", "clusterPushpullInterval");
+    flags.add("cluster.reconnect-timeout", "5m");
+    if (server.version >= Version{.minor = 30}) {
+        flags.add("cluster.peer-name", server.environment["POD_NAME"].value);
+        if (const auto* ready = memberOf(spec, "minReadySeconds")) {
+            flags.addFromField("dispatch.start-delay", "minReadySeconds");
+            server.flags.back().value.value += "s";
+            server.flags.back().value.known = numberOf(ready).has_value();
+        }
+    }
+    flags.addAdditionalArgs();
+    server.detectsOwnAddress = Tristate::Yes;
+}
+
+/// Returns the name of the headless Service that governs the resource's pods.
+std::string governingServiceName(const Manifest& manifest, ServerKind kind)
+{
+    const std::string configured = memberText(memberOf(manifest.root.get(), "spec"), "serviceName");
+    return !configured.empty()           ? configured
+        : kind == ServerKind::Prometheus ? "prometheus-operated"
+                                         : "alertmanager-operated";
+}
+
+/// Adds `server` to the frontend of the headless `service`, creating the frontend if needed.
+void addToFrontend(
+    ClusterContext& site, const Manifest& manifest, const std::string& service, const std::string& server)
+{
+    const auto names = serviceDnsNames(service, manifest.nameSpace);
+    auto& frontends = site.deployment.frontends;
+    auto frontend = std::ranges::find_if(frontends, [&](const ServiceFrontend& candidate) {
+        return candidate.site == site.cluster.site && candidate.names == names;
+    });
+    if (frontend == frontends.end()) {
+        frontends.push_back({.names = names,
+            .site = site.cluster.site,
+            .routing = ServiceFrontend::Routing::AddressPerServer,
+            .publishesNotReadyAddresses = Tristate::Yes,
+            .servers = {},
+            .ports = {},
+            .location = nameLocation(manifest)});
+        frontend = frontends.end() - 1;
+        for (const auto& name : names)
+            site.deployment.knownDomains.push_back(
+                {.name = name, .site = site.cluster.site, .coversOnlyPodNames = true});
+    }
+    frontend->servers.push_back(server);
+}
+
+/// Adds gaps for a missing namespace, and for fields that affect the pods but are not supported.
+void addUnsupportedFieldGaps(const Manifest& manifest, const std::string& program, DeployedServer& server)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto addGap = [&](const yaml::Node* node, ServerAspect aspect, const std::string& text) {
+        if (node != nullptr)
+            server.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .aspect = aspect,
+                .location = locationOf(*node, manifest.location.file),
+                .text = text});
+    };
+    if (manifest.nameSpace.empty())
+        server.gaps.push_back({.reason = Gap::Reason::Unknown,
+            .location = {.file = manifest.location.file},
+            .text = I18n::tr(
+                "No file names the namespace. It is missing from the labels and names that the operator makes.")});
+    for (const auto& container : itemsOf(memberOf(spec, "containers")))
+        if (memberText(&container, "name") == program)
+            for (const auto* key : {"args", "command", "image"})
+                addGap(memberOf(&container, key), ServerAspect::Flags,
+                    I18n::tr("HA Lab does not apply this change to the operator's container."));
+    for (const std::string key : {"listenLocal", "paused"})
+        if (isTrue(memberOf(spec, key)))
+            addGap(memberOf(spec, key), ServerAspect::Other, formatText(I18n::tr("HA Lab does not apply %1."), {key}));
+    addGap(memberOf(spec, "additionalAlertManagerConfigs"), ServerAspect::Other,
+        I18n::tr("HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs."));
+    addGap(memberAt(spec, "alertmanagerConfiguration.templates"), ServerAspect::Other,
+        I18n::tr("HA Lab does not read these notification templates."));
+    for (const auto& entry : itemsOf(memberAt(spec, "alerting.alertmanagers")))
+        for (const std::string key : {"relabelings", "alertRelabelings"})
+            addGap(
+                memberOf(&entry, key), ServerAspect::Other, formatText(I18n::tr("HA Lab does not apply %1."), {key}));
+}
+
+/// Sets the server's image and version. The defaults are those of kube-prometheus-stack 88.5.3 or prometheus-operator
+/// 0.93.
+void setImageAndVersion(const Manifest& manifest, const std::string& program, DeployedServer& server)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto chart = manifest.labels.find("chart");
+    const bool isFromChart = chart != manifest.labels.end() && chart->second.starts_with("kube-prometheus-stack");
+    const bool isPrometheus = program == "prometheus";
+    std::string version = memberText(spec, "version");
+    server.image = memberText(spec, "image");
+    if (version.empty() && (server.image.empty() || (isFromChart && server.image.find(':') == std::string::npos))) {
+        version = isFromChart ? (isPrometheus ? "v3.14.0" : "v0.34.0") : (isPrometheus ? "v3.13.1" : "v0.33.1");
+        if (!isFromChart || !chart->second.ends_with("-88.5.3"))
+            server.gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Release,
+                .location = server.location,
+                .text = formatText(I18n::tr("The files do not name the release. HA Lab assumes %1, the default of %2."),
+                    {version, isFromChart ? "kube-prometheus-stack 88.5.3" : "prometheus-operator 0.93"})});
+    }
+    if (server.image.empty())
+        server.image = "quay.io/prometheus/" + program + ":" + version;
+    server.version = versionOfImage(version.empty() ? server.image : ":" + version);
+}
+
+/// Returns a gap saying that the startup probe is not simulated. It is listed when the deployment is opened as a
+/// cluster.
+Gap startupProbeGap(const StartupDeadline& limit)
+{
+    return {.reason = Gap::Reason::Skipped,
+        .location = limit.location,
+        .text = formatText(
+            I18n::tr("Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes."),
+            {formatDuration(limit.time)}),
+        .key = "startupProbe"};
+}
+
+void addServersForResource(ClusterContext& site, const Manifest& manifest, ServerKind kind)
+{
+    const bool isPrometheus = kind == ServerKind::Prometheus;
+    const std::string program = isPrometheus ? "prometheus" : "alertmanager";
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto replicas = replicasOf(spec);
+    const int shards =
+        isPrometheus ? std::clamp(numberOf(memberOf(spec, "shards")).value_or(1), 1, operatorPodsMax) : 1;
+    site.deployment.resources.push_back({.name = program + "/" + namespacedName(manifest),
+        .site = site.cluster.site,
+        .kind = kind,
+        .location = nameLocation(manifest),
+        .replicas = replicas,
+        .isKubernetes = true});
+    const std::string service = governingServiceName(manifest, kind);
+    const std::string port = memberText(spec, "portName").empty() ? "web" : memberText(spec, "portName");
+    PodGroup pods{.nameSpace = manifest.nameSpace,
+        .labels = {{"app.kubernetes.io/name", program}, {"app.kubernetes.io/instance", manifest.name},
+            {"app.kubernetes.io/managed-by", "prometheus-operator"}, {program, manifest.name}},
+        .ports = {{"TCP", port, isPrometheus ? prometheusWebPort : alertmanagerWebPort}},
+        .spec = spec,
+        .serverIndexes = {},
+        .resourceIndex = site.deployment.resources.size() - 1,
+        .hasResource = true};
+    if (isTrue(memberOf(spec, "hostNetwork")))
+        pods.hostPorts = {pods.ports.front().number};
+    if (isPrometheus) {
+        pods.labels["operator.prometheus.io/name"] = manifest.name;
+        pods.labels["operator.prometheus.io/shard"] = "0";
+    } else {
+        pods.ports.insert(pods.ports.end(),
+            {{"TCP", "mesh-tcp", meshPort}, {"UDP", "mesh-udp", meshPort}, {"TCP", "tcp-mesh", meshPort},
+                {"UDP", "udp-mesh", meshPort}});
+    }
+    pods.labels.merge(stringMapOf(memberAt(spec, "podMetadata.labels")));
+    const int count = std::clamp(replicas.value_or(1), 0, operatorPodsMax / shards);
+    DeployedServer prototype;
+    prototype.location = nameLocation(manifest);
+    prototype.gaps = replicaCountGaps(memberOf(spec, "replicas"), count, manifest.location.file);
+    std::ranges::move(
+        replicaCountGaps(memberOf(spec, "shards"), shards, manifest.location.file), std::back_inserter(prototype.gaps));
+    addUnsupportedFieldGaps(manifest, program, prototype);
+    setImageAndVersion(manifest, program, prototype);
+    if (isPrometheus)
+        prototype.startupDeadline = operatorStartLimit(spec, prototype.location);
+    else
+        addOperatorConfiguration(site, manifest, prototype);
+    if (prototype.startupDeadline)
+        prototype.gaps.push_back(startupProbeGap(*prototype.startupDeadline));
+    for (int i = 0; i < shards * count; ++i) {
+        const int shard = i % shards;
+        const std::string name = program + "-" + manifest.name + (shard > 0 ? "-shard-" + std::to_string(shard) : "") +
+            "-" + std::to_string(i / shards);
+        DeployedServer server = prototype;
+        server.kind = kind;
+        server.isOperatorManaged = true;
+        server.name = uniqueServerName(site, name, manifest.nameSpace);
+        server.site = site.cluster.site;
+        server.resource = site.deployment.resources.back().name;
+        server.shard = shards > 1 ? std::to_string(shard) : "";
+        for (const auto& domain : serviceDnsNames(service, manifest.nameSpace))
+            server.names.push_back(name + "." + domain);
+        server.environment["POD_NAME"] = server.environment["HOSTNAME"] = {.value = name, .location = server.location};
+        setOperatorFlags(manifest, service, server);
+        server.storage = storageOf(site, spec, manifest.nameSpace + "/" + name, server.location);
+        server.storage.path = "/" + program;
+        addToFrontend(site, manifest, service, server.name);
+        pods.serverIndexes.push_back(site.deployment.servers.size());
+        site.deployment.servers.push_back(std::move(server));
+    }
+    site.podGroups.push_back(std::move(pods));
+}
+
+} // namespace
+
+void addOperatorServers(ClusterContext& site)
+{
+    for (const Manifest& manifest : site.cluster.objects) {
+        if (manifest.group != operatorGroup || manifest.name.empty())
+            continue;
+        if (manifest.kind == "Alertmanager")
+            addServersForResource(site, manifest, ServerKind::Alertmanager);
+        else if (manifest.kind == "Prometheus")
+            addServersForResource(site, manifest, ServerKind::Prometheus);
+    }
+}
+
+} // namespace halab::deploy::kubernetes

@@ -1,0 +1,74 @@
+#include "deploy/yaml_block.h"
+
+#include "base/edit/annotated_line.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns true if `node` contains everything in `subset`. Its maps may have additional keys.
+bool isYamlSuperset(const yaml::Node& node, const yaml::Node& subset)
+{
+    if (node.kind != subset.kind || node.scalar != subset.scalar || node.items.size() != subset.items.size())
+        return false;
+    for (std::size_t i = 0; i < subset.items.size(); ++i)
+        if (!isYamlSuperset(node.items[i], subset.items[i]))
+            return false;
+    return std::ranges::all_of(subset.members, [&](const yaml::Member& member) {
+        const auto* value = node.find(member.key.scalar);
+        return value != nullptr && isYamlSuperset(*value, member.value);
+    });
+}
+
+/// Returns the unindented block that starts at the 1-based `line` and `column`, or std::nullopt if no block-style value
+/// starts there.
+std::optional<std::string> extractBlockAt(std::string_view fileText, int line, int column)
+{
+    const auto lines = edit::splitLines(fileText);
+    const auto isBlank = [](const std::string& text) { return text.find_first_not_of(' ') == std::string::npos; };
+    const auto first = static_cast<std::size_t>(std::max(line, 1) - 1);
+    const auto indent = static_cast<std::size_t>(std::max(column, 1) - 1);
+    if (line <= 0 || first >= lines.size() || isBlank(lines[first]) || edit::indentOf(lines[first]) != indent ||
+        lines[first][indent] == '{' || lines[first][indent] == '[')
+        return std::nullopt;
+    const bool isList = lines[first][indent] == '-';
+    // Include comments between the parent key and the first line.
+    const auto isLeadingLine = [&](const std::string& text) {
+        return isBlank(text) || (edit::isComment(text) && edit::indentOf(text) >= indent);
+    };
+    const auto isInBlock = [&](const std::string& text) {
+        if (isBlank(text))
+            return true;
+        const auto lineIndent = edit::indentOf(text);
+        const bool isNextKey = isList && lineIndent == indent && text[indent] != '-' && text[indent] != '#';
+        return lineIndent >= indent && !isNextKey && !text.starts_with("---");
+    };
+    std::size_t begin = first, end = first + 1;
+    while (begin > 0 && isLeadingLine(lines[begin - 1]))
+        --begin;
+    while (isBlank(lines[begin]))
+        ++begin;
+    while (end < lines.size() && isInBlock(lines[end]))
+        ++end;
+    while (isBlank(lines[end - 1]))
+        --end;
+    std::string out;
+    for (std::size_t i = begin; i < end; ++i)
+        out += lines[i].substr(std::min(indent, edit::indentOf(lines[i]))) + "\n";
+    return out;
+}
+
+} // namespace
+
+std::optional<std::string> extractYamlBlock(std::string_view fileText, const yaml::Node& node, int firstLine)
+{
+    auto text = extractBlockAt(fileText, node.line - firstLine + 1, node.column);
+    const auto parsed = text ? yaml::load(*text, {}, yaml::Dialect::GoV2) : fail(ErrorKind::NotFound, {});
+    return parsed && isYamlSuperset(node, *parsed) ? text : std::nullopt;
+}
+
+} // namespace halab::deploy

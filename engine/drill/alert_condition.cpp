@@ -1,0 +1,106 @@
+#include "drill/alert_condition.h"
+
+#include "base/ranges.h"
+#include "drill/texts.h"
+#include "promql/ast.h"
+#include "promql/engine.h"
+#include "promql/functions.h"
+
+#include <algorithm>
+
+namespace halab::lab::drill {
+
+namespace {
+
+/// Returns the expressions from `root` down to the first vector selector, or an empty vector if there is none.
+std::vector<const promql::Expr*> pathToSelector(const promql::Expr& root)
+{
+    std::vector<const promql::Expr*> path;
+    std::vector<std::pair<const promql::Expr*, std::size_t>> pending{{&root, 0}};
+    while (!pending.empty()) {
+        const auto [expr, depth] = pending.back();
+        pending.pop_back();
+        path.resize(depth);
+        path.push_back(expr);
+        if (expr->as<promql::VectorSelector>() != nullptr)
+            return path;
+        const auto children = promql::childrenOf(*expr);
+        for (std::size_t i = children.size(); i > 0; --i)
+            pending.emplace_back(children[i - 1]->get(), depth + 1);
+    }
+    return {};
+}
+
+/// Returns true for aggregations that select series and leave their labels unchanged.
+bool preservesLabels(promql::Token op)
+{
+    using promql::Token;
+    return op == Token::Topk || op == Token::Bottomk || op == Token::Limitk || op == Token::LimitRatio;
+}
+
+bool isTargetMatcher(const model::Matcher& matcher) { return matcher.name() == "job" || matcher.name() == "instance"; }
+
+} // namespace
+
+AlertCondition::AlertCondition(const std::string& expression)
+{
+    const auto parsed = promql::parseOfAnyRelease(expression);
+    const auto path = parsed ? pathToSelector(*parsed) : std::vector<const promql::Expr*>();
+    if (path.empty())
+        return;
+    m_selectsSeries = true;
+    std::vector<std::string> equalityLabels;
+    for (const model::Matcher& matcher : path.back()->as<promql::VectorSelector>()->matchers) {
+        const bool isEqual = matcher.type() == model::Matcher::Type::Equal;
+        if (matcher.name() != model::metricNameLabel)
+            m_matchers.push_back(matcher);
+        else if (isEqual)
+            m_metric = matcher.value();
+        if (isEqual)
+            equalityLabels.push_back(matcher.name());
+    }
+    for (const promql::Expr* expr : path) {
+        const auto* aggregate = expr->as<promql::Aggregate>();
+        const auto* call = expr->as<promql::Call>();
+        if (aggregate != nullptr && !preservesLabels(aggregate->op))
+            m_groupings.push_back({.labels = aggregate->grouping, .without = aggregate->without});
+        else if (call != nullptr && call->function->name.starts_with("absent"))
+            m_groupings.push_back({.labels = equalityLabels});
+    }
+}
+
+bool AlertCondition::selectsTargets() const
+{
+    return m_metric == "up" || std::ranges::any_of(m_matchers, isTargetMatcher);
+}
+
+bool AlertCondition::mayMatchTarget(const model::Labels& target) const
+{
+    return std::ranges::all_of(m_matchers, [&](const model::Matcher& matcher) {
+        return matcher.matches(target) || (m_metric != "up" && !target.has(matcher.name()));
+    });
+}
+
+model::Labels AlertCondition::seriesOf(const model::Labels& target, const model::Labels& extraLabels) const
+{
+    model::Labels out = target;
+    for (const model::Matcher& matcher : m_matchers)
+        if (matcher.type() == model::Matcher::Type::Equal && !out.has(matcher.name()))
+            out.set(matcher.name(), matcher.value());
+    for (const auto& [name, value] : extraLabels)
+        if (!out.has(name))
+            out.set(name, value);
+    return out;
+}
+
+model::Labels AlertCondition::retainedLabels(const model::Labels& series) const
+{
+    model::Labels out = series;
+    for (const Grouping& grouping : m_groupings)
+        for (const auto& [name, value] : series)
+            if (containsValue(grouping.labels, std::string(name)) == grouping.without)
+                out.remove(name);
+    return out;
+}
+
+} // namespace halab::lab::drill

@@ -1,0 +1,312 @@
+#include "drill/alert_paths.h"
+
+#include "base/ranges.h"
+#include "drill/alert_condition.h"
+#include "drill/scenario.h"
+#include "drill/texts.h"
+#include "prometheus/rules/heartbeat.h"
+#include "prometheus/template/expander.h"
+#include "promql/engine.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace halab::lab::drill {
+
+namespace {
+
+constexpr std::size_t labelSetsMax = 16; ///< Limit on the label sets derived from route matchers.
+constexpr std::size_t combinationsMax = 20'000; ///< Limit on the combinations of rule, target and labels to try.
+constexpr Duration lookbackDelta = std::chrono::minutes{5}; ///< Queries do not find samples older than this.
+
+using Sources = std::vector<AlertSource>;
+
+/// Returns one list per alerting rule, with a source for each server that has it. Rules are matched by name, and also
+/// by expression and severity if a server uses the name twice.
+std::vector<Sources> collectAlertingRules(const ServerInventory& servers)
+{
+    Sources allSources;
+    std::map<std::pair<std::string, std::string>, int> counts;
+    std::set<std::string> ambiguous;
+    for (const ServerInventory::Prometheus& server : servers.prometheus)
+        for (const auto& group : server.groups)
+            for (const auto& rule : group.rules) {
+                if (rule.alert.empty())
+                    continue;
+                allSources.push_back({.server = &server, .group = &group, .rule = &rule});
+                if (++counts[{server.name, rule.alert}] > 1)
+                    ambiguous.insert(rule.alert);
+            }
+    std::vector<Sources> out;
+    std::map<std::string, std::size_t> indexByKey;
+    for (const AlertSource& source : allSources) {
+        std::string key = source.rule->alert;
+        if (ambiguous.contains(key))
+            key += "\n" + source.rule->expr + "\n" + std::string(source.rule->labels.get("severity"));
+        const std::size_t index = indexByKey.try_emplace(key, out.size()).first->second;
+        out.resize(indexByKey.size());
+        if (out[index].empty() || out[index].back().server != source.server)
+            out[index].push_back(source);
+    }
+    return out;
+}
+
+bool hasRecordingRule(const ServerInventory::Prometheus& server, const std::string& metric)
+{
+    return std::ranges::any_of(server.groups, [&](const prometheus::RuleGroupConfig& group) {
+        return std::ranges::find(group.rules, metric, &prometheus::RuleConfig::record) != group.rules.end();
+    });
+}
+
+/// Returns true if the server would ingest the condition's metric from `target`.
+bool storesMetric(
+    const ServerInventory::Prometheus& server, const ServerInventory::Target& target, const AlertCondition& condition)
+{
+    if (condition.metric() == "up")
+        return true;
+    const auto& jobs = server.config.scrapeConfigs;
+    const auto job = std::ranges::find(jobs, target.scrapePool, &prometheus::ScrapeConfig::jobName);
+    model::Labels series = condition.seriesOf(target.labels, {{model::metricNameLabel, condition.metric()}});
+    return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
+}
+
+/// Returns one list per instance that the rule may apply to, with a source for each server that scrapes it.
+std::vector<Sources> groupSourcesByInstance(
+    const Sources& rule, const std::function<bool(const ServerInventory::Target&)>& isCandidate)
+{
+    std::map<std::string_view, Sources> found;
+    for (const AlertSource& source : rule) {
+        const AlertCondition condition(source.rule->expr);
+        for (const ServerInventory::Target& target : source.server->targets) {
+            if (!isCandidate(target) || !condition.mayMatchTarget(target.labels) ||
+                !storesMetric(*source.server, target, condition))
+                continue;
+            Sources& sources = found[target.labels.get("instance")];
+            if (sources.empty() || sources.back().server != source.server) {
+                sources.push_back(source);
+                sources.back().target = &target;
+            }
+        }
+    }
+    std::vector<Sources> out;
+    out.reserve(found.size());
+    for (auto& [instance, sources] : found)
+        out.push_back(std::move(sources));
+    return out;
+}
+
+/// The instances that a rule monitors, each with one source per server.
+struct RuleTargets {
+    std::vector<Sources> instances;
+    bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
+};
+
+/// Selects the instances to test a rule with. If the rule does not identify its targets, avoids guesses that could
+/// produce a false finding.
+RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
+{
+    const AlertCondition condition(rule.front().rule->expr);
+    const std::string& metric = condition.metric();
+    const auto isRecording = [&](const ServerInventory::Prometheus& server) {
+        return !metric.empty() && hasRecordingRule(server, metric);
+    };
+    if (std::ranges::any_of(servers.prometheus, isRecording))
+        std::erase_if(rule, [&](const AlertSource& source) { return !isRecording(*source.server); });
+    const std::string exporter = metric.substr(0, metric.find('_'));
+    if (rule.empty() || exporter == "prometheus" || exporter == "alertmanager")
+        return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
+            .isSelfMonitoring = true};
+    auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
+        return target.server.empty() &&
+            (condition.selectsTargets() || target.scrapePool.find(exporter) != std::string::npos);
+    });
+    if (!matching.empty())
+        return {.instances = std::move(matching)};
+    const auto serverInstances =
+        groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) { return !target.server.empty(); });
+    const auto sizeOf = [](const Sources& sources) { return sources.size(); };
+    if (!condition.selectsTargets() || serverInstances.empty())
+        return {.instances = std::vector<Sources>(1, rule)};
+    return {.instances = std::vector<Sources>(1, *std::ranges::max_element(serverInstances, {}, sizeOf)),
+        .isSelfMonitoring = true};
+}
+
+/// Sets `source.series` and `source.sentLabels` as the server's rule evaluation and notifier would.
+void computeSentLabels(AlertSource& source, const AlertCondition& condition, const model::Labels& extraLabels)
+{
+    const prometheus::Config& config = source.server->config;
+    source.series = condition.retainedLabels(
+        condition.seriesOf(source.target ? source.target->labels : model::Labels(), extraLabels));
+    prometheus::TemplateData data;
+    data.labels = source.series;
+    data.externalLabels = config.global.externalLabels;
+    data.value = 1;
+    data.release = source.server->release;
+    data.query = [](std::string_view /*text*/, std::int64_t /*at*/) -> Result<promql::Vector> { return {}; };
+    model::Labels labels = source.series;
+    Error failure;
+    for (const auto& [name, text] : source.rule->labelTexts)
+        labels.set(name, text.find("{{") == std::string::npos ? text : expandOrError(name, text, data, &failure));
+    labels.set(model::alertNameLabel, source.rule->alert);
+    labels.set(testLabel, "test");
+    labels.set(alertIndexLabel, "0");
+    for (const auto& [name, value] : config.global.externalLabels)
+        if (!labels.has(name))
+            labels.set(name, value);
+    if (!prometheus::relabel(labels, config.alertRelabelConfigs))
+        return;
+    for (const prometheus::AlertmanagerConfig& entry : config.alertmanagers)
+        if (model::Labels relabelled = labels; prometheus::relabel(relabelled, entry.alertRelabelConfigs))
+            source.sentLabels.push_back(std::move(relabelled));
+}
+
+/// Adds the matching routes of `server` to `path`. Returns a key that encodes which routes and inhibit rules match.
+std::string matchRoutes(AlertPath& path, const model::Labels& labels, const ServerInventory::Alertmanager& server)
+{
+    std::string out;
+    for (const alertmanager::Route* route : server.route->match(labels)) {
+        const alertmanager::RouteOptions& options = route->options();
+        out += " " + std::to_string(route->index());
+        if (server.config.receiver(options.receiver)->integrations.empty())
+            continue;
+        path.routes.push_back(route);
+        if (!options.groupByAll && !containsValue(options.groupBy, model::alertNameLabel))
+            appendUnique(path.sharedGroupKeys, route->groupKey(route->groupLabels(labels)));
+    }
+    for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules)
+        out += model::matchesAll(rule.allTargetMatchers(), labels) ? '+' : '-';
+    return out + ";";
+}
+
+/// Fills in the labels and routes of `path`. Returns a key that is equal for equivalent paths.
+std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
+{
+    std::string out;
+    const AlertSource& first = path.sources.front();
+    for (AlertSource& source : path.sources) {
+        computeSentLabels(source, AlertCondition(source.rule->expr), path.assumedLabels);
+        const Duration relativeDelay = source.detectionDelayMax() + source.rule->holdDuration -
+            first.detectionDelayMax() - first.rule->holdDuration;
+        out += "\n" + source.server->name + " " + std::to_string(relativeDelay.count());
+        out += source.target != nullptr && source.target->scrapeInterval >= lookbackDelta ? " stale" : "";
+        for (const model::Labels& labels : source.sentLabels) {
+            out += !first.sentLabels.empty() && labels == first.sentLabels.front() ? "=" : "!";
+            for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
+                out += matchRoutes(path, labels, server);
+        }
+    }
+    return out;
+}
+
+/// Adds the label sets that the equality matchers of the route and its descendants require, omitting `knownNames`.
+void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
+    const std::set<std::string_view>& knownNames, std::vector<model::Labels>& out)
+{
+    for (const model::Matcher& matcher : route.matchers())
+        if (matcher.type() == model::Matcher::Type::Equal && !knownNames.contains(matcher.name()))
+            labels.set(matcher.name(), matcher.value());
+    if (out.size() < labelSetsMax && std::ranges::find(out, labels) == out.end())
+        out.push_back(labels);
+    for (const auto& child : route.children())
+        addRouteLabelSets(*child, labels, knownNames, out);
+}
+
+/// Returns the label sets that routes match on but only real series could supply. The first set is empty.
+std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
+{
+    std::set<std::string_view> knownNames{model::alertNameLabel, "severity", "job", "instance"};
+    const auto add = [&](const model::Labels& labels) {
+        for (const auto& [name, value] : labels)
+            knownNames.insert(name);
+    };
+    for (const ServerInventory::Prometheus& server : servers.prometheus) {
+        add(server.config.global.externalLabels);
+        for (const ServerInventory::Target& target : server.targets)
+            add(target.labels);
+        for (const auto& group : server.groups)
+            for (const auto& rule : group.rules)
+                add(rule.labels);
+    }
+    std::vector<model::Labels> out(1);
+    for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
+        addRouteLabelSets(*server.route, {}, knownNames, out);
+    return out;
+}
+
+/// Returns one representative of each set of equivalent paths, preferring one that has a target and fires early.
+std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers)
+{
+    const auto rankOf = [](const AlertPath& path) {
+        return std::tuple(path.assumedLabels.size(), path.sources.front().target == nullptr, path.holdDuration());
+    };
+    std::vector<AlertPath> out;
+    std::map<std::string, std::size_t> indexByKey;
+    std::size_t tried = 0;
+    for (const model::Labels& extraLabels : routeOnlyLabelSets(servers))
+        for (const Sources& sources : instances) {
+            if (++tried > combinationsMax && !extraLabels.empty())
+                return out;
+            AlertPath path{.alertName = sources.front().rule->alert, .sources = sources, .assumedLabels = extraLabels};
+            const auto [entry, isNew] = indexByKey.try_emplace(resolveAlertPath(path, servers), out.size());
+            if (isNew) {
+                out.push_back(std::move(path));
+                continue;
+            }
+            AlertPath& known = out[entry->second];
+            if (rankOf(path) < rankOf(known)) {
+                std::swap(path, known);
+                known.equivalentRules = std::move(path.equivalentRules);
+            }
+            appendUnique(known.equivalentRules, path.alertName);
+            std::erase(known.equivalentRules, known.alertName);
+        }
+    return out;
+}
+
+} // namespace
+
+Duration AlertSource::evaluationInterval() const
+{
+    return group->interval > Duration{} ? group->interval : server->config.global.evaluationInterval;
+}
+
+Duration AlertSource::detectionDelayMax() const
+{
+    return evaluationInterval() + (target != nullptr ? target->scrapeInterval : Duration{}) +
+        group->queryOffset.value_or(server->config.global.ruleQueryOffset);
+}
+
+Duration AlertPath::holdDuration() const
+{
+    const auto holdOf = [](const AlertSource& source) { return source.rule->holdDuration; };
+    return holdOf(*std::ranges::min_element(sources, {}, holdOf));
+}
+
+AlertPaths findAlertPaths(const ServerInventory& servers)
+{
+    AlertPaths out;
+    std::vector<Sources> serviceInstances, serverInstances;
+    for (const Sources& rule : collectAlertingRules(servers)) {
+        const prometheus::RuleConfig& first = *rule.front().rule;
+        if (prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get())) {
+            appendUnique(out.heartbeats, first.alert);
+            continue;
+        }
+        if (!AlertCondition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
+            continue;
+        RuleTargets targets = findRuleTargets(rule, servers);
+        std::ranges::move(
+            targets.instances, std::back_inserter(targets.isSelfMonitoring ? serverInstances : serviceInstances));
+    }
+    const auto hasNoReceiver = [](const AlertPath& path) { return path.routes.empty(); };
+    out.paths = findDistinctPaths(serviceInstances, servers);
+    if (std::ranges::all_of(out.paths, hasNoReceiver))
+        std::ranges::move(findDistinctPaths(serverInstances, servers), std::back_inserter(out.paths));
+    std::ranges::stable_sort(out.paths, {}, [&](const AlertPath& path) {
+        return std::tuple(hasNoReceiver(path), !path.assumedLabels.empty(), -std::ssize(path.sources));
+    });
+    return out;
+}
+
+} // namespace halab::lab::drill

@@ -1,0 +1,214 @@
+#include "drill/exemptions.h"
+
+#include "alertmanager/defaults.h"
+#include "base/ranges.h"
+#include "drill/texts.h"
+
+#include <algorithm>
+
+namespace halab::lab::drill {
+
+namespace {
+
+constexpr Duration gossipPropagationTime = std::chrono::seconds{1}; ///< Five default gossip intervals.
+/// A cut link counts as unused if nothing is sent over it within this time. A later send may fail too late for a rule
+/// to report it within deliveryDeadline.
+constexpr Duration linkFirstUseMax = std::chrono::minutes{5};
+
+} // namespace
+
+Exemptions::Exemptions(
+    const Scenario& scenario, const DrillRun& run, const RunResult& result, const DrillNodeNames& activeReceivers)
+    : m_scenario(scenario)
+    , m_run(run)
+    , m_result(result)
+    , m_activeReceivers(activeReceivers)
+    , m_effects(scenario.cluster, run.failures)
+    , m_prometheusServers(nodesOf(scenario.cluster, NodeKind::Prometheus))
+    , m_alertmanagers(nodesOf(scenario.cluster, NodeKind::Alertmanager))
+{
+}
+
+bool Exemptions::hasFailure(DrillFailure::Kind kind) const
+{
+    return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
+}
+
+/// Ignores servers that a scheduler may have placed on one machine, because an anti-affinity rule would separate them.
+bool Exemptions::isOnlyMachineDown() const
+{
+    return std::ranges::any_of(m_run.failures, [&](const DrillFailure& failure) {
+        const FailureEffects effects(m_scenario.cluster, {failure});
+        const auto isKilledWithMachine = [&](const std::string& node) {
+            return effects.killed.contains(node) && !nodeNamed(m_scenario.cluster, node)->mayShareMachine;
+        };
+        return failure.kind == DrillFailure::Kind::MachineOff &&
+            std::ranges::all_of(m_prometheusServers, isKilledWithMachine) &&
+            std::ranges::all_of(m_alertmanagers, isKilledWithMachine);
+    });
+}
+
+bool Exemptions::receivesAlerts(const std::string& alertmanager) const
+{
+    return std::ranges::any_of(m_prometheusServers, [&](const std::string& node) {
+        return !m_effects.interrupted.contains(node) && !m_effects.isCut(node, alertmanager);
+    });
+}
+
+/// Applies only to pairs of failures: after a single failure, a second Prometheus would still deliver the alerts.
+bool Exemptions::anyAlertmanagerWithoutAlerts() const
+{
+    return m_run.failures.size() > 1 &&
+        !std::ranges::all_of(m_alertmanagers, [&](const std::string& node) { return receivesAlerts(node); });
+}
+
+bool Exemptions::hasPathTo(const std::string& receiver) const
+{
+    return std::ranges::any_of(m_alertmanagers,
+        [&](const std::string& node) { return receivesAlerts(node) && m_effects.stayConnected(node, receiver); });
+}
+
+bool Exemptions::isGossipCut() const
+{
+    const auto isGossipLink = [&](const auto& ends) {
+        return containsValue(m_alertmanagers, ends.first) && containsValue(m_alertmanagers, ends.second);
+    };
+    return hasFailure(DrillFailure::Kind::BlockUdp) || std::ranges::any_of(m_effects.cutLinks, isGossipLink);
+}
+
+Duration Exemptions::receiverDelay(const std::string& receiver) const
+{
+    for (const DrillFailure& failure : m_run.failures)
+        if (failure.kind == DrillFailure::Kind::SlowReceiver && failure.names.front() == receiver)
+            return failure.delay;
+    return {};
+}
+
+bool Exemptions::isSenderLost(const DrillNotification& first) const
+{
+    const auto isNearSendTime = [&](Duration at) {
+        return at >= first.at - gossipPropagationTime &&
+            at <= first.at + receiverDelay(first.receiverNode) + gossipPropagationTime;
+    };
+    for (const DrillFailure& failure : m_run.failures)
+        if (failure.kind == DrillFailure::Kind::RollingRestart && containsValue(failure.names, first.sender))
+            return isNearSendTime(m_run.failureStart +
+                (std::ranges::find(failure.names, first.sender) - failure.names.begin()) * failure.delay);
+    return (m_effects.interrupted.contains(first.sender) || m_effects.isCut(first.sender, first.receiverNode)) &&
+        isNearSendTime(m_run.failureStart);
+}
+
+/// The peer waits of two senders can end together if one of them receives its alerts late, because it has restarted or
+/// is cut off from a Prometheus.
+bool Exemptions::peerWaitsCoincide(const PromiseViolation& violation) const
+{
+    const auto receivesAlertsLate = [&](const std::string& sender) {
+        const auto isCutFromSender = [&](const std::string& node) { return m_effects.isCut(node, sender); };
+        return m_effects.interrupted.contains(sender) || hasFailure(DrillFailure::Kind::RollingRestart) ||
+            std::ranges::any_of(m_prometheusServers, isCutFromSender);
+    };
+    return violation.offending.sender != violation.reference.sender &&
+        violation.offending.at - violation.reference.at <= gossipPropagationTime &&
+        (receivesAlertsLate(violation.offending.sender) || receivesAlertsLate(violation.reference.sender));
+}
+
+Exemption Exemptions::forLostNotification(const PromiseViolation& violation) const
+{
+    if (m_effects.failingReceivers.contains(violation.offending.receiverNode))
+        return Exemption::ReceiverRejects;
+    return m_run.failures.size() > 1 && !hasPathTo(violation.offending.receiverNode) ? Exemption::NoPathLeft
+                                                                                     : Exemption::None;
+}
+
+/// One copy per Alertmanager can be unavoidable. Further copies come from retries, which depend on the configuration.
+Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
+{
+    const bool isAtMostOnePerPeer = violation.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);
+    if (isAtMostOnePerPeer && isGossipCut())
+        return Exemption::GossipCut;
+    if (anyAlertmanagerWithoutAlerts())
+        return Exemption::NoAlertsLeft;
+    if (!isAtMostOnePerPeer)
+        return Exemption::None;
+    if (isSenderLost(violation.reference))
+        return Exemption::SenderLost;
+    if (peerWaitsCoincide(violation))
+        return Exemption::PeerWaitsCoincide;
+    const bool isSlow = receiverDelay(violation.reference.receiverNode) >= alertmanager::defaultPeerTimeout;
+    return isSlow && violation.offending.sender != violation.reference.sender ? Exemption::SlowReceiver
+                                                                              : Exemption::None;
+}
+
+/// A restarted server is expected to rejoin cleanly. A server that never stopped cannot know what it has missed, so it
+/// is exempt.
+Exemption Exemptions::forRecovery(DrillPromise promise) const
+{
+    const auto isKilled = [&](const std::string& node) { return m_effects.killed.contains(node); };
+    if (promise != DrillPromise::Truthful && std::ranges::all_of(m_alertmanagers, isKilled))
+        return Exemption::NotSavedYet;
+    if (isOnlyMachineDown())
+        return Exemption::OnlyMachine;
+    return m_effects.killed.empty() && !hasFailure(DrillFailure::Kind::Stop) ? Exemption::StaleAfterRecovery
+                                                                             : Exemption::None;
+}
+
+Exemption Exemptions::forUnnoticedFailure() const
+{
+    const bool isWorking = std::ranges::any_of(m_alertmanagers,
+        [&](const std::string& node) { return receivesAlerts(node) && !m_effects.down.contains(node); });
+    if (!isWorking) // a missing heartbeat would reveal the failure
+        return Exemption::None;
+    const auto canBeNotified = [&](const std::string& node) {
+        return !m_effects.failingReceivers.contains(node) && hasPathTo(node);
+    };
+    if (std::ranges::none_of(m_activeReceivers, canBeNotified) &&
+        (m_run.failures.size() > 1 || !m_effects.failingReceivers.empty()))
+        return Exemption::NoReceiverLeft;
+    Exemption out = Exemption::None;
+    for (const DrillFailure& failure : m_run.failures) {
+        const auto isUndelivered = [&](const DrillNotification& notification) {
+            return notification.sender == failure.names.front() && notification.receiverNode.empty() &&
+                notification.at >= m_run.failureStart && notification.at < m_run.failureStart + linkFirstUseMax;
+        };
+        const NodeSpec* destination = nodeNamed(m_scenario.cluster, failure.names.back());
+        const bool isToReceiver = failure.kind == DrillFailure::Kind::Cut && destination != nullptr &&
+            destination->kind == NodeKind::Receiver;
+        if (failure.kind == DrillFailure::Kind::BlockUdp)
+            out = Exemption::HiddenByTcp;
+        else if (isToReceiver && std::ranges::none_of(m_result.notifications, isUndelivered))
+            out = Exemption::LinkUnused;
+        else if (!FailureEffects(m_scenario.cluster, {failure}).down.empty() || m_run.failures.size() == 1)
+            return Exemption::None;
+    }
+    return out;
+}
+
+Exemption Exemptions::find(DrillPromise promise, const PromiseViolation& violation) const
+{
+    if (m_run.failures.empty())
+        return Exemption::None;
+    if (promise == DrillPromise::Noticed)
+        return forUnnoticedFailure();
+    if (violation.isAfterRecovery)
+        return forRecovery(promise);
+    if (isOnlyMachineDown())
+        return Exemption::OnlyMachine;
+    switch (promise) {
+    case DrillPromise::Notified:
+    case DrillPromise::InTime:
+        return forLostNotification(violation);
+    case DrillPromise::Once:
+        return forDuplicate(violation);
+    case DrillPromise::Truthful:
+        return m_run.failures.size() > 1 && !receivesAlerts(violation.offending.sender) ? Exemption::NoAlertsLeft
+                                                                                        : Exemption::None;
+    case DrillPromise::Silenced:
+    case DrillPromise::Noticed:
+        break;
+    }
+    const bool isSilencedDuringFailure =
+        m_scenario.alerts[*violation.alertIndex].role == DrillTestAlert::Role::SilencedLater;
+    return isSilencedDuringFailure && isGossipCut() ? Exemption::GossipCut : Exemption::None;
+}
+
+} // namespace halab::lab::drill

@@ -1,0 +1,76 @@
+#include "drill/failure_effects.h"
+
+#include <algorithm>
+
+namespace halab::lab::drill {
+
+DrillNodeNames nodesOf(const DrillCluster& cluster, NodeKind kind)
+{
+    DrillNodeNames out;
+    for (const NodeSpec& node : cluster.nodes)
+        if (node.start && node.kind == kind)
+            out.push_back(node.name);
+    return out;
+}
+
+DrillNodeNames nodesAt(const DrillCluster& cluster, bool isZone, const std::string& machineOrZone)
+{
+    DrillNodeNames out;
+    for (const NodeSpec& node : cluster.nodes) {
+        const MachineSpec* machine = cluster.site.machine(node.machine);
+        if (node.start && machine != nullptr && (isZone ? machine->zone : machine->name) == machineOrZone)
+            out.push_back(node.name);
+    }
+    return out;
+}
+
+const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name)
+{
+    const auto found = std::ranges::find(cluster.nodes, name, &NodeSpec::name);
+    return found == cluster.nodes.end() ? nullptr : &*found;
+}
+
+FailureEffects::FailureEffects(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
+{
+    using Kind = DrillFailure::Kind;
+    for (const DrillFailure& failure : failures) {
+        const bool isZone = failure.kind == Kind::ZoneOff || failure.kind == Kind::ZonePartition;
+        const DrillNodeNames& names = failure.names;
+        switch (failure.kind) {
+        case Kind::Kill:
+            killed.insert(names.front());
+            break;
+        case Kind::Stop:
+        case Kind::Pause:
+            down.insert(names.front());
+            break;
+        case Kind::Restart:
+            interrupted.insert(names.front());
+            break;
+        case Kind::MachineOff:
+        case Kind::ZoneOff:
+            std::ranges::copy(nodesAt(cluster, isZone, names.front()), std::inserter(killed, killed.end()));
+            break;
+        case Kind::MachinePartition:
+        case Kind::ZonePartition:
+            for (const std::string& node : nodesAt(cluster, isZone, names.front()))
+                for (const std::string& other : nodesAt(cluster, isZone, names.back()))
+                    cutLinks.insert(std::minmax(node, other));
+            break;
+        case Kind::Cut:
+            cutLinks.insert(std::minmax(names.front(), names.back()));
+            break;
+        case Kind::FailingReceiver:
+            failingReceivers.insert(names.front());
+            break;
+        case Kind::RollingRestart: // one server is always up
+        case Kind::BlockUdp:
+        case Kind::SlowReceiver:
+            break;
+        }
+    }
+    down.insert(killed.begin(), killed.end());
+    interrupted.insert(down.begin(), down.end());
+}
+
+} // namespace halab::lab::drill

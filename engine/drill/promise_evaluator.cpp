@@ -1,0 +1,326 @@
+#include "drill/promise_evaluator.h"
+
+#include "base/ranges.h"
+#include "drill/exemptions.h"
+#include "drill/failure_effects.h"
+#include "drill/texts.h"
+#include "explain/notification_kind.h"
+
+#include <algorithm>
+
+namespace halab::lab::drill {
+
+namespace {
+
+using AlertRole = DrillTestAlert::Role;
+
+bool isSilenced(const DrillTestAlert& alert)
+{
+    return alert.role == AlertRole::Silenced || alert.role == AlertRole::SilencedLater;
+}
+
+/// Returns true if the failure ends before any rule could detect it, or has no effect that a metric shows.
+bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
+{
+    using Kind = DrillFailure::Kind;
+    if (failure.kind == Kind::Cut) { // a third Alertmanager relays gossip between the two
+        const DrillNodeNames members = nodesOf(cluster, NodeKind::Alertmanager);
+        return members.size() > 2 && containsValue(members, failure.names.front()) &&
+            containsValue(members, failure.names.back());
+    }
+    return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
+}
+
+/// Looks in [from, to) for copies of an alert that arrive too close together to be reminders. Returns a violation with
+/// the highest copy count, or std::nullopt. One notification holds several copies if replicas label the alert
+/// differently.
+std::optional<PromiseViolation> findDuplicates(
+    std::vector<DrillNotification> deliveries, Duration repeatInterval, Duration from, Duration to)
+{
+    const auto isDuplicate = [&](const DrillNotification& later, const DrillNotification& earlier) {
+        return explain::classify({.repeatsPrevious = true,
+                   .sincePrevious = later.at - earlier.at,
+                   .repeatInterval = repeatInterval}) == explain::NotificationKind::Duplicate;
+    };
+    // The alert never ends, so one that fires again after a "resolved" is a copy, too.
+    std::erase_if(deliveries, [](const DrillNotification& notification) { return notification.firing == 0; });
+    std::optional<PromiseViolation> out;
+    for (std::size_t first = 0, last = 0; last < deliveries.size(); ++last) {
+        while (first < last && !isDuplicate(deliveries[last], deliveries[first]))
+            ++first;
+        const int copies = std::max(static_cast<int>(last - first) + 1, deliveries[last].firing);
+        if (copies < 2 || deliveries[last].at < from || deliveries[last].at >= to)
+            continue;
+        if (!out)
+            out = PromiseViolation{.offending = deliveries[last], .reference = deliveries[first]};
+        out->notificationCount = std::max(out->notificationCount, static_cast<int>(last - first) + 1);
+        out->copies = std::max(out->copies, copies);
+    }
+    return out;
+}
+
+} // namespace
+
+PromiseEvaluator::PromiseEvaluator(const Scenario& scenario, RunResult baseline, Duration delayMax)
+    : m_scenario(scenario)
+    , m_baseline(std::move(baseline))
+    , m_delayMax(delayMax)
+{
+    for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
+        if (isSilenced(scenario.alerts[i]))
+            continue;
+        for (DrillNotification& notification : deliveriesOf(m_baseline, i)) {
+            notification.alertIndex = i;
+            const auto isSameDelivery = [&](const DrillNotification& expected) {
+                return expected.alertIndex == i && hasSameDestination(expected, notification);
+            };
+            if (notification.firing > 0 && std::ranges::none_of(m_expectedNotifications, isSameDelivery))
+                m_expectedNotifications.push_back(notification);
+            appendUnique(m_receiverNodes, notification.receiverNode);
+        }
+    }
+    std::vector<Duration> lastHeartbeatTimes;
+    for (const DrillNotification& notification : m_baseline.notifications) {
+        if (!isDeliveredHeartbeat(notification))
+            continue;
+        const auto heartbeat = std::ranges::find_if(m_heartbeats,
+            [&](const HeartbeatSchedule& known) { return hasSameDestination(known.first, notification); });
+        if (heartbeat == m_heartbeats.end()) {
+            m_heartbeats.push_back({.first = notification});
+            lastHeartbeatTimes.push_back(notification.at);
+        } else {
+            Duration& previous = lastHeartbeatTimes[static_cast<std::size_t>(heartbeat - m_heartbeats.begin())];
+            heartbeat->period = std::max(heartbeat->period, notification.at - std::exchange(previous, notification.at));
+        }
+    }
+    // Drop heartbeats that arrived only once, apart from duplicates: a run is too short to miss them.
+    std::erase_if(m_heartbeats, [&](const HeartbeatSchedule& heartbeat) {
+        return std::ranges::none_of(m_baseline.notifications,
+                   [&](const DrillNotification& notification) {
+                       return isDeliveredHeartbeat(notification) && hasSameDestination(heartbeat.first, notification) &&
+                           notification.at > m_baseline.end - m_baseline.end / 2;
+                   }) ||
+            heartbeat.period == Duration{};
+    });
+}
+
+std::vector<std::string> PromiseEvaluator::usedReceivers() const
+{
+    DrillNodeNames out = nodesOf(m_scenario.cluster, NodeKind::Receiver);
+    std::erase_if(out, [&](const std::string& node) {
+        return std::ranges::find(m_baseline.notifications, node, &DrillNotification::receiverNode) ==
+            m_baseline.notifications.end();
+    });
+    return out;
+}
+
+/// Mail relays, and bridges on the servers' own machines, count as one destination because they forward to the same
+/// people.
+bool PromiseEvaluator::hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const
+{
+    const auto isRelay = [&](const DrillNotification& candidate) {
+        const NodeSpec* node = nodeNamed(m_scenario.cluster, candidate.receiverNode);
+        return candidate.integration.starts_with("email") || (node != nullptr && !node->machine.empty());
+    };
+    return notification.receiver == other.receiver && notification.integration == other.integration &&
+        (notification.receiverNode == other.receiverNode || (isRelay(notification) && isRelay(other)));
+}
+
+bool PromiseEvaluator::isDeliveredHeartbeat(const DrillNotification& notification) const
+{
+    return !notification.receiverNode.empty() &&
+        std::ranges::any_of(notification.firingNames,
+            [&](const std::string& name) { return containsValue(m_scenario.heartbeats, name); });
+}
+
+std::vector<DrillNotification> PromiseEvaluator::deliveriesOf(
+    const RunResult& result, std::size_t alert, const DrillNotification* sameDestinationAs) const
+{
+    const DrillTestAlert& testAlert = m_scenario.alerts[alert];
+    std::vector<DrillNotification> out;
+    std::ranges::copy_if(result.notifications, std::back_inserter(out), [&](const DrillNotification& notification) {
+        const bool containsAlert = testAlert.role == DrillTestAlert::Role::SharedGroup
+            ? notification.at >= testAlert.startsAt && containsValue(notification.firingNames, testAlert.name)
+            : notification.alertIndex == alert;
+        return containsAlert && !notification.receiverNode.empty() &&
+            (sameDestinationAs == nullptr || hasSameDestination(notification, *sameDestinationAs));
+    });
+    std::ranges::stable_sort(out, {}, &DrillNotification::at);
+    return out;
+}
+
+std::optional<DrillNotification> PromiseEvaluator::findFirstDelivery(
+    const DrillNotification& expected, const DrillRun& run, const RunResult& result) const
+{
+    for (const DrillNotification& notification : deliveriesOf(result, *expected.alertIndex, &expected))
+        if (notification.firing > 0 && notification.at <= std::min(run.failureEnd, expected.at + deliveryDeadline))
+            return notification;
+    return std::nullopt;
+}
+
+PromiseResult PromiseEvaluator::checkNotified(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& expected : m_expectedNotifications)
+        if (!findFirstDelivery(expected, run, result))
+            out.violations.push_back({.alertIndex = expected.alertIndex, .offending = expected});
+    return out;
+}
+
+PromiseResult PromiseEvaluator::checkInTime(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResult out;
+    for (const DrillNotification& expected : m_expectedNotifications) {
+        const auto first = findFirstDelivery(expected, run, result);
+        if (!first || (!run.failures.empty() && expected.at < run.failureStart))
+            continue;
+        out.isEvaluated = true;
+        const Duration delay = std::chrono::round<std::chrono::seconds>(first->at - expected.at);
+        out.delay = std::max(
+            out.delay, run.failures.empty() ? expected.at - m_scenario.alerts[*expected.alertIndex].startsAt : delay);
+        if (delay > m_delayMax)
+            out.violations.push_back({.alertIndex = expected.alertIndex, .offending = *first, .reference = expected});
+    }
+    return out;
+}
+
+PromiseResult PromiseEvaluator::checkOnce(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& expected : m_expectedNotifications) {
+        const DrillTestAlert& testAlert = m_scenario.alerts[*expected.alertIndex];
+        // other alerts in its group cause further notifications
+        if (testAlert.role == DrillTestAlert::Role::SharedGroup)
+            continue;
+        const auto deliveries = deliveriesOf(result, *expected.alertIndex, &expected);
+        const Duration from = run.failures.empty() ? Duration{} : run.failureStart;
+        for (const auto& [begin, end] : {std::pair(from, run.failureEnd), std::pair(run.failureEnd, run.end)})
+            if (auto violation = findDuplicates(deliveries, testAlert.repeatInterval, begin, end)) {
+                violation->alertIndex = expected.alertIndex;
+                out.violations.push_back(std::move(*violation));
+            }
+    }
+    return out;
+}
+
+/// A test alert stays active until the run ends, so every delivered "resolved" is false. The promise holds trivially if
+/// no receiver is sent resolved notifications.
+PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& notification : result.notifications)
+        if (explain::classify({.saysResolved = notification.resolved > 0,
+                .isAlertStillActive = notification.alertIndex &&
+                    *notification.alertIndex < m_scenario.alerts.size()}) == explain::NotificationKind::FalseResolved &&
+            !notification.receiverNode.empty() && (run.failures.empty() || notification.at >= run.failureStart))
+            out.violations.push_back({.alertIndex = notification.alertIndex, .offending = notification});
+    return out;
+}
+
+PromiseResult PromiseEvaluator::checkSilenced(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResult out;
+    // The silenced alerts are copies of the first test alert. If that one reaches no receiver, their absence proves
+    // nothing.
+    const bool isConclusive = std::ranges::any_of(
+        m_expectedNotifications, [](const DrillNotification& expected) { return expected.alertIndex == 0U; });
+    for (std::size_t i = 0; i < m_scenario.alerts.size() && isConclusive; ++i) {
+        if (!isSilenced(m_scenario.alerts[i]) || !containsValue(result.silenceComments, std::to_string(i)))
+            continue;
+        out.isEvaluated = true;
+        for (const DrillNotification& notification : deliveriesOf(result, i))
+            if (notification.firing > 0 && (run.failures.empty() || notification.at >= run.failureStart))
+                out.violations.push_back({.alertIndex = i, .offending = notification});
+    }
+    return out;
+}
+
+bool PromiseEvaluator::revealsFailure(const DrillNotification& notification) const
+{
+    const auto isInBaseline = [&](const std::string& name) {
+        return std::ranges::any_of(m_baseline.notifications, [&](const DrillNotification& baseline) {
+            return baseline.groupKey == notification.groupKey && containsValue(baseline.firingNames, name);
+        });
+    };
+    const auto isAsLarge = [&](const DrillNotification& baseline) {
+        return baseline.groupKey == notification.groupKey && baseline.firing >= notification.firing;
+    };
+    return !notification.alertIndex && !notification.receiverNode.empty() && notification.firing > 0 &&
+        !(std::ranges::all_of(notification.firingNames, isInBaseline) &&
+            std::ranges::any_of(m_baseline.notifications, isAsLarge));
+}
+
+std::optional<Duration> PromiseEvaluator::heartbeatAlarmTime(
+    const HeartbeatSchedule& heartbeat, const DrillRun& run, const RunResult& result) const
+{
+    // the heartbeat monitor is down too
+    if (FailureEffects(m_scenario.cluster, run.failures).down.contains(heartbeat.first.receiverNode))
+        return std::nullopt;
+    Duration alarm = heartbeat.first.at + heartbeat.period + heartbeatGrace;
+    for (const DrillNotification& notification : result.notifications)
+        if (isDeliveredHeartbeat(notification) && hasSameDestination(heartbeat.first, notification) &&
+            notification.at <= alarm)
+            alarm = std::max(alarm, notification.at + heartbeat.period + heartbeatGrace);
+    return alarm;
+}
+
+PromiseResult PromiseEvaluator::checkNoticed(const DrillRun& run, const RunResult& result) const
+{
+    const auto cannotBeNoticed = [&](const DrillFailure& failure) {
+        return isUndetectable(m_scenario.cluster, failure);
+    };
+    if (std::ranges::all_of(run.failures, cannotBeNoticed))
+        return {};
+    Duration first = Duration::max();
+    for (const DrillNotification& notification : result.notifications)
+        if (notification.at >= run.failureStart && notification.at < first && revealsFailure(notification))
+            first = notification.at;
+    for (const HeartbeatSchedule& heartbeat : m_heartbeats)
+        first = std::min(first, heartbeatAlarmTime(heartbeat, run, result).value_or(first));
+    if (first <= std::min(run.failureEnd, run.failureStart + deliveryDeadline))
+        return {.isEvaluated = true, .delay = first - run.failureStart};
+    PromiseResult out{.isEvaluated = true, .violations = {PromiseViolation{}}};
+    out.violations.front().offending.at = std::min(run.failureEnd, run.failureStart + deliveryDeadline);
+    for (const auto& [name, at] : result.lastFiredAt)
+        if (!m_baseline.lastFiredAt.contains(name) && at < run.failureEnd)
+            out.undeliveredAlerts.push_back(name);
+    return out.undeliveredAlerts.empty() && !m_scenario.jobsWithoutTargets.empty() ? PromiseResult() : out;
+}
+
+PromiseResult PromiseEvaluator::evaluatePromise(
+    DrillPromise promise, const DrillRun& run, const RunResult& result) const
+{
+    static constexpr std::array checks{&PromiseEvaluator::checkNotified, &PromiseEvaluator::checkInTime,
+        &PromiseEvaluator::checkOnce, &PromiseEvaluator::checkTruthful, &PromiseEvaluator::checkSilenced,
+        &PromiseEvaluator::checkNoticed};
+    PromiseResult out = (this->*checks.at(indexOf(promise)))(run, result);
+    const Exemptions exemptions(m_scenario, run, result, m_receiverNodes);
+    for (PromiseViolation& violation : out.violations) {
+        violation.isAfterRecovery = promise != DrillPromise::Notified && promise != DrillPromise::InTime &&
+            promise != DrillPromise::Noticed && violation.offending.at >= run.failureEnd;
+        violation.exemption = exemptions.find(promise, violation);
+    }
+    return out;
+}
+
+PromiseResults PromiseEvaluator::evaluate(const DrillRun& run, const RunResult& result) const
+{
+    PromiseResults out;
+    for (const DrillPromise promise : promises)
+        out.at(indexOf(promise)) = evaluatePromise(promise, run, result);
+    return out;
+}
+
+bool PromiseEvaluator::isUndecided(DrillPromise promise, const DrillRun& run, const RunResult& result) const
+{
+    if (promise != DrillPromise::Notified && promise != DrillPromise::Noticed)
+        return false;
+    return std::ranges::any_of(
+        evaluatePromise(promise, run, result).violations, [&](const PromiseViolation& violation) {
+            return violation.exemption == Exemption::None &&
+                run.failureEnd <
+                (promise == DrillPromise::Notified ? violation.offending.at : run.failureStart) + deliveryDeadline;
+        });
+}
+
+} // namespace halab::lab::drill

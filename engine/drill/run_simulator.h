@@ -1,0 +1,38 @@
+#pragma once
+
+// Executes one drill run in its own simulated world. The result depends only on the scenario and the run, not on the
+// size of the time steps.
+
+#include "cluster/nodes/headless_cluster.h"
+#include "drill/run_result.h"
+#include "drill/scenario.h"
+
+#include <functional>
+
+namespace halab::lab::drill {
+
+class RunSimulator {
+public:
+    /// Called when the failures are due to end. Return true to extend them by one minute.
+    using ShouldExtend = std::function<bool(const DrillRun& run, const RunResult& result)>;
+
+    /// `scenario` must outlive the simulator. `listener` receives every trace event.
+    explicit RunSimulator(const Scenario& scenario, const Trace::Subscriber& listener = {});
+
+    /// Returns an error if a node failed to start.
+    const Status& startStatus() const { return m_startStatus; }
+    /// Advances the simulation to `time`, performing the actions scheduled before it.
+    void runUntil(const DrillRun& run, Duration time);
+    /// Simulates up to 30 more seconds, and may postpone the end times in `run`. Returns true once the run has ended.
+    bool advance(DrillRun& run, const ShouldExtend& shouldExtend);
+    const RunResult& result() { return m_recorder.result(); }
+
+private:
+    const Scenario& m_scenario;
+    RunRecorder m_recorder;
+    HeadlessCluster m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
+    Status m_startStatus;
+    Duration m_elapsed{};
+};
+
+} // namespace halab::lab::drill

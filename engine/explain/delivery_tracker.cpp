@@ -1,0 +1,221 @@
+#include "explain/delivery_tracker.h"
+
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <string_view>
+#include <utility>
+
+namespace halab::explain {
+
+namespace {
+
+constexpr std::size_t receivedAlertsMax = 500, inFlightAttemptsMax = 5000;
+
+std::string groupReceiverKey(const Event& event)
+{
+    return event.fieldText("group") + "\n" + event.fieldText("receiver");
+}
+
+/// Removes the regex escaping of a receiver name in a notification: web\.hook becomes web.hook.
+std::string unescapeReceiverName(std::string_view name)
+{
+    std::string out;
+    for (std::size_t i = 0; i < name.size(); ++i)
+        out += name[i] == '\\' && i + 1 < name.size() ? name[++i] : name[i];
+    return out;
+}
+
+/// Returns true for the event kinds of a group's notification pipeline, from creation to decision.
+bool isPipelineEvent(std::string_view kind)
+{
+    static constexpr std::array<std::string_view, 8> kinds{kind::groupCreated, kind::groupFlush, kind::notifyWait,
+        kind::notificationSend, kind::notificationRequest, kind::notificationSent, kind::notificationFailed,
+        kind::decision};
+    return std::ranges::find(kinds, kind) != kinds.end();
+}
+
+/// An Alertmanager writes its notification log to the disk at each maintenance, and when it is stopped.
+bool savesNotificationLog(const Event& event)
+{
+    return event.kind == kind::nodeStopped ||
+        (event.kind == kind::log && event.fieldText("component") == "nflog" &&
+            event.fieldText("msg") == "Maintenance done");
+}
+
+template <class T> void pushBounded(std::deque<T>& queue, T item, std::size_t sizeMax)
+{
+    queue.push_back(std::move(item));
+    if (queue.size() > sizeMax)
+        queue.pop_front();
+}
+
+void beginFlush(GroupDeliveryState& group, const Event& event)
+{
+    if (std::ranges::any_of(group.deliveries, [](const auto& entry) { return entry.second.decision.has_value(); })) {
+        auto ended = group;
+        ended.previous.reset();
+        group.previous = std::make_shared<const GroupDeliveryState>(std::move(ended));
+    }
+    group.flush = event;
+    group.deliveries.clear();
+}
+
+/// Adds `event` to the pending attempt, or starts a new one. Returns nullptr for the outcome of an unknown attempt.
+AttemptPtr recordAttemptEvent(MemberDeliveryState& member, IntegrationDelivery& delivery, const Event& event)
+{
+    const bool isRequest = event.kind == kind::notificationRequest;
+    auto& attempts = delivery.attempts;
+    const bool isPending = !attempts.empty() && !attempts.back()->outcome && !(isRequest && attempts.back()->request);
+    if (event.kind == kind::notificationSend || (isRequest && !isPending))
+        pushBounded(attempts, std::make_shared<DeliveryAttempt>(DeliveryAttempt{.begin = event}),
+            DeliveryTracker::retainedAttemptsMax);
+    else if (!isPending)
+        return nullptr;
+    const auto& attempt = attempts.back();
+    if (isRequest) {
+        attempt->request = event;
+        pushBounded(member.requests, AttemptPtr(attempt), DeliveryTracker::retainedAttemptsMax);
+    } else if (event.kind != kind::notificationSend) {
+        attempt->outcome = event;
+    }
+    return attempt;
+}
+
+} // namespace
+
+bool DeliveryAttempt::isFailed() const { return outcome && outcome->kind == kind::notificationFailed; }
+
+const Event* MemberDeliveryState::peerEntry(const GroupDeliveryState& group) const
+{
+    const auto entry = notificationLog.find(group.group + "\n" + group.receiver);
+    const bool isFresh = entry != notificationLog.end() && group.flush && entry->second.kind == kind::nflogMerged &&
+        entry->second.at >= group.flush->at - std::chrono::seconds{1};
+    return isFresh ? &entry->second : nullptr;
+}
+
+void DeliveryTracker::clear()
+{
+    m_members.clear();
+    m_receivedAlerts.clear();
+    m_inFlight.clear();
+}
+
+const MemberDeliveryState* DeliveryTracker::member(const std::string& name) const
+{
+    const auto found = m_members.find(name);
+    return found == m_members.end() ? nullptr : &found->second;
+}
+
+DeliveryTracker::EventContext DeliveryTracker::onEvent(const Event& event)
+{
+    if (isPipelineEvent(event.kind))
+        return onGroupEvent(event);
+    if (event.kind == kind::notificationReceived)
+        return onNotificationReceived(event);
+    if (event.kind == kind::alertReceived)
+        pushBounded(m_receivedAlerts, event, receivedAlertsMax);
+    else
+        onMemberEvent(event);
+    return {};
+}
+
+void DeliveryTracker::onMemberEvent(const Event& event)
+{
+    if (event.kind == kind::nodeStarted) {
+        auto saved = std::move(m_members[event.node].savedNotificationLog); // all other state is lost
+        m_members[event.node] = {};
+        m_members[event.node].notificationLog = m_members[event.node].savedNotificationLog = std::move(saved);
+    } else if (savesNotificationLog(event)) {
+        m_members[event.node].savedNotificationLog = m_members[event.node].notificationLog;
+    } else if (event.kind == kind::nodeKilled) {
+        m_members[event.node].notificationLog = m_members[event.node].savedNotificationLog;
+    } else if (event.kind == kind::nodeWiped) {
+        m_members[event.node].notificationLog.clear();
+        m_members[event.node].savedNotificationLog.clear();
+    } else if (event.kind == kind::clusterSettled) {
+        m_members[event.node].settled = event;
+    } else if (event.kind == kind::nflogLogged || event.kind == kind::nflogMerged) {
+        m_members[event.node].notificationLog[groupReceiverKey(event)] = event;
+        if (!event.fieldBool("unsaved"))
+            m_members[event.node].savedNotificationLog[groupReceiverKey(event)] = event;
+    }
+}
+
+/// Returns the alert.received event that caused `event`, or the node's latest one if no cause is recorded. May return
+/// nullptr.
+const Event* DeliveryTracker::findTriggeringAlert(const Event& event) const
+{
+    const auto found = std::find_if(m_receivedAlerts.rbegin(), m_receivedAlerts.rend(), [&](const Event& received) {
+        return received.node == event.node && (received.id == event.cause || event.cause == 0);
+    });
+    return found == m_receivedAlerts.rend() ? nullptr : &*found;
+}
+
+DeliveryTracker::EventContext DeliveryTracker::onGroupEvent(const Event& event)
+{
+    auto& member = m_members[event.node];
+    auto& group = member.groups[groupReceiverKey(event)];
+    group.group = event.fieldText("group");
+    group.receiver = event.fieldText("receiver");
+    if (event.kind == kind::groupCreated || event.kind == kind::groupFlush) {
+        if (const auto* received = findTriggeringAlert(event))
+            group.triggeringAlert = *received;
+        if (event.kind == kind::groupCreated)
+            group.created = event;
+        else
+            beginFlush(group, event);
+        return {.group = &group};
+    }
+    auto& delivery = group.deliveries[event.fieldText("integration")];
+    EventContext out{.group = &group, .delivery = &delivery};
+    if (event.kind == kind::notifyWait)
+        delivery.wait = event;
+    else if (event.kind == kind::decision)
+        delivery.decision = event;
+    else
+        out.attempt = recordAttemptEvent(member, delivery, event);
+    if (event.kind == kind::notificationSend)
+        m_inFlight[event.id] = delivery.attempts.back();
+    if (m_inFlight.size() > inFlightAttemptsMax)
+        m_inFlight.erase(m_inFlight.begin());
+    return out;
+}
+
+/// The cause of an arrival is its attempt. Real programs record no causes, so their attempt is found by sender and
+/// group.
+DeliveryTracker::EventContext DeliveryTracker::onNotificationReceived(const Event& event)
+{
+    const auto inFlight = m_inFlight.extract(event.cause);
+    if (const auto attempt = inFlight ? inFlight.mapped().lock() : nullptr) {
+        attempt->arrival = event;
+        const auto& group = m_members[attempt->begin.node].groups[groupReceiverKey(attempt->begin)];
+        const auto delivery = group.deliveries.find(attempt->begin.fieldText("integration"));
+        return {.group = &group,
+            .delivery = delivery == group.deliveries.end() ? nullptr : &delivery->second,
+            .attempt = attempt};
+    }
+    const auto member = m_members.find(event.fieldText("from"));
+    if (member == m_members.end())
+        return {};
+    auto& groups = member->second.groups;
+    auto group = groups.find(groupReceiverKey(event)); // an inferred arrival has the unescaped name
+    if (group == groups.end())
+        group = groups.find(event.fieldText("group") + "\n" + unescapeReceiverName(event.fieldText("receiver")));
+    if (group == groups.end())
+        return {};
+    for (auto& [integration, delivery] : group->second.deliveries) {
+        if (delivery.attempts.empty())
+            continue;
+        const auto& attempt = delivery.attempts.back();
+        if (attempt->arrival || attempt->outcome || attempt->begin.fieldText("to") != event.node)
+            continue;
+        attempt->arrival = event;
+        return {.group = &group->second, .delivery = &delivery, .attempt = attempt};
+    }
+    return {};
+}
+
+} // namespace halab::explain

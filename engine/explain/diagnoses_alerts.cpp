@@ -1,0 +1,158 @@
+// Diagnoses changes between "firing" and "resolved" that come from how Prometheus reported the alert, not from its
+// condition.
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "explain/diagnoses.h"
+#include "explain/formatting.h"
+#include "explain/peer_wait.h"
+
+#include <algorithm>
+
+namespace halab::explain::rulings {
+
+namespace {
+
+/// An alert that is firing in one of two notifications and resolved in the other.
+struct AlertStateChange {
+    AlertRef alert; ///< With its state in the later notification.
+    const HistoryEvent& flush; ///< The flush that led to the "resolved" notification.
+    const HistoryEvent& updateBeforeResolved; ///< The last update of the alert before `flush`.
+    const HistoryEvent& latestUpdate; ///< The last update before the flush of the later notification.
+};
+
+/// Newer releases log the alerts of a flush without their state. The gossiped log entry shows if all were resolved.
+std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
+{
+    auto alerts = notification.alerts;
+    if (notification.entry && notification.entry->firing.empty() && !notification.entry->resolved.empty())
+        for (AlertRef& alert : alerts)
+            alert.isFiring = false;
+    return alerts;
+}
+
+/// Returns the alerts whose state differs between the two notifications. If `needsSenders`, includes only those whose
+/// Prometheus is known, which logs do not show.
+std::vector<AlertStateChange> findStateChanges(const RepeatedNotification& repeat, bool needsSenders)
+{
+    std::vector<AlertStateChange> out;
+    if (repeat.previous.flush == nullptr || repeat.current.flush == nullptr)
+        return out;
+    const auto previousAlerts = alertsWithStates(repeat.previous);
+    for (const auto& alert : alertsWithStates(repeat.current)) {
+        const AlertRef opposite{.name = alert.name, .fingerprint = alert.fingerprint, .isFiring = !alert.isFiring};
+        if (!std::ranges::binary_search(previousAlerts, opposite))
+            continue;
+        const auto& flush = alert.isFiring ? *repeat.previous.flush : *repeat.current.flush;
+        const auto* updateBeforeResolved = repeat.receivedAlerts.lastUpdateBefore(flush, alert);
+        const auto* latestUpdate = repeat.receivedAlerts.lastUpdateBefore(*repeat.current.flush, alert);
+        if (updateBeforeResolved == nullptr || latestUpdate == nullptr)
+            continue;
+        if ((!needsSenders && updateBeforeResolved->source.traceEventId == 0) ||
+            (!updateBeforeResolved->peer.empty() && !latestUpdate->peer.empty()))
+            out.push_back({.alert = alert,
+                .flush = flush,
+                .updateBeforeResolved = *updateBeforeResolved,
+                .latestUpdate = *latestUpdate});
+    }
+    return out;
+}
+
+bool wasFiringAt(const HistoryEvent& update, Time at)
+{
+    return isFiringUpdate(update) && update.startedAt <= at && (!update.duration || update.at + *update.duration > at);
+}
+
+/// Returns an update showing that the alert was firing on another Prometheus at the flush, or nullptr. Servers resolve
+/// an alert at slightly different times, so the update must follow the first server's "resolved".
+const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, const AlertStateChange& change)
+{
+    const auto& server = change.updateBeforeResolved.peer;
+    const auto isFromOtherServer = [&](const HistoryEvent* update) {
+        return !update->peer.empty() && update->peer != server;
+    };
+    const auto later = repeat.receivedAlerts.updatesAfter(change.flush, change.alert);
+    if (const auto next = std::ranges::find_if(later, isFromOtherServer); next != later.end())
+        return wasFiringAt(**next, change.flush.at) ? *next : nullptr;
+    const auto earlier = repeat.receivedAlerts.updatesBefore(change.flush, change.alert);
+    const auto last = std::find_if(earlier.rbegin(), earlier.rend(), isFromOtherServer);
+    const auto serverUpdate =
+        std::find_if(last, earlier.rend(), [&](const HistoryEvent* update) { return update->peer == server; });
+    return serverUpdate != earlier.rend() && !isFiringUpdate(**serverUpdate) && wasFiringAt(**last, change.flush.at)
+        ? *last
+        : nullptr;
+}
+
+/// Returns true if an update logged as active may really have been resolved. This happens if the Prometheus clock is
+/// slightly ahead; the resend a minute later is then logged correctly.
+bool mayHaveEnded(const RepeatedNotification& repeat, const AlertStateChange& change)
+{
+    constexpr Duration twoResends = std::chrono::minutes{2};
+    const auto later = repeat.receivedAlerts.updatesAfter(change.flush, change.alert);
+    return change.updateBeforeResolved.source.traceEventId == 0 && !later.empty() && !isFiringUpdate(*later.front()) &&
+        later.front()->at - change.updateBeforeResolved.at <= twoResends;
+}
+
+} // namespace
+
+Diagnosis checkServersDisagree(const RepeatedNotification& repeat)
+{
+    for (const auto& change : findStateChanges(repeat, true)) {
+        const auto* firing =
+            isFiringUpdate(change.updateBeforeResolved) ? nullptr : findConflictingUpdate(repeat, change);
+        if (firing == nullptr ||
+            (change.alert.isFiring &&
+                (change.latestUpdate.peer != firing->peer || !wasFiringAt(change.latestUpdate, change.flush.at))))
+            continue;
+        return {.applies = Certainty::Yes,
+            .summary = formatText(change.alert.isFiring
+                    ? I18n::tr("%1 says that %2 is firing again, because two Prometheus servers disagree: %3 "
+                               "reported it as resolved, %4 as firing.")
+                    : I18n::tr("%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it "
+                               "as resolved, %4 as firing."),
+                {notificationSubject(repeat), change.alert.name, change.updateBeforeResolved.peer, firing->peer}),
+            .details = formatText(I18n::tr("Both send the alert with the same labels, and an Alertmanager believes the "
+                                           "latest report. When %1 flushed the group, that was the report of %2."),
+                {repeat.current.member, change.latestUpdate.peer}),
+            .advice = I18n::tr("Find out why the two servers see different things. Compare their targets, and run the "
+                               "expression of the alert on both."),
+            .events = {&change.updateBeforeResolved, &change.latestUpdate, firing}};
+    }
+    return ruledOut();
+}
+
+Diagnosis checkAlertExpired(const RepeatedNotification& repeat)
+{
+    for (const auto& change : findStateChanges(repeat, false)) {
+        const auto& last = change.updateBeforeResolved;
+        const auto sender = last.peer.empty() ? std::string("Prometheus") : last.peer;
+        const bool wasRenewed =
+            change.latestUpdate.at > last.at && repeat.current.at - repeat.previous.at <= flushRoundMax;
+        if (!isFiringUpdate(last) || (change.alert.isFiring && !wasRenewed) || mayHaveEnded(repeat, change))
+            continue;
+        Diagnosis out{.applies = Certainty::Yes,
+            .summary = formatText(change.alert.isFiring
+                    ? I18n::tr("%1 says that %2 is firing again. The “resolved” before it only meant that the alert "
+                               "had run out on %3.")
+                    : I18n::tr("%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had "
+                               "got said “firing”."),
+                {notificationSubject(repeat), change.alert.name, last.member}),
+            .details = formatText(I18n::tr("An alert counts as resolved when it is not sent again in time. %1 last "
+                                           "received it %2 before its flush, from %3."),
+                {last.member, formatHumanDuration(change.flush.at - last.at), sender}),
+            .events = {&last, &change.latestUpdate}};
+        if (const auto* pause = repeat.cluster.findPause(last.member, last.at, change.flush.at)) {
+            out.details += " " + formatText(I18n::tr("%1 was suspended in that time."), {last.member});
+            out.events.push_back(pause);
+        } else {
+            out.advice =
+                formatText(I18n::tr("Find out why %1 stopped sending the alert to %2. Check whether it was down, "
+                                    "had restarted, or could not reach %2."),
+                    {sender, last.member});
+        }
+        return out;
+    }
+    return ruledOut();
+}
+
+} // namespace halab::explain::rulings

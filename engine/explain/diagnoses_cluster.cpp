@@ -1,0 +1,182 @@
+// Diagnoses repeats whose sender could not know about the previous notification.
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "explain/diagnoses.h"
+#include "explain/formatting.h"
+#include "explain/logged_problems.h"
+#include "explain/peer_wait.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+
+namespace halab::explain::rulings {
+
+namespace {
+
+/// Returns true if every member restarted between the two notifications, so that none could pass on the entry.
+bool haveAllRestarted(const RepeatedNotification& repeat)
+{
+    return std::ranges::all_of(repeat.clusterHistory.members, [&](const auto& entry) {
+        return entry.second.hasLog && repeat.cluster.wasStarted(entry.first, repeat.previous.at, repeat.current.at);
+    });
+}
+
+/// Returns true if no clean stop or disk wipe preceded `start`. The notification log is saved only periodically and at
+/// shutdown, so a crash loses recent entries even with a persistent disk.
+bool hasCrashed(const RepeatedNotification& repeat, const HistoryEvent& start)
+{
+    const auto happened = [&](HistoryEventKind kind) {
+        return repeat.cluster.firstLifecycleEvent(kind, start.member, repeat.previous.at, start.at + Duration{1}) !=
+            nullptr;
+    };
+    return !happened(HistoryEventKind::Stopping) && !happened(HistoryEventKind::Wiped);
+}
+
+std::string crashExplanation()
+{
+    return I18n::tr("An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it "
+                    "had lost the latest entries.");
+}
+
+std::string restartAdvice(const RepeatedNotification& repeat, const HistoryEvent& start)
+{
+    const auto failedToSave = [&](const HistoryEvent& event) {
+        return event.kind == HistoryEventKind::SaveFailed && event.member == start.member &&
+            event.at >= repeat.previous.at && event.at <= start.at;
+    };
+    if (std::ranges::any_of(repeat.clusterHistory.events, failedToSave))
+        return saveAdvice();
+    return hasCrashed(repeat, start)
+        ? formatText(
+              I18n::tr("Find out what ended %1, such as the memory limit of its container. In a cluster, the other "
+                       "Alertmanagers keep the notification log."),
+              {start.member})
+        : I18n::tr("Keep --storage.path on a disk that survives a restart of the process or its container.");
+}
+
+std::string noGossipExplanation()
+{
+    return I18n::tr("Without gossip, an Alertmanager does not know what the others have sent. So each one notifies "
+                    "every receiver.");
+}
+
+} // namespace
+
+Diagnosis checkUnconfirmed(const RepeatedNotification& repeat)
+{
+    const auto& previous = repeat.previous;
+    if (!previous.senderError)
+        return ruledOut();
+    const auto& error = *previous.senderError;
+    auto summary = I18n::tr("%1 came because the one before it had failed for %2, although it arrived: %3");
+    if (error.empty())
+        summary = I18n::tr("%1 came because %2 was killed before it got the answer to the one before.");
+    else if (error.ends_with("context canceled"))
+        summary = I18n::tr("%1 came because %2 was stopped or reloaded before it got the answer to the one before.");
+    return {.applies = Certainty::Yes,
+        .summary = formatText(summary, {notificationSubject(repeat), previous.member, error}),
+        .details = I18n::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
+                            "Without this entry, the notification is sent again."),
+        .advice = expectDuplicatesAdvice()};
+}
+
+Diagnosis checkNflogLost(const RepeatedNotification& repeat)
+{
+    const auto& member = repeat.current.member;
+    const auto checkedAt = repeat.current.logCheckedAt.value_or(repeat.current.at);
+    const auto entryKnownAt = entryArrivalTime(repeat.history, repeat.previous, member);
+    const auto* start = repeat.cluster.firstLifecycleEvent(
+        HistoryEventKind::Started, member, entryKnownAt.value_or(repeat.previous.at), checkedAt);
+    if (start == nullptr)
+        return hasSameSender(repeat) ? inconclusive(formatText(I18n::tr("why %1 sent it again"), {member}))
+                                     : ruledOut();
+    if (!entryKnownAt) // the sender never had the entry, so check how its writer lost it
+        start = repeat.cluster.firstLifecycleEvent(
+            HistoryEventKind::Started, repeat.previous.member, repeat.previous.at, checkedAt);
+    if (start == nullptr)
+        return ruledOut();
+    const bool isCrash = hasCrashed(repeat, *start);
+    // In a trace, the sender's reason shows whether it had no entry at all.
+    if (repeat.current.logCheckedAt && !isCrash && repeat.current.reason != reason::firstNotification &&
+        repeat.cluster.firstLifecycleEvent(HistoryEventKind::Wiped, start->member, repeat.previous.at, checkedAt) ==
+            nullptr)
+        return ruledOut();
+    if (repeat.clusterHistory.members.size() > 1 && haveAllRestarted(repeat))
+        return {.applies = Certainty::Yes,
+            .summary =
+                formatText(I18n::tr("%1 came because all Alertmanagers had restarted without their notification logs."),
+                    {notificationSubject(repeat)}),
+            .details = isCrash ? crashExplanation() : I18n::tr("None of them knew what had already been sent."),
+            .advice = restartAdvice(repeat, *start)};
+    if (!entryKnownAt)
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary = formatText(isCrash ? I18n::tr("%1 came because %2 had crashed or was killed, and started again.")
+                                      : I18n::tr("%1 came because %2 had restarted without its notification log."),
+            {notificationSubject(repeat), member}),
+        .details = isCrash ? crashExplanation()
+                           : I18n::tr("It no longer knew what had been sent, and no peer told it in time."),
+        .advice = restartAdvice(repeat, *start)};
+}
+
+Diagnosis checkNotConnected(const RepeatedNotification& repeat)
+{
+    if (hasSameSender(repeat))
+        return ruledOut();
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (const auto entryArrival = entryArrivalTime(repeat.history, previous, current.member);
+        entryArrival && *entryArrival <= current.at)
+        return ruledOut(I18n::tr("The two saw each other"));
+    const auto flushed = current.flushedAt.value_or(current.at);
+    const auto sawPrevious = repeat.cluster.sawPeer(current.member, previous.member, flushed);
+    if (sawPrevious == Certainty::No && repeat.cluster.wasDown(previous.member, flushed))
+        return {.applies = Certainty::Yes,
+            .summary =
+                formatText(I18n::tr("%1 came because %2 was no longer running, and its log entry had not reached %3."),
+                    {notificationSubject(repeat), previous.member, current.member}),
+            .details = I18n::tr("Only a running Alertmanager can pass on what it has sent.")};
+    // The previous sender's view is irrelevant if the current sender started later.
+    const auto sawCurrent = repeat.cluster.wasStarted(current.member, previous.flushedAt.value_or(previous.at), flushed)
+        ? Certainty::Unknown
+        : repeat.cluster.sawPeer(previous.member, current.member, previous.flushedAt.value_or(previous.at));
+    if (sawPrevious != Certainty::No && sawCurrent != Certainty::No) {
+        const auto size = repeat.cluster.size(current.member, current.at);
+        return sawPrevious == Certainty::Yes || sawCurrent == Certainty::Yes
+            ? ruledOut(size
+                      ? formatText(I18n::tr("The two saw each other, in a cluster of %1"), {std::to_string(*size)})
+                      : I18n::tr("The two saw each other"))
+            : inconclusive(I18n::tr("whether the Alertmanagers saw each other"));
+    }
+    const auto& observer = sawPrevious == Certainty::No ? current : previous;
+    const auto& unseen = sawPrevious == Certainty::No ? previous : current;
+    const auto began = observer.flushedAt.value_or(observer.at);
+    if (const auto* link = repeat.cluster.findFaultyLink(previous.member, current.member, began, began);
+        link != nullptr && link->isCut)
+        return {.applies = Certainty::Yes,
+            .summary = formatText(I18n::tr("%1 came because the link from %2 to %3 was cut."),
+                {notificationSubject(repeat), previous.member, current.member}),
+            .details = noGossipExplanation(),
+            .brief = I18n::tr("The link between them was cut."),
+            .advice = networkAdvice()};
+    if (const auto lost = repeat.cluster.lostSince(observer.member, unseen.member, began))
+        return {.applies = Certainty::Yes,
+            .summary = formatText(I18n::tr("%1 came because %2 had lost contact with %3 %4 earlier."),
+                {notificationSubject(repeat), observer.member, unseen.member, formatHumanDuration(began - *lost)}),
+            .details = noGossipExplanation(),
+            .advice = networkAdvice()};
+    const auto* failure = repeat.cluster.findJoinFailure(observer.member, began);
+    if (failure == nullptr)
+        failure = repeat.cluster.findJoinFailure(unseen.member, began);
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("%1 came because %2 did not see %3 in its cluster."),
+            {notificationSubject(repeat), memberDisplayName(observer.member), memberDisplayName(unseen.member)}),
+        .details = noGossipExplanation(),
+        .advice = failure != nullptr
+            ? joinAdvice(*failure)
+            : I18n::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
+                       "for TCP and UDP.")};
+}
+
+} // namespace halab::explain::rulings

@@ -1,0 +1,139 @@
+// Diagnoses legitimate repeats: updates and reminders. The sender's own reason counts only if it knew of the previous
+// notification, because each half of a split cluster has a valid reason of its own.
+
+#include "base/durations.h"
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "explain/contents.h"
+#include "explain/diagnoses.h"
+#include "explain/formatting.h"
+#include "explain/notification_kind.h"
+#include "explain/peer_wait.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+
+namespace halab::explain::rulings {
+
+namespace {
+
+/// Counts the elements of `current` that are not in `previous`. Both must be sorted.
+std::size_t countAdded(const std::vector<std::string>& current, const std::vector<std::string>& previous)
+{
+    std::vector<std::string> out;
+    std::set_difference(current.begin(), current.end(), previous.begin(), previous.end(), std::back_inserter(out));
+    return out.size();
+}
+
+Diagnosis expectedDiagnosis(const RepeatedNotification& repeat, const std::string& description)
+{
+    return {.applies = Certainty::Yes, .summary = notificationSubject(repeat) + " " + description, .isExpected = true};
+}
+
+std::string allResolvedText() { return I18n::tr("says that all alerts of the group are resolved."); }
+std::string firingAgainText(std::size_t alerts)
+{
+    return formatText(I18n::tr("reports %1 firing again after “resolved”."), {formatCount(alerts, "alert")});
+}
+
+/// Describes what is new in `current`, or returns an empty string.
+std::string describeContentChange(const NotificationContent& previous, const NotificationContent& current)
+{
+    const auto firing = countAdded(current.firing, previous.firing);
+    const auto resolved = countAdded(current.resolved, previous.resolved);
+    if (firing > 0)
+        return current.firing.size() - countAdded(current.firing, previous.resolved) == firing
+            ? firingAgainText(firing)
+            : formatText(I18n::tr("reports %1 in the group."), {formatCount(firing, "more alert")});
+    if (resolved == 0)
+        return {};
+    return current.firing.empty() ? allResolvedText()
+                                  : formatText(I18n::tr("reports that some alerts of the group are resolved: %1."),
+                                        {formatCount(resolved, "alert")});
+}
+
+/// Describes the change between notifications whose alerts are not fully known, or returns an empty string.
+std::string describeStatusChange(const RepeatedNotification& repeat)
+{
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (const auto alerts = alertsFiringAgain(repeat); !alerts.empty())
+        return firingAgainText(alerts.size());
+    if (!previous.isAllResolved || !current.isAllResolved || previous.isAllResolved == current.isAllResolved)
+        return {};
+    return *current.isAllResolved ? allResolvedText() : I18n::tr("reports new alerts in the group.");
+}
+
+std::string describeChangeFromReason(const std::string& senderReason)
+{
+    if (senderReason == reason::allResolved)
+        return allResolvedText();
+    if (senderReason == reason::newResolved)
+        return I18n::tr("says that some alerts of the group are resolved.");
+    return senderReason == reason::newAlerts ? I18n::tr("reports new alerts in the group.") : std::string();
+}
+
+Duration sinceSameSender(const RepeatedNotification& repeat)
+{
+    const auto& current = repeat.current;
+    const auto* candidate = &current;
+    while (candidate != repeat.history.notifications.data() &&
+        (candidate == &current || candidate->member != current.member || candidate->senderError))
+        --candidate;
+    return current.deliveryTime() - candidate->deliveryTime();
+}
+
+} // namespace
+
+Diagnosis checkContentChanged(const RepeatedNotification& repeat)
+{
+    const auto [previous, current] = contentsOf(repeat);
+    const bool areKnown = !previous.isEmpty() && !current.isEmpty();
+    auto description = areKnown ? describeContentChange(previous, current) : describeStatusChange(repeat);
+    // The same alerts count as new if they ended in between and the receiver has send_resolved off.
+    if (description.empty() && (!areKnown || repeat.previous.isAllResolved != true) && senderHadPreviousEntry(repeat))
+        description = describeChangeFromReason(repeat.current.reason);
+    if (!description.empty())
+        return expectedDiagnosis(repeat, description);
+    if (!areKnown)
+        return inconclusive(I18n::tr("whether both notifications say the same"));
+    return ruledOut(previous == current ? formatText(I18n::tr("Both notifications say the same: %1"),
+                                              {formatCount(current.firing.size() + current.resolved.size(), "alert")})
+                                        : I18n::tr("The later notification has nothing new"));
+}
+
+Diagnosis checkReminder(const RepeatedNotification& repeat)
+{
+    const auto& current = repeat.current;
+    const auto gap = current.deliveryTime() - repeat.previous.deliveryTime();
+    const auto interval = repeat.history.repeatInterval;
+    const bool knewPrevious = senderHadPreviousEntry(repeat);
+    // An unconfirmed notification has no recorded reason. Only a reminder repeats content that the sender knows was
+    // sent.
+    const bool isRepeated = current.logCheckedAt && current.reason.empty() && knewPrevious &&
+        current.isAllResolved == false && !current.alerts.empty() && current.alerts == repeat.previous.alerts;
+    const NotificationKind classified = classify({.repeatsPrevious = true,
+        .senderSaysReminder = current.reason == reason::repeatInterval || isRepeated,
+        .senderKnewPrevious = knewPrevious,
+        .sincePrevious = gap,
+        .sinceSameSender = sinceSameSender(repeat),
+        .repeatInterval = interval});
+    if (classified == NotificationKind::Reminder) {
+        return expectedDiagnosis(repeat,
+            formatText(I18n::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
+                {(interval ? ", " + formatDuration(*interval) : std::string())}));
+    }
+    if (interval)
+        return ruledOut(formatText(I18n::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
+    if (current.logCheckedAt) // a trace would have shown a reminder
+        return ruledOut();
+    static constexpr Duration plausibleIntervalMin = std::chrono::seconds{30};
+    return gap < plausibleIntervalMin
+        ? ruledOut(
+              formatText(I18n::tr("Not a reminder: the second came %1 after the first"), {formatHumanDuration(gap)}))
+        : inconclusive(I18n::tr("whether repeat_interval had passed"));
+}
+
+} // namespace halab::explain::rulings

@@ -1,0 +1,134 @@
+// Diagnoses repeats caused by a notification log entry that gossip did not deliver in time.
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "explain/diagnoses.h"
+#include "explain/formatting.h"
+#include "explain/peer_wait.h"
+
+#include <chrono>
+#include <optional>
+
+namespace halab::explain::rulings {
+
+namespace {
+
+/// A notification log entry that had not reached the second member when it checked its log.
+struct MissedEntry {
+    SenderOrder order;
+    PeerWaitEstimate wait;
+    Duration entryAge{}; ///< Time from the first notification to the second member's check.
+};
+
+/// Returns true if the second sender's log would show the entry's arrival. This needs debug level and an entry that
+/// fits in one packet.
+bool wouldLogEntry(const RepeatedNotification& repeat, const SentNotification& first, const SentNotification& second)
+{
+    static constexpr std::size_t alertsMax = 40;
+    const auto member = repeat.clusterHistory.members.find(second.member);
+    return member != repeat.clusterHistory.members.end() && member->second.hasDebugLog &&
+        first.alerts.size() <= alertsMax;
+}
+
+std::optional<MissedEntry> findMissedEntry(const RepeatedNotification& repeat)
+{
+    if (hasSameSender(repeat) || repeat.current.at - repeat.previous.at > flushRoundMax)
+        return std::nullopt;
+    const auto order = orderSenders(repeat);
+    const auto& first = order.first;
+    const auto& second = order.second;
+    if (first.member.empty() || second.member.empty() || !second.flushedAt || !wouldLogEntry(repeat, first, second) ||
+        repeat.cluster.wasStarted(second.member, first.at, second.at))
+        return std::nullopt;
+    const auto entryArrival = entryArrivalTime(repeat.history, first, second.member);
+    auto wait = estimatePeerWait(order, entryArrival.value_or(second.at));
+    const auto checkedAt = wait.logCheckedAt;
+    const bool isHeldUp = repeat.cluster.findFaultyLink(first.member, second.member, first.at, checkedAt) != nullptr ||
+        repeat.cluster.wasDown(first.member, checkedAt);
+    if (first.senderError ||
+        first.at + (isHeldUp && second.logCheckedAt ? Duration{} : gossipDelayTolerance(second)) >= checkedAt ||
+        (entryArrival && (second.logCheckedAt ? *entryArrival < checkedAt : *entryArrival <= checkedAt)))
+        return std::nullopt;
+    return MissedEntry{.order = order, .wait = std::move(wait), .entryAge = checkedAt - first.at};
+}
+
+/// Returns true if either sender warned of blocked UDP around that time. The warning recurs, so a five-minute margin is
+/// enough.
+bool isUdpBlocked(const RepeatedNotification& repeat)
+{
+    static constexpr Duration window = std::chrono::minutes{5};
+    return repeat.cluster.wasUdpBlocked(
+        repeat.previous.member, repeat.current.member, repeat.previous.at - window, repeat.current.at + window);
+}
+
+/// Adds the known cause of the entry's delay, and matching advice, to `diagnosis`.
+void explainGossipDelay(const RepeatedNotification& repeat, const MissedEntry& missed, Diagnosis& diagnosis)
+{
+    const auto& cluster = repeat.cluster;
+    const auto& writer = missed.order.first.member;
+    const auto& reader = missed.order.second.member;
+    const auto written = missed.order.first.at, checkedAt = missed.wait.logCheckedAt;
+    const auto* pause = cluster.findPause(writer, written, checkedAt);
+    if (pause == nullptr)
+        pause = cluster.findPause(reader, written, checkedAt);
+    if (const auto* link = cluster.findFaultyLink(writer, reader, written, checkedAt)) {
+        diagnosis.details = formatText(link->isCut ? I18n::tr("The link from %1 to %2 was cut.")
+                                                   : I18n::tr("The link from %1 to %2 was degraded."),
+            {writer, reader});
+        diagnosis.brief = link->isCut ? I18n::tr("The link between them was cut.") : diagnosis.details;
+        diagnosis.advice = link->isCut ? networkAdvice() : std::string();
+    } else if (pause != nullptr) {
+        diagnosis.details = formatText(I18n::tr("%1 was suspended in that time."), {pause->member});
+        diagnosis.brief = diagnosis.details;
+        diagnosis.events = {pause};
+    } else if (cluster.wasDown(writer, checkedAt)) {
+        diagnosis.details = formatText(I18n::tr("%1 was stopped or killed in that time."), {writer});
+    } else {
+        const auto until = missed.order.second.at;
+        diagnosis.details =
+            cluster.wasUnresponsive(writer, written, until) || cluster.wasUnresponsive(reader, written, until)
+            ? I18n::tr("At that time they had lost contact: the network between them was down, or one of them was "
+                       "suspended.")
+            : I18n::tr("Gossip usually takes less than a second. HA Lab does not know what held it up.");
+        diagnosis.advice = networkAdvice();
+    }
+}
+
+} // namespace
+
+Diagnosis checkUdpBlocked(const RepeatedNotification& repeat)
+{
+    const auto missed = isUdpBlocked(repeat) ? findMissedEntry(repeat) : std::nullopt;
+    if (!missed)
+        return ruledOut();
+    const auto& first = missed->order.first.member;
+    const auto& second = missed->order.second.member;
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("%1 came because gossip over UDP does not get through between %2 and %3."),
+            {notificationSubject(repeat), first, second}),
+        .details =
+            formatText(I18n::tr("They see each other over TCP, but notification logs travel over UDP. %1 checked %2 "
+                                "after %3 had notified, and the log entry of %3 had not arrived."),
+                {second, formatHumanDuration(missed->entryAge), first}),
+        .advice = I18n::tr("Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for "
+                           "TCP."),
+        .inferredEvents = {makeMissedEntryEvent(missed->order, missed->wait)}};
+}
+
+Diagnosis checkGossipLost(const RepeatedNotification& repeat)
+{
+    const auto missed = findMissedEntry(repeat);
+    if (!missed)
+        return ruledOut();
+    const auto& first = missed->order.first;
+    const auto& second = missed->order.second;
+    Diagnosis out{.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later."),
+                {notificationSubject(repeat), first.member, second.member, formatHumanDuration(missed->entryAge)}),
+        .inferredEvents = {makeMissedEntryEvent(missed->order, missed->wait)}};
+    explainGossipDelay(repeat, *missed, out);
+    return out;
+}
+
+} // namespace halab::explain::rulings

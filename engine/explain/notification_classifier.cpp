@@ -1,0 +1,205 @@
+#include "explain/notification_classifier.h"
+
+#include "host/vocabulary.h"
+#include "model/heartbeat.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <functional>
+#include <initializer_list>
+#include <string_view>
+
+namespace halab::explain {
+
+namespace {
+
+std::size_t hashEventFields(const Event& event, std::initializer_list<const char*> fields)
+{
+    std::string text;
+    for (const auto* field : fields)
+        text += event.fieldText(field) + '\n';
+    return std::hash<std::string>{}(text);
+}
+
+/// Returns true if `item` is in a list of the form "a, b, c".
+bool isListed(const std::string& list, const std::string& item)
+{
+    return (", " + list + ", ").find(", " + item + ", ") != std::string::npos;
+}
+
+} // namespace
+
+std::optional<ClassifiedNotification> NotificationClassifier::onEvent(const Event& event)
+{
+    const auto& eventKind = event.kind;
+    if (eventKind == kind::notificationReceived)
+        return onNotificationReceived(event);
+    if (eventKind == kind::notificationSent)
+        return onNotificationSent(event);
+    if (eventKind == kind::notificationFailed)
+        return ClassifiedNotification{.kind = NotificationKind::Failed,
+            .event = event.id,
+            .at = event.at,
+            .receiver = event.fieldText("to"),
+            .sender = event.node,
+            .saysResolved = event.fieldText("status") == "resolved"};
+    if (eventKind == kind::groupFlush || eventKind == kind::nflogLogged || eventKind == kind::nflogMerged)
+        onGroupEvent(event);
+    else if (eventKind == kind::alertPending || eventKind == kind::alertFiring || eventKind == kind::alertResolved ||
+        eventKind == kind::alertDropped)
+        onAlertEvent(event);
+    else if (eventKind == kind::nodeStopped || eventKind == kind::nodeKilled)
+        for (auto& [fingerprint, alert] : m_alerts)
+            alert.activeOn.erase(event.node);
+    return std::nullopt;
+}
+
+const ClassifiedNotification* NotificationClassifier::last(const std::string& receiver) const
+{
+    const auto found = m_entries.find(receiver);
+    return found == m_entries.end() ? nullptr : &found->second.back().notification;
+}
+
+std::optional<ClassifiedNotification> NotificationClassifier::onNotificationReceived(const Event& event)
+{
+    if (m_entries.size() >= receiversMax && !m_entries.contains(event.node))
+        return std::nullopt;
+    auto& entries = m_entries[event.node];
+    Entry entry{.notification = {.event = event.id,
+                    .at = event.at,
+                    .receiver = event.node,
+                    .sender = event.fieldText("from"),
+                    .number = entries.empty() ? 1 : entries.back().notification.number + 1,
+                    .saysResolved = event.fieldText("status") == "resolved"},
+        .groupHash = hashEventFields(event, {"group"}),
+        .alertsHash = hashEventFields(event, {"alertname", "instances", "labels"}),
+        .contentHash =
+            hashEventFields(event, {"alertname", "instances", "labels", "status", "firing", "resolved", "service"})};
+    entry.flushedAt = groupOf(entry.notification.sender, entry.groupHash).flushedAt;
+    const auto name = event.fieldText("alertname");
+    entry.facts = {.saysResolved = entry.notification.saysResolved,
+        .isAlertStillActive = entry.notification.saysResolved && isStillActive(event),
+        .isHeartbeat = model::isHeartbeatName(name)};
+    if (!name.empty()) // some services' payloads do not name the alert
+        compareWithPrevious(entry, entries);
+    entry.notification.kind = classify(entry.facts);
+    if (const auto reportedReason = event.fieldText("reason_told"); !reportedReason.empty())
+        applySenderReason(entry, reportedReason == "repeat interval elapsed");
+    entries.push_back(std::move(entry));
+    if (entries.size() > retainedArrivalsMax)
+        entries.pop_front();
+    return entries.back().notification;
+}
+
+/// Compares with the last notification of the same group or the same alerts, since alerts can take two routes.
+void NotificationClassifier::compareWithPrevious(Entry& entry, const Entries& earlier) const
+{
+    auto& notification = entry.notification;
+    const auto isRelated = [&](const Entry& other) {
+        return other.groupHash == entry.groupHash || other.alertsHash == entry.alertsHash;
+    };
+    const auto previous = std::find_if(earlier.rbegin(), earlier.rend(), isRelated);
+    if (previous == earlier.rend())
+        return;
+    if (previous->notification.saysResolved != notification.saysResolved && !isZero(entry.flushedAt) &&
+        entry.flushedAt < previous->flushedAt) {
+        entry.facts.isOvertaken = true;
+        notification.originalAt = previous->notification.at;
+    }
+    if (previous->contentHash != entry.contentHash || previous->hasEnded)
+        return;
+    notification.originalAt = previous->notification.at;
+    const auto fromSameSender = std::find_if(previous, earlier.rend(),
+        [&](const Entry& other) { return isRelated(other) && other.notification.sender == notification.sender; });
+    entry.facts.senderKnewPrevious =
+        groupOf(notification.sender, entry.groupHash).peerEntryReceivedAt >= previous->notification.at;
+    entry.facts.sincePrevious = notification.at - previous->notification.at;
+    if (fromSameSender != earlier.rend())
+        entry.facts.sinceSameSender = notification.at - fromSameSender->notification.at;
+}
+
+std::optional<ClassifiedNotification> NotificationClassifier::onNotificationSent(const Event& event)
+{
+    const auto known = m_entries.find(event.fieldText("to"));
+    if (known == m_entries.end() || event.reason.empty())
+        return std::nullopt;
+    const auto group = hashEventFields(event, {"group"});
+    auto& entries = known->second;
+    const auto sent = std::find_if(entries.rbegin(), entries.rend(),
+        [&](const Entry& entry) { return entry.groupHash == group && entry.notification.sender == event.node; });
+    if (sent == entries.rend() || sent->hasReason)
+        return std::nullopt;
+    applySenderReason(*sent, event.reason == reason::repeatInterval);
+    return sent->notification;
+}
+
+void NotificationClassifier::applySenderReason(Entry& entry, bool isReminder)
+{
+    auto& notification = entry.notification;
+    entry.hasReason = true;
+    entry.facts.senderSaysReminder = isReminder;
+    entry.facts.repeatsPrevious = !isZero(notification.originalAt); // Until now it might have been a reminder.
+    notification.kind = classify(entry.facts);
+}
+
+void NotificationClassifier::onGroupEvent(const Event& event)
+{
+    const std::pair key{event.node, hashEventFields(event, {"group"})};
+    if (m_groups.size() >= groupsMax && !m_groups.contains(key))
+        m_groups.clear();
+    if (event.kind == kind::groupFlush) {
+        m_groups[key].flushedAt = event.at;
+        return;
+    }
+    if (event.kind == kind::nflogMerged)
+        m_groups[key].peerEntryReceivedAt = event.at;
+    if (event.fieldInteger("firing", 1) > 0)
+        return;
+    // Without send_resolved, the next outage brings the same notification again. That is no duplicate.
+    for (auto& [receiver, entries] : m_entries) {
+        const auto newest = std::find_if(
+            entries.rbegin(), entries.rend(), [&](const Entry& entry) { return entry.groupHash == key.second; });
+        if (newest != entries.rend())
+            newest->hasEnded = !newest->notification.saysResolved;
+    }
+}
+
+NotificationClassifier::Group NotificationClassifier::groupOf(const std::string& sender, std::size_t group) const
+{
+    const auto found = m_groups.find({sender, group});
+    return found == m_groups.end() ? Group{} : found->second;
+}
+
+void NotificationClassifier::onAlertEvent(const Event& event)
+{
+    const auto fingerprint = event.fieldText("fingerprint");
+    if (m_alerts.size() >= alertsMax && !m_alerts.contains(fingerprint))
+        m_alerts.clear();
+    auto& alert = m_alerts[fingerprint];
+    alert.name = event.fieldText("alertname");
+    alert.instance = event.fieldText("instance");
+    if (event.kind == kind::alertPending || event.kind == kind::alertFiring)
+        alert.activeOn.insert(event.node);
+    else
+        alert.activeOn.erase(event.node);
+    if (event.kind == kind::alertFiring || event.kind == kind::alertResolved)
+        alert.isUnresolved = event.kind == kind::alertFiring;
+}
+
+/// A notification identifies alerts only by name and instance, so every matching alert must still be active.
+bool NotificationClassifier::isStillActive(const Event& notification) const
+{
+    const auto names = notification.fieldText("alertname"), instances = notification.fieldText("instances");
+    bool hasMatch = false;
+    for (const auto& [fingerprint, alert] : m_alerts) {
+        if (!isListed(names, alert.name) || !isListed(instances, alert.instance))
+            continue;
+        if (!alert.isUnresolved || alert.activeOn.empty())
+            return false;
+        hasMatch = true;
+    }
+    return hasMatch;
+}
+
+} // namespace halab::explain

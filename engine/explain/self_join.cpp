@@ -1,0 +1,55 @@
+#include "explain/self_join.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+namespace halab::explain {
+
+namespace {
+
+/// The joins that a member logs between starting and loading its configuration.
+struct StartupJoins {
+    HistoryEvent* earlyConnection = nullptr; ///< An incoming peer connection before the first join, if any.
+    std::vector<const HistoryEvent*> joins;
+    std::map<std::string, int> joinCounts;
+
+    void addEvent(HistoryEvent& event)
+    {
+        if (event.kind == HistoryEventKind::PeerConnected && joins.empty())
+            earlyConnection = &event;
+        if (event.kind == HistoryEventKind::PeerJoined && ++joinCounts[event.peer] == 1)
+            joins.push_back(&event);
+    }
+
+    /// Overwrites `earlyConnection` with the member's own join, keeping its time.
+    void end() const
+    {
+        const auto selfJoin =
+            std::ranges::find_if(joins, [&](const HistoryEvent* join) { return joinCounts.at(join->peer) == 1; });
+        if (earlyConnection == nullptr || selfJoin == joins.end())
+            return;
+        const auto at = earlyConnection->at;
+        *earlyConnection = **selfJoin;
+        earlyConnection->at = at;
+    }
+};
+
+} // namespace
+
+void moveSelfJoinsFirst(std::vector<HistoryEvent>& events)
+{
+    std::map<std::string, StartupJoins> starts;
+    for (auto& event : events) {
+        if (event.kind == HistoryEventKind::Started) {
+            starts[event.member] = {};
+        } else if (const auto start = starts.find(event.member); start != starts.end()) {
+            start->second.addEvent(event);
+            if (event.kind == HistoryEventKind::ConfigLoaded)
+                starts.extract(start).mapped().end();
+        }
+    }
+    std::erase_if(events, [](const HistoryEvent& event) { return event.kind == HistoryEventKind::PeerConnected; });
+}
+
+} // namespace halab::explain

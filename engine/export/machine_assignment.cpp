@@ -1,0 +1,136 @@
+// Assigns the exported servers to machines and zones.
+
+#include "base/display_escape.h"
+#include "base/text.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns the server's sanitized placement if it comes from a lab's design, otherwise an empty one. Placements in
+/// other deployments are ignored, because the export is meant to improve on them.
+ServerPlacement designedPlacement(const PlannedServer& member)
+{
+    const bool isDesigned =
+        member.server != nullptr && member.server->placement.source == ServerPlacement::Source::Design;
+    ServerPlacement out = isDesigned ? member.server->placement : ServerPlacement{};
+    const auto isUnsafe = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
+    std::ranges::replace_if(out.zone, isUnsafe, '-'); // the zone may appear in a shell script
+    out.machine = escapeLineForDisplay(out.machine);
+    return out;
+}
+
+void addDesignedMachines(ExportPlan& plan)
+{
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            if (auto placement = designedPlacement(member); !placement.machine.empty() &&
+                std::ranges::find(plan.machinePlacements, placement.machine, &ServerPlacement::machine) ==
+                    plan.machinePlacements.end())
+                plan.machinePlacements.push_back(std::move(placement));
+    const auto sortKey = [](const ServerPlacement& placement) {
+        return std::pair(placement.machine.size(), placement.machine);
+    }; // 2 before 10
+    std::ranges::sort(plan.machinePlacements, {}, sortKey);
+}
+
+/// Gives each member a separate machine, preferably its designed one. Appends to `machines` if needed.
+void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
+{
+    std::set<std::size_t> taken;
+    std::vector<PlannedServer*> unassigned;
+    for (PlannedServer& member : group.members) {
+        const std::string designedMachine = designedPlacement(member).machine;
+        const auto found = std::ranges::find(machines, designedMachine, &ServerPlacement::machine);
+        member.machineIndex = static_cast<std::size_t>(found - machines.begin());
+        if (designedMachine.empty() || !taken.insert(member.machineIndex).second)
+            unassigned.push_back(&member);
+    }
+    for (PlannedServer* member : unassigned) {
+        const std::string zone = designedPlacement(*member).zone;
+        std::size_t freeIndex = 0;
+        while (taken.contains(freeIndex) ||
+            (freeIndex < machines.size() && !zone.empty() && machines[freeIndex].zone != zone))
+            ++freeIndex;
+        if (freeIndex == machines.size())
+            machines.push_back({.zone = zone});
+        taken.insert(member->machineIndex = freeIndex);
+    }
+}
+
+} // namespace
+
+const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
+{
+    const auto found = std::ranges::find(members, machine, &PlannedServer::machineIndex);
+    return found == members.end() ? nullptr : &*found;
+}
+
+void assignMachines(ExportPlan& plan)
+{
+    addDesignedMachines(plan);
+    assignGroupToMachines(plan.prometheus, plan.machinePlacements);
+    assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
+}
+
+std::size_t machinesNeeded(const Deployment& deployment)
+{
+    ExportPlan plan;
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const DeployedServer* server : deployment.serversOfKind(group->kind))
+            group->members.push_back({.server = server, .name = {}, .host = {}});
+    assignMachines(plan);
+    return plan.machineCount();
+}
+
+void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out)
+{
+    if (plan.platform.hasTestReceiver) // single-machine target; its README says so
+        return;
+    const auto nameOf = [](std::size_t machine) { return "machine-" + std::to_string(machine + 1); };
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members) {
+            const std::string designedMachine = designedPlacement(member).machine;
+            if (!designedMachine.empty() && plan.machinePlacements[member.machineIndex].machine != designedMachine)
+                out.changeNotes.push_back("`" + member.server->name + "` shares the machine `" + designedMachine +
+                    "` with another server of its kind. Here it runs on " +
+                    (target.needsMachineAddresses ? "`" + nameOf(member.machineIndex) + "`." : "another node."));
+        }
+    std::vector<std::string> renamed;
+    for (std::size_t i = 0; target.needsMachineAddresses && i < plan.machinePlacements.size(); ++i)
+        if (const std::string& name = plan.machinePlacements[i].machine; !name.empty() && name != nameOf(i))
+            renamed.push_back("`" + name + "` is `" + nameOf(i) + "`");
+    if (!renamed.empty())
+        out.changeNotes.push_back("The machines have numbers here: " + joined(renamed) + ".");
+}
+
+std::string zoneSpreadYaml(const ServerGroup& group, std::string_view labels, std::size_t indent)
+{
+    std::set<std::string> zones;
+    for (const PlannedServer& member : group.members)
+        if (member.server != nullptr && !member.server->placement.zone.empty())
+            zones.insert(member.server->placement.zone);
+    if (zones.size() < 2)
+        return {};
+    constexpr std::string_view text =
+        R"(@_@# Spreads the pods evenly over the zones. With fewer than @N@ zones, some pods never start.
+@_@topologySpreadConstraints:
+@_@- topologyKey: topology.kubernetes.io/zone
+@_@  maxSkew: 1
+@_@  minDomains: @N@
+@_@  whenUnsatisfiable: DoNotSchedule
+@_@  labelSelector:
+@_@    matchLabels: {app.kubernetes.io/name: @NAME@@MORE@}
+)";
+    return fillPlaceholders(text,
+        {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())},
+            {"NAME", group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"},
+            {"MORE", std::string(labels)}});
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,111 @@
+#include "lab/journal/step_restart.h"
+
+#include "exercise/exercise.h"
+#include "lab/runner/runner.h"
+
+#include <algorithm>
+
+namespace halab::lab::journal {
+
+namespace {
+
+constexpr auto resumeSlice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
+constexpr auto resumeDurationMax = std::chrono::hours{2};
+
+bool isReadOnlyRequest(const http::Request& request)
+{
+    return request.method.empty() || request.method == "GET" || request.method == "HEAD" ||
+        request.path.starts_with("/api/v1/query"); // long queries use POST
+}
+
+/// Returns whether the input leaves the cluster unchanged.
+bool isReadOnlyInput(const JournalInput& input)
+{
+    if (const auto* requestInput = std::get_if<HttpRequestInput>(&input))
+        return isReadOnlyRequest(requestInput->request);
+    return std::holds_alternative<CancelRequestInput>(input) || std::holds_alternative<PageOpenedInput>(input) ||
+        std::holds_alternative<AnswerInput>(input) || std::holds_alternative<ShowHintInput>(input);
+}
+
+/// Returns whether a check of the current step has failed and can no longer pass.
+bool hasPermanentlyFailedCheck(const JournaledSession& run)
+{
+    const auto* step = run.runner().step();
+    return step && std::ranges::any_of(step->checks, [&](const Check& check) {
+        const auto* judge = run.runner().judge(check.id);
+        return judge && judge->isSettled() && judge->verdict() != ExerciseVerdict::Pass;
+    });
+}
+
+/// Returns a plan without the journal entries of the current step, but with the hints shown in it.
+StepRestartPlan truncateAtStepStart(const Journal& journal, const StepStart& start)
+{
+    StepRestartPlan out{.journal = journal, .until = start.position, .hints = {}};
+    auto& entries = out.journal.entries;
+    const auto first = entries.begin() + static_cast<std::ptrdiff_t>(start.entryCount);
+    for (auto entry = first; entry != entries.end(); ++entry) {
+        if (const auto* hint = std::get_if<ShowHintInput>(&entry->input))
+            out.hints.push_back(static_cast<int>(hint->index));
+    }
+    entries.erase(first, entries.end());
+    return out;
+}
+
+/// Runs the world until the lab has solved the finished steps again.
+Status runUntilResumed(JournaledSession& run, const ReplayProgressCallback& onProgress)
+{
+    const auto end = run.world().now() + resumeDurationMax;
+    const auto hasResumed = [&] { return run.runner().isReady() && !run.isResuming(); };
+    const auto stepCount = std::max<std::size_t>(1, run.journal().resume.steps.size());
+    for (bool arrived = false; !arrived;) {
+        const auto progress =
+            static_cast<double>(std::max(0, run.runner().currentStep())) / static_cast<double>(stepCount);
+        if (onProgress && !onProgress(std::min(1.0, progress)))
+            return fail(ErrorKind::Canceled, "the step was not started again, because you canceled it");
+        if (run.world().now() > end || !run.solveError().empty())
+            return fail(ErrorKind::Internal, "the finished steps could not be repeated: " + run.solveError());
+        run.run(1, RunUntil::Nothing);
+        arrived = run.world().runUntil(hasResumed, resumeSlice);
+    }
+    return {};
+}
+
+} // namespace
+
+Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode mode)
+{
+    if (run.runner().currentStep() < 0)
+        return fail(ErrorKind::InvalidInput, "no step is under way");
+    const auto& journal = run.journal();
+    const auto& start = run.stepStart();
+    const bool canReplayExactly =
+        journal.runtime == "simulated" && !run.isResuming() && start.entryCount < journalEntriesMax;
+    if (mode == StepRestartMode::ExactReplay && canReplayExactly)
+        return truncateAtStepStart(journal, start);
+    StepRestartPlan out{.journal = journal, .until = {}, .hints = {}};
+    out.journal.entries.clear();
+    if (!run.isResuming()) // while resuming, the existing saved run is still current
+        out.journal.resume = captureSavedRun(run.snapshot().guide, journal.timing, journal.seed);
+    return out;
+}
+
+Status applyStepRestart(JournaledSession& run, const StepRestartPlan& plan, const ReplayProgressCallback& onProgress)
+{
+    if (!plan.until)
+        return run.world().kind() == "simulated" ? runUntilResumed(run, onProgress) : Status{};
+    HALAB_TRY(continueReplay(run, plan.journal, *plan.until, onProgress));
+    for (const int hint : plan.hints)
+        HALAB_TRY(run.showHint(static_cast<std::size_t>(hint)));
+    return {};
+}
+
+bool isCurrentStepDirty(const JournaledSession& run)
+{
+    const auto& entries = run.journal().entries;
+    const auto first = std::min(run.stepStart().entryCount, entries.size());
+    const auto isCommand = [](const JournalEntry& entry) { return !isReadOnlyInput(entry.input); };
+    return hasPermanentlyFailedCheck(run) ||
+        std::any_of(entries.begin() + static_cast<std::ptrdiff_t>(first), entries.end(), isCommand);
+}
+
+} // namespace halab::lab::journal

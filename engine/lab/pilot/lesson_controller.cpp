@@ -1,0 +1,246 @@
+#include "lab/pilot/lesson_controller.h"
+
+#include "exercise/exercise.h"
+#include "lab/pilot/rehearsal.h"
+#include "lab/runner/runner.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::lab {
+
+namespace {
+
+/// The speed reported in snapshots during a replay. The replay is delivered in slices of one second, and observers
+/// derive the lab time between two snapshots from the speed.
+constexpr double reportedReplaySpeed = 7;
+constexpr auto solveTimeSlice = std::chrono::seconds{1};
+constexpr auto solveAllTimeout = std::chrono::hours{1};
+
+Status solveAllSteps(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
+{
+    const auto& runner = run.runner();
+    int lastStartedStep = -1;
+    while (!runner.isFinished()) {
+        if (runner.isReady() && runner.currentStep() > lastStartedStep && !run.isSolving()) {
+            lastStartedStep = runner.currentStep();
+            HALAB_TRY(run.solveStep());
+        }
+        run.run(1, RunUntil::Nothing);
+        run.world().runUntil([&] { return runner.isFinished(); }, solveTimeSlice);
+        if (!run.solveError().empty())
+            return fail(ErrorKind::Internal, run.solveError());
+        const auto progress = double(std::max(0, runner.currentStep())) / double(run.exercise().steps.size());
+        if (!onProgress(progress) || run.world().now() - run.startedAt() > solveAllTimeout)
+            return fail(ErrorKind::Canceled, "the lab's own solution did not finish");
+    }
+    return {};
+}
+
+} // namespace
+
+LabMode LessonController::mode() const
+{
+    if (m_modeOverride)
+        return *m_modeOverride;
+    if (m_run && m_run->isResuming())
+        return LabMode::Resuming;
+    return m_solutionSupervisor.isBusy() ? LabMode::Solving : LabMode::Student;
+}
+
+Snapshot LessonController::snapshot() const
+{
+    auto out = m_run->snapshot();
+    if (m_modeOverride == LabMode::Replaying) {
+        out.guide.mode = LabMode::Replaying;
+        out.speed = reportedReplaySpeed;
+    }
+    return out;
+}
+
+void LessonController::open(const SessionOptions& options)
+{
+    close();
+    startRun(options);
+}
+
+void LessonController::adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options)
+{
+    close();
+    m_options = options;
+    m_run = std::move(run);
+}
+
+void LessonController::replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
+    const journal::JournalPosition& end, const SessionOptions& options)
+{
+    close();
+    startRun(journal::replayOptions(journal, options),
+        [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) -> Status {
+            HALAB_TRY(journal::continueReplay(run, journal, until, onProgress));
+            if (fork < 0)
+                return {};
+            HALAB_TRY(run.tryFork(std::size_t(fork)));
+            return journal::continueReplay(run, journal::Journal(run.journal()), end, onProgress);
+        });
+}
+
+void LessonController::openSolved(const SessionOptions& options)
+{
+    close();
+    startRun(options, solveAllSteps);
+}
+
+void LessonController::close()
+{
+    m_solutionSupervisor = {};
+    m_pendingRestart.reset();
+    endRun();
+}
+
+void LessonController::endRun()
+{
+    if (m_run)
+        m_listener.onRunEnding();
+    m_run.reset();
+    ++m_endedRunCount;
+}
+
+/// Opens a new run. If `play` is set, it advances the run to where the student takes over.
+void LessonController::startRun(const SessionOptions& options, const FastForward& play)
+{
+    m_options = options;
+    m_listener.onRunOpening();
+    const auto endedBefore = m_endedRunCount;
+    auto run = journal::open(options);
+    if (m_endedRunCount != endedBefore)
+        return; // opening processes events, and one of them closed or replaced this lab
+    if (!run)
+        return m_listener.onRunFailed(run.error());
+    m_run = std::move(*run);
+    if (play) {
+        if (const auto played = fastForward(play); !played) {
+            close();
+            return m_listener.onRunFailed(played.error());
+        }
+        m_run->run(0, RunUntil::Nothing);
+    } else if (options.runtime == "simulated") {
+        m_run->run(options.speed, RunUntil::Nothing); // other runtimes are opened with their speed
+    }
+    m_run->setWaitsForReader(m_waitsForReader);
+    m_listener.onRunStarted();
+}
+
+Status LessonController::fastForward(const FastForward& play)
+{
+    m_modeOverride = LabMode::Replaying;
+    auto played = play(*m_run, [this](double progress) { return m_listener.onProgress(progress); });
+    if (!m_listener.onProgress(1) && played)
+        played = fail(ErrorKind::Canceled, "the run was not restored, because you canceled it");
+    m_modeOverride.reset();
+    return played;
+}
+
+void LessonController::solveStep()
+{
+    (void)needsNewRun(); // the previous step may have just ended
+    m_solutionSupervisor.begin();
+}
+
+void LessonController::retryStep()
+{
+    if (!m_run)
+        return;
+    m_solutionSupervisor = {};
+    m_modeOverride = LabMode::Rehearsing;
+    bool shouldContinue = true;
+    const auto beginning = choosePassableStart(*m_run, [&](double progress) {
+        shouldContinue = m_listener.onProgress(progress);
+        return shouldContinue;
+    });
+    m_modeOverride.reset();
+    if (!shouldContinue)
+        return;
+    if (beginning == journal::StepRestartMode::ExactReplay)
+        restartStep(beginning);
+    else if (m_run->runner().currentStep() >= 0 && hasEarlierEdits(*m_run))
+        m_listener.onEditsWouldBeLost();
+    else
+        replayFinishedSteps();
+}
+
+void LessonController::replayFinishedSteps()
+{
+    const bool needsNotice = m_run && m_options.runtime == "simulated" && m_run->runner().currentStep() > 0 &&
+        !m_run->isResuming(); // in real time, steps always restart like this
+    m_solutionSupervisor = {};
+    m_pendingRestart = PendingRestart{.beginning = journal::StepRestartMode::FromSolutions,
+        .notice = needsNotice ? stepsReplayedNotice() : std::string()};
+}
+
+void LessonController::restartStep(journal::StepRestartMode beginning)
+{
+    m_solutionSupervisor = {}; // the student takes over
+    m_pendingRestart = PendingRestart{.beginning = beginning};
+}
+
+void LessonController::skipStep()
+{
+    m_solutionSupervisor = {};
+    if (const auto skipped = m_run ? m_run->skipStep() : Status{}; !skipped)
+        m_listener.onRequestRejected(skipped.error().toString());
+}
+
+void LessonController::setLabPauses(bool on)
+{
+    m_options.labPauses = on;
+    if (m_run)
+        m_run->setLabPauses(on);
+}
+
+void LessonController::setWaitsForReader(bool on)
+{
+    m_waitsForReader = on;
+    if (m_run)
+        m_run->setWaitsForReader(on);
+}
+
+bool LessonController::needsNewRun()
+{
+    if (!m_run) {
+        m_pendingRestart.reset();
+    } else if (!m_pendingRestart) {
+        if (const auto beginning = m_solutionSupervisor.poll(*m_run))
+            m_pendingRestart = PendingRestart{.beginning = *beginning, .error = m_solutionSupervisor.takeError()};
+    }
+    return m_pendingRestart.has_value();
+}
+
+void LessonController::processRequests()
+{
+    while (needsNewRun()) {
+        const auto pending = *std::exchange(m_pendingRestart, std::nullopt);
+        restartRun(pending.beginning);
+        if (!pending.notice.empty())
+            m_listener.onNotice(pending.notice);
+        if (!pending.error.empty())
+            m_listener.onRequestRejected(pending.error);
+    }
+}
+
+void LessonController::restartRun(journal::StepRestartMode beginning)
+{
+    const auto restartPlan = journal::planStepRestart(*m_run, beginning);
+    if (!restartPlan)
+        return m_listener.onRequestRejected(restartPlan.error().toString());
+    const auto options = journal::replayOptions(restartPlan->journal, m_options);
+    m_listener.onStepRestarting();
+    endRun(); // both runs would bind the same addresses
+    if (options.runtime != "simulated")
+        return startRun(options); // the finished steps are replayed visibly
+    startRun(options, [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) {
+        return journal::applyStepRestart(run, *restartPlan, onProgress);
+    });
+}
+
+} // namespace halab::lab

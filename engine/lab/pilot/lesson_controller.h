@@ -1,0 +1,115 @@
+#pragma once
+
+// Controls who drives a lab: the student or the lab itself. Restarting a step needs a new run, so the LessonController
+// owns the run and replaces it. The GUI, `halab run` and the tests send it requests and receive the results through a
+// Listener.
+//
+// Call it on the lab's thread, between events.
+
+#include "lab/journal/step_restart.h"
+#include "lab/pilot/solution_supervisor.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace halab::lab {
+
+class LessonController {
+public:
+    /// Receives the controller's notifications. They are declared in the order in which they occur when a step
+    /// restarts.
+    class Listener {
+    public:
+        virtual ~Listener() = default;
+
+        /// Reports the progress of a rehearsal or replay, from 0 to 1. Return false to cancel.
+        virtual bool onProgress(double /*done*/) { return true; }
+        /// Called instead of restarting if retrying the step would overwrite the student's own files or flags.
+        virtual void onEditsWouldBeLost() { }
+        virtual void onStepRestarting() { }
+        /// Called just before the current run is destroyed.
+        virtual void onRunEnding() { }
+        /// Called before the next run opens. All later events belong to that run.
+        virtual void onRunOpening() { }
+        /// Called when the new run is ready. It is paused if it was replayed to this point.
+        virtual void onRunStarted() { }
+        /// Called if the run could not be opened or replayed. There is no run afterwards.
+        virtual void onRunFailed(const Error& /*error*/) { }
+        /// Called if a request could not be carried out.
+        virtual void onRequestRejected(const std::string& /*why*/) { }
+        /// Called if a request was carried out differently than the student would expect.
+        virtual void onNotice(const std::string& /*text*/) { }
+    };
+
+    /// `listener` must outlive the controller.
+    explicit LessonController(Listener& listener)
+        : m_listener(listener)
+    {
+    }
+
+    LabMode mode() const;
+    /// Returns the current run. Returns nullptr if there is none, or during a replay, when callers must not act on it.
+    journal::JournaledSession* run() const { return m_modeOverride == LabMode::Replaying ? nullptr : m_run.get(); }
+    /// Returns a snapshot of the run, which must exist. Also works during a replay.
+    Snapshot snapshot() const;
+
+    // Each of the following methods ends the previous run.
+
+    void open(const SessionOptions& options);
+    /// Takes over a run that the caller has opened with `options`.
+    void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
+    /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, plays that fork there and continues to `end`.
+    void replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
+        const journal::JournalPosition& end, const SessionOptions& options);
+    /// Opens a simulated lab and runs its solution from the first step to the last.
+    void openSolved(const SessionOptions& options);
+    void close();
+
+    // The following methods only queue a request if it needs a new run; processRequests() carries it out.
+
+    /// Runs the solution until the current step passes, restarting the step if necessary.
+    void solveStep();
+    /// Restarts the current step from a state in which it can be passed, as determined by a rehearsal.
+    void retryStep();
+    /// Restarts the current step after replaying the finished steps with the lab's own solutions.
+    void replayFinishedSteps();
+    void restartStep(journal::StepRestartMode beginning);
+    void skipStep();
+    void setLabPauses(bool on);
+    /// Sets whether the lab pauses before a time-dependent step until it is displayed, in this and later runs.
+    void setWaitsForReader(bool on);
+
+    /// Polls a running solution and returns true if the run must be replaced. It lets a caller release the run before
+    /// processRequests().
+    bool needsNewRun();
+    /// Carries out pending restarts. Call it after each request, and a few times per second.
+    void processRequests();
+
+private:
+    /// Advances a new run to the point where the student takes over.
+    using FastForward = std::function<Status(journal::JournaledSession&, const journal::ReplayProgressCallback&)>;
+
+    /// A pending restart of the step, with the messages to show to the student afterwards.
+    struct PendingRestart {
+        journal::StepRestartMode beginning = journal::StepRestartMode::ExactReplay;
+        std::string notice = {}, error = {};
+    };
+
+    void endRun();
+    void startRun(const SessionOptions& options, const FastForward& play = {});
+    Status fastForward(const FastForward& play);
+    void restartRun(journal::StepRestartMode beginning);
+
+    Listener& m_listener;
+    std::unique_ptr<journal::JournaledSession> m_run;
+    SessionOptions m_options; ///< The options of m_run.
+    std::optional<LabMode> m_modeOverride; ///< Set while a rehearsal or replay is in progress; overrides mode().
+    SolutionSupervisor m_solutionSupervisor;
+    std::optional<PendingRestart> m_pendingRestart;
+    std::uint64_t m_endedRunCount = 0;
+    bool m_waitsForReader = false;
+};
+
+} // namespace halab::lab

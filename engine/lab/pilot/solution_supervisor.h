@@ -1,0 +1,40 @@
+#pragma once
+
+// Runs the current step's solution until the step passes, whatever the student did in it before. If that needs a
+// restart of the step, the LessonController performs it and continues with the new run.
+
+#include "lab/journal/step_restart.h"
+
+#include <optional>
+#include <string>
+
+namespace halab::lab {
+
+class SolutionSupervisor {
+public:
+    /// Requests the solution of the current step. Has no effect while a step is being solved.
+    void begin();
+    bool isBusy() const { return m_state != State::Idle; }
+
+    /// Advances the solution. Returns the state from which the step must restart, or std::nullopt if no restart is
+    /// needed. Call it between events: after begin(), for each new run, and periodically.
+    std::optional<journal::StepRestartMode> poll(journal::JournaledSession& run);
+    /// Returns and clears the reason for giving up, or an empty string. The step is restarted in that case too.
+    std::string takeError();
+
+private:
+    enum class State { Idle, Requested, WaitingToStart, Running };
+
+    void start(journal::JournaledSession& run);
+    /// Returns the next starting state to try. If all have been tried, gives up and stores an error with `reason`.
+    std::optional<journal::StepRestartMode> requestRestart(const std::string& reason);
+    std::string failureReason(journal::JournaledSession& run) const;
+
+    State m_state = State::Idle;
+    int m_step = -1;
+    std::size_t m_restartCount = 0; ///< Restarts of m_step so far.
+    Time m_deadline = zeroTime; ///< The solution counts as failed after this time.
+    std::string m_error;
+};
+
+} // namespace halab::lab

@@ -1,0 +1,193 @@
+#include "lab/recording/recording_summary.h"
+
+#include "host/vocabulary.h"
+#include "lab/recording/recorded_snapshot_builder.h"
+#include "lab/recording/regrader.h"
+#include "lab/words/step_story.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace {
+
+constexpr std::size_t momentsPerStepMax = 30; ///< Further moments are only counted.
+
+/// Diagrams that are closer together than this would show the same state.
+constexpr auto decisiveMomentGapMin = std::chrono::seconds{1};
+
+std::string capitalizeFirst(std::string text)
+{
+    if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
+        text.front() = static_cast<char>(text.front() - 'a' + 'A');
+    return text;
+}
+
+/// The last event in which a check of a step reached a verdict, and that check's title.
+struct LastVerdict {
+    Time at = zeroTime;
+    EventId event = 0;
+    std::string title;
+};
+
+/// The event with which a step started.
+struct StepStartEvent {
+    EventId event = 0;
+    std::size_t step = 0;
+};
+
+/// Distributes the events of a recording over the steps of a RecordingSummary.
+class RecordingSummarizer {
+public:
+    explicit RecordingSummarizer(RecordingSummary& summary)
+        : m_summary(summary)
+        , m_lastVerdicts(summary.steps.size())
+    {
+        if (summary.guide.isCluster)
+            m_stepStarts.push_back({.event = 0, .step = 0});
+    }
+
+    void onEvent(const Event& event)
+    {
+        m_story.onEvent(event);
+        if (event.kind == kind::stepStarted)
+            return onStepStarted(event);
+        if (event.kind != kind::checkChanged || event.fieldText("verdict") == verdictName(ExerciseVerdict::Unknown))
+            return;
+        const auto step = indexOf(event.fieldText("step"));
+        if (step < m_lastVerdicts.size())
+            m_lastVerdicts[step] = {.at = event.at, .event = event.id, .title = event.fieldText("title")};
+    }
+
+    void finish(Time end)
+    {
+        for (const auto& block : m_story.blocks())
+            addMoment(block, end);
+        for (std::size_t i = 0; i < m_summary.steps.size(); ++i) {
+            auto& step = m_summary.steps[i];
+            if (!isZero(step.from) && isZero(step.to))
+                step.to = end;
+            chooseDecisiveMoments(step, m_lastVerdicts[i]);
+        }
+    }
+
+private:
+    /// Adds `block` as a moment to the step in which it began.
+    void addMoment(const StoryBlock& block, Time end)
+    {
+        const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
+        if (next == m_stepStarts.begin())
+            return;
+        auto& step = m_summary.steps[(next - 1)->step];
+        const auto text = storyLine(block, end);
+        const bool isRepeatedReminder =
+            block.isReminder && std::ranges::find(step.moments, text, &NarratedMoment::text) != step.moments.end();
+        if ((step.moments.size() < momentsPerStepMax && !isRepeatedReminder) || block.isCommand)
+            step.moments.push_back(
+                {.at = block.from, .event = block.event, .text = text, .isCommand = block.isCommand});
+        else
+            ++step.omittedMoments;
+    }
+
+    std::size_t indexOf(const std::string& id) const
+    {
+        const auto found =
+            std::ranges::find(m_summary.steps, id, [](const RecordedStepSummary& summary) { return summary.step.id; });
+        return static_cast<std::size_t>(found - m_summary.steps.begin());
+    }
+
+    void onStepStarted(const Event& event)
+    {
+        const auto next = indexOf(event.fieldText("step"));
+        if (next >= m_summary.steps.size())
+            return;
+        if (m_currentStep < m_summary.steps.size())
+            m_summary.steps[m_currentStep].to = event.at;
+        m_currentStep = next;
+        m_stepStarts.push_back({.event = event.id, .step = next});
+        m_summary.steps[next].from = event.at;
+    }
+
+    /// Selects the step's decisive moments: the last command before the verdict, and the verdict itself.
+    static void chooseDecisiveMoments(RecordedStepSummary& step, const LastVerdict& verdict)
+    {
+        const NarratedMoment* command = nullptr; // earlier commands may have been mistakes
+        for (const auto& moment : step.moments) {
+            if (moment.isCommand && (isZero(verdict.at) || moment.at <= verdict.at))
+                command = &moment;
+        }
+        if (command)
+            step.decisiveMoments.push_back(*command);
+        const bool hasTimedVerdict = step.step.kind != "predict" && step.step.kind != "quiz" && !isZero(verdict.at);
+        if (hasTimedVerdict &&
+            (step.decisiveMoments.empty() || verdict.at - step.decisiveMoments.back().at >= decisiveMomentGapMin))
+            step.decisiveMoments.push_back(
+                {.at = verdict.at, .event = verdict.event, .text = capitalizeFirst(verdict.title)});
+    }
+
+    RecordingSummary& m_summary;
+    std::vector<LastVerdict> m_lastVerdicts;
+    std::size_t m_currentStep = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
+    std::vector<StepStartEvent> m_stepStarts; ///< Sorted by event id.
+    StoryBuilder m_story;
+};
+
+} // namespace
+
+Result<RecordingSummary> summarizeRecording(const Recording& recording)
+{
+    RecordingSummary out{.lab = recording.lab, .length = recording.length(), .guide = {}, .steps = {}};
+    if (recording.lab.isCluster) {
+        out.guide.title = recording.lab.title;
+        out.guide.isCluster = true;
+        out.steps.emplace_back().from = recording.lab.startedAt;
+    } else {
+        auto grade = Regrader::create(recording);
+        HALAB_TRY(grade);
+        (*grade)->finish();
+        out.guide = (*grade)->guide();
+        const auto& recordedResult = recording.result;
+        out.matchesRecordedResult = out.guide.score == recordedResult.score &&
+            out.guide.finished == recordedResult.isFinished && out.guide.verdict == recordedResult.verdict;
+        for (const auto& step : out.guide.steps)
+            out.steps.push_back({.step = step, .moments = {}, .decisiveMoments = {}});
+    }
+    RecordingSummarizer summarizer(out);
+    for (const auto& entry : recording.entries) {
+        const auto* recorded = std::get_if<RecordedEvent>(&entry);
+        if (recorded && !recorded->isSecret)
+            summarizer.onEvent(recorded->event);
+    }
+    summarizer.finish(recording.result.at);
+    return out;
+}
+
+Snapshot snapshotAt(const Recording& recording, Time moment)
+{
+    RecordedSnapshotBuilder builder(recording.lab);
+    for (const auto& entry : recording.entries) {
+        const auto* change = std::get_if<ViewChange>(&entry);
+        if (change && change->at > moment && !builder.snapshot().nodes.empty())
+            break;
+        if (change)
+            builder.apply(*change);
+    }
+    auto out = builder.snapshot();
+    out.now = moment;
+    return out;
+}
+
+std::vector<Event> eventsUntil(const Recording& recording, Time moment)
+{
+    std::vector<Event> out;
+    for (const auto& entry : recording.entries) {
+        const auto* recorded = std::get_if<RecordedEvent>(&entry);
+        if (recorded && recorded->event.at > moment)
+            break;
+        if (recorded && !recorded->isSecret)
+            out.push_back(recorded->event);
+    }
+    return out;
+}
+
+} // namespace halab::lab

@@ -1,0 +1,193 @@
+#include "lab/runner/challenge_tracker.h"
+
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "cluster/nodes/faults.h"
+#include "exercise/vocabulary.h"
+#include "host/vocabulary.h"
+#include "lab/checks/judge.h"
+
+#include <algorithm>
+#include <numeric>
+#include <span>
+#include <utility>
+
+namespace halab::lab {
+
+namespace {
+
+constexpr std::size_t recentMovesMax = 6;
+/// If more lines than this lie between the first and the last change, they all count as changed.
+constexpr std::size_t comparedLinesMax = 2000;
+
+using LineSpan = std::span<const std::string>;
+
+/// Returns the lines of `text` without comments, trailing whitespace and empty lines.
+std::vector<std::string> significantLines(const std::string& text)
+{
+    std::vector<std::string> out;
+    for (std::string line : splitAt(text, '\n')) {
+        line.erase(std::min(line.starts_with('#') ? 0 : line.find(" #"), line.size()));
+        line.erase(line.find_last_not_of(" \t\r") + 1);
+        if (!line.empty())
+            out.push_back(std::move(line));
+    }
+    return out;
+}
+
+/// Returns the Levenshtein distance between two sequences of lines.
+std::size_t lineEditDistance(LineSpan left, LineSpan right)
+{
+    while (!left.empty() && !right.empty() && (left.front() == right.front() || left.back() == right.back())) {
+        const std::size_t from = left.front() == right.front() ? 1 : 0;
+        left = left.subspan(from, left.size() - 1);
+        right = right.subspan(from, right.size() - 1);
+    }
+    if (const auto longer = std::max(left.size(), right.size()); longer > comparedLinesMax)
+        return longer;
+    std::vector<std::size_t> row(right.size() + 1);
+    std::iota(row.begin(), row.end(), 0);
+    for (const auto& line : left) {
+        auto diagonal = row[0]++;
+        for (std::size_t i = 0; i < right.size(); ++i)
+            diagonal = std::exchange(
+                row[i + 1], std::min({row[i] + 1, row[i + 1] + 1, diagonal + (line == right[i] ? 0 : 1)}));
+    }
+    return row.back();
+}
+
+/// Counts the changed lines in a node's files and flags. Each flag counts as a line, and their order is ignored.
+int countNodeChanges(const NodeSpec& initial, const NodeSpec& current)
+{
+    auto before = initial.arguments, after = current.arguments;
+    std::ranges::sort(before);
+    std::ranges::sort(after);
+    auto out = static_cast<int>(lineEditDistance(before, after));
+    for (const auto& [path, text] : current.files)
+        if (const auto file = initial.files.find(path); file != initial.files.end())
+            out += countChangedLines(file->second, text);
+    return out;
+}
+
+} // namespace
+
+int countChangedLines(const std::string& before, const std::string& after)
+{
+    return static_cast<int>(lineEditDistance(significantLines(before), significantLines(after)));
+}
+
+ChallengeTracker::ChallengeTracker(const Exercise& exercise)
+    : m_exercise(&exercise)
+    , m_rules(&*exercise.steps.front().challenge)
+{
+}
+
+void ChallengeTracker::onEvent(const Event& event)
+{
+    const auto isFromOutside = [&] {
+        const auto from = event.fieldText("from");
+        return !from.empty() && !m_exercise->node(from);
+    };
+    if (event.kind == kind::move)
+        noteCommand(commandFromFaultEvent(event));
+    else if (event.kind == kind::alertReceived && isFromOutside())
+        lose(I18n::tr("An alert that is sent by hand does not count in a challenge."));
+    else if (event.kind == kind::notificationReceived && isFromOutside())
+        lose(I18n::tr("A notification that is sent by hand does not count in a challenge."));
+    else if (event.kind == kind::silenceCreated || event.kind == kind::silenceUpdated ||
+        (event.kind == kind::silenceExpired && event.fieldText("by") == "api"))
+        noteSilence(event);
+}
+
+/// Counts one move per click: an edit is counted with its reload or restart, and both directions of a link count once.
+void ChallengeTracker::noteCommand(const LabCommand& command)
+{
+    const auto* fault = faultNamed(command.fault);
+    if (!fault)
+        return;
+    const bool isReverseDirection = fault->target == FaultDefinition::Target::Link &&
+        m_lastCommand.fault == command.fault && m_lastCommand.node == command.otherNode &&
+        m_lastCommand.otherNode == command.node;
+    m_lastCommand = isReverseDirection ? LabCommand{} : command;
+    m_isEdited = m_isEdited || changesConfiguration(command);
+    const auto target =
+        command.machineOrZone + command.node + (command.otherNode.empty() ? "" : " – " + command.otherNode);
+    const auto isTargeted = [&](const std::string& name) {
+        const auto* node = m_exercise->node(name);
+        const auto* machine = m_exercise->site.machine(node->machine);
+        return name == command.node || name == command.otherNode ||
+            (machine && fault->targetsMachineOrZone() &&
+                command.machineOrZone ==
+                    (fault->target == FaultDefinition::Target::Zone ? machine->zone : machine->name));
+    };
+    addMove(command.fault, I18n::tr(fault->label.data()) + " (" + target + ")",
+        !isReverseDirection && !changesConfiguration(command), std::ranges::any_of(m_rules->spared, isTargeted));
+}
+
+/// Counts a silence as a move. The event does not name its actor, so silences from the step's button are recognized by
+/// their comment.
+void ChallengeTracker::noteSilence(const Event& event)
+{
+    const auto createsThisSilence = [&](const Action& action) {
+        return action.kind == Action::Kind::SilenceCreate && !action.comment.empty() &&
+            action.comment == event.fieldText("comment") && event.fieldText("created_by") == "lab";
+    };
+    if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->steps.front().play, createsThisSilence))
+        return;
+    addMove(Challenge::silence, formatText(I18n::tr("Silence (%1)", "a move"), {event.node}), true,
+        containsValue(m_rules->spared, event.node));
+}
+
+void ChallengeTracker::addMove(
+    const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode)
+{
+    if (hitsProtectedNode || (!m_rules->only.empty() && !containsValue(m_rules->only, moveKind)))
+        lose(formatText(I18n::tr("“%1” is against the rules of this challenge."), {name}));
+    if (!counts)
+        return;
+    ++m_actionCount;
+    m_recentMoves.push_back(name);
+    if (m_recentMoves.size() > recentMovesMax) {
+        m_recentMoves.erase(m_recentMoves.begin());
+        m_recentMoves.front() = "…";
+    }
+}
+
+void ChallengeTracker::evaluate(EventId since, Evidence& evidence)
+{
+    if (m_initialNodes.empty())
+        m_initialNodes = m_exercise->nodes;
+    if (std::exchange(m_isEdited, false) && m_rules->countsLines) {
+        m_changedLineCount = 0;
+        for (const auto& initial : m_initialNodes)
+            m_changedLineCount += countNodeChanges(initial, *m_exercise->node(initial.name));
+    }
+    if (m_rules->most > 0 && moveCount() > m_rules->most)
+        lose(formatText(
+            I18n::tr("That was too much: the limit of this challenge is %1."), {std::to_string(m_rules->most)}));
+    for (const auto& [when, message] : m_rules->lost) {
+        if (since == 0 || !m_lossReason.empty())
+            return;
+        if (const auto found = when->evaluate({.since = since, .notBefore = zeroTime}, evidence);
+            found.truth == Truth::True)
+            lose(fillText(message, found.templateValues, evidence));
+    }
+}
+
+void ChallengeTracker::lose(std::string reason)
+{
+    if (m_lossReason.empty())
+        m_lossReason = std::move(reason);
+}
+
+MovesView ChallengeTracker::view() const
+{
+    const auto text = m_rules->countsLines ? I18n::tr("Changed lines: %1. Fewest known: %2.")
+                                           : I18n::tr("Actions: %1. Fewest known: %2.");
+    return {.count = moveCount(),
+        .text = formatText(text, {std::to_string(moveCount()), std::to_string(m_rules->fewest)}),
+        .names = m_rules->countsLines ? std::string() : joined(m_recentMoves)};
+}
+
+} // namespace halab::lab

@@ -1,0 +1,115 @@
+#include "lab/runner/expected_commands.h"
+
+#include "cluster/nodes/faults.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+#include <vector>
+
+namespace halab::lab {
+
+namespace {
+
+const Event* findCommandEvent(EventId id, const Evidence& evidence)
+{
+    std::set<std::string_view> kinds{kind::fault, kind::silenceCreated, kind::answerGiven};
+    for (const FaultDefinition& fault : faults())
+        kinds.insert(fault.eventKinds.begin(), fault.eventKinds.end());
+    for (const auto kind : kinds) {
+        if (const auto* event =
+                evidence.events().first(kind, id, [&](const Event& candidate) { return candidate.id == id; }))
+            return event;
+    }
+    return nullptr;
+}
+
+/// Returns true if the node of `event` went down or came up with the machine or zone `targetName`.
+bool isOnMachineOrZone(
+    const Event& event, const FaultDefinition& fault, const std::string& targetName, const Evidence& evidence)
+{
+    const auto* machine = evidence.exercise().site.machine(event.fieldText("place"));
+    return machine && (fault.target == FaultDefinition::Target::Zone ? machine->zone : machine->name) == targetName;
+}
+
+bool matchesLinkCommand(const Event& event, const LabCommand& command, const Evidence& evidence)
+{
+    const auto matchesEnds = [&](const char* from, const char* to) {
+        return wasNamed(event.fieldText(from), command.node, event, evidence) &&
+            wasNamed(event.fieldText(to), command.otherNode, event, evidence);
+    };
+    const bool restoresLink = event.fieldText("state") == "healthy";
+    return (command.fault == "link" || restoresLink == (command.fault == "heal")) &&
+        (matchesEnds("from", "to") || matchesEnds("to", "from"));
+}
+
+bool actionProducesEvent(const Action& action, const Event& event, const Evidence& evidence)
+{
+    if (action.kind == Action::Kind::Answer)
+        return event.kind == kind::answerGiven && event.fieldText("id") == action.id;
+    if (action.kind == Action::Kind::SilenceCreate)
+        return event.kind == kind::silenceCreated;
+    const auto* fault = action.kind == Action::Kind::Fault ? faultNamed(action.command.fault) : nullptr;
+    if (fault && event.kind == kind::fault) {
+        const auto performed = commandFromFaultEvent(event);
+        return performed.fault == fault->keyword &&
+            (fault->targetsMachineOrZone() ? performed.machineOrZone == action.command.machineOrZone
+                                           : wasNamed(performed.node, action.command.node, event, evidence));
+    }
+    if (!fault || std::ranges::find(fault->eventKinds, event.kind) == fault->eventKinds.end())
+        return false;
+    if (fault->targetsMachineOrZone())
+        return isOnMachineOrZone(event, *fault, action.command.machineOrZone, evidence);
+    if (event.kind == kind::linkChanged)
+        return matchesLinkCommand(event, action.command, evidence);
+    return wasNamed(event.node, action.command.node, event, evidence) &&
+        (event.kind != kind::configChanged || event.fieldText("file") == action.command.file);
+}
+
+} // namespace
+
+bool isInSolution(const Step& step, EventId command, const Evidence& evidence)
+{
+    const auto* event = findCommandEvent(command, evidence);
+    return event && std::ranges::any_of(step.solve, [&](const Action& action) {
+        return actionProducesEvent(action, *event, evidence);
+    });
+}
+
+bool isAcceptedByStep(const Step& step, const Event& command, const Evidence& evidence)
+{
+    const auto isExpected = [&](const Event& event) {
+        const auto producesEvent = [&](const Action& action) { return actionProducesEvent(action, event, evidence); };
+        return std::ranges::any_of(step.solve, producesEvent) || std::ranges::any_of(step.play, producesEvent) ||
+            (step.anchor && fits(event, *step.anchor, evidence));
+    };
+    if (command.kind != kind::nodeStopped && command.kind != kind::nodeKilled)
+        return isExpected(command);
+    auto equivalent = command;
+    equivalent.kind = command.kind == kind::nodeStopped ? kind::nodeKilled : kind::nodeStopped;
+    return isExpected(command) || isExpected(equivalent);
+}
+
+bool undoesCommand(const Event& event, const Event& earlier)
+{
+    static const std::map<std::string_view, std::vector<std::string_view>> endedBy{
+        {kind::nodeStopping, {kind::nodeStarted}}, {kind::nodeStopped, {kind::nodeStarted}},
+        {kind::nodeKilled, {kind::nodeStarted}}, {kind::nodeFailed, {kind::nodeStarted}},
+        {kind::flagsChanged, {kind::nodeStarted}}, {kind::nodePaused, {kind::nodeResumed, kind::nodeKilled}},
+        {kind::nodeStarted, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused, kind::nodeFailed}},
+        {kind::nodeResumed, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused}}};
+    const auto hasSameField = [&](const char* field) { return event.fieldText(field) == earlier.fieldText(field); };
+    if (event.kind == kind::linkChanged)
+        return earlier.kind == event.kind && hasSameField("from") && hasSameField("to") && !hasSameField("state");
+    if (event.kind == kind::fault)
+        return undoes(event, earlier);
+    if (event.kind == kind::silenceExpired)
+        return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) && hasSameField("id");
+    const auto ends = endedBy.find(earlier.kind);
+    return ends != endedBy.end() && event.node == earlier.node &&
+        std::ranges::find(ends->second, event.kind) != ends->second.end();
+}
+
+} // namespace halab::lab

@@ -1,0 +1,63 @@
+#pragma once
+
+// Parses the logs of running Alertmanagers incrementally. It produces events for the topology view and the timeline,
+// and a history from which each notification can be explained (explain/story.h).
+
+#include "explain/cluster_history.h"
+#include "explain/log_events.h"
+#include "explain/origin.h"
+#include "explain/saved_lines.h"
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::running {
+
+class LogCollector {
+public:
+    /// Returns the name of the Alertmanager that wrote a line, given the line's origin metadata and the name of its
+    /// log.
+    using OwnerResolver = std::function<std::string(const explain::LogOrigin& origin, const std::string& logName)>;
+
+    static constexpr std::size_t historyEventsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
+    /// Limit on the raw log lines that are buffered between two calls of takeEvents().
+    static constexpr std::size_t pendingLinesMax = 2'000;
+    /// A longer incomplete line is discarded, because it is not from an Alertmanager.
+    static constexpr std::size_t lineBytesMax = 256 * 1024;
+
+    LogCollector(OwnerResolver resolveOwner, explain::LogEventConverter::Lookups lookups);
+
+    /// Appends a chunk of the log `logName`. A line may be split across chunks.
+    void add(const std::string& logName, std::string_view chunk);
+    /// Returns the events since the last call, sorted by time.
+    std::vector<Event> takeEvents();
+
+    /// Returns all retained history, as input for explain::explain().
+    explain::ClusterHistory history() const;
+    /// Returns whether this Alertmanager logs at debug level, so that its log reports every notification.
+    bool hasDebugLog(const std::string& member) const;
+    bool isEmpty() const { return m_members.empty(); }
+
+private:
+    void addLine(const std::string& logName, std::string_view line);
+    void addLogLineEvent(const std::string& member, const explain::SavedLine& saved);
+
+    OwnerResolver m_resolveOwner;
+    explain::LogEventConverter m_eventConverter;
+    std::map<std::string, std::string> m_partialLines; ///< The incomplete last line of each log, keyed by log name.
+    /// The last "==> file <==" header that `tail` printed in each log, keyed by log name.
+    std::map<std::string, std::string> m_tailHeaders;
+    std::map<std::string, explain::HistoryMember> m_members;
+    /// In order of arrival. `source.line` holds the sequence number.
+    std::deque<explain::HistoryEvent> m_historyEvents;
+    std::deque<Event> m_pendingLines; ///< Raw log lines that takeEvents() has not returned yet.
+    /// The sequence numbers of the newest history event, and of the newest one that takeEvents() has processed.
+    int m_lastSequence = 0, m_lastTakenSequence = 0;
+};
+
+} // namespace halab::running
