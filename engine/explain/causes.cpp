@@ -21,30 +21,30 @@ struct RepeatCause {
 
 /// The causes to test, in order, if both notifications belong to one group history.
 constexpr std::array sameGroupCauses{
-    RepeatCause{"servers-disagree", rulings::checkServersDisagree},
-    RepeatCause{"ran-out", rulings::checkAlertExpired},
-    RepeatCause{"resolved-missed", rulings::checkResolvedMissed},
-    RepeatCause{"overtaken", rulings::checkOvertaken},
-    RepeatCause{"news", rulings::checkContentChanged},
-    RepeatCause{"reminder", rulings::checkReminder},
-    RepeatCause{"two-alerts", rulings::checkLabelsDiffer},
-    RepeatCause{"two-routes", rulings::checkTwoRoutes},
-    RepeatCause{"unconfirmed", rulings::checkUnconfirmed},
-    RepeatCause{"forgotten", rulings::checkNflogLost},
-    RepeatCause{"not-connected", rulings::checkNotConnected},
-    RepeatCause{"udp-blocked", rulings::checkUdpBlocked},
-    RepeatCause{"gossip-lost", rulings::checkGossipLost},
-    RepeatCause{"short-turn", rulings::checkPeerWaitTooShort},
-    RepeatCause{"slept", rulings::checkSenderPaused},
+    RepeatCause{"servers-disagree", diagnoses::checkServersDisagree},
+    RepeatCause{"ran-out", diagnoses::checkAlertExpired},
+    RepeatCause{"resolved-missed", diagnoses::checkResolvedMissed},
+    RepeatCause{"overtaken", diagnoses::checkOvertaken},
+    RepeatCause{"news", diagnoses::checkContentChanged},
+    RepeatCause{"reminder", diagnoses::checkReminder},
+    RepeatCause{"two-alerts", diagnoses::checkLabelsDiffer},
+    RepeatCause{"two-routes", diagnoses::checkTwoRoutes},
+    RepeatCause{"unconfirmed", diagnoses::checkUnconfirmed},
+    RepeatCause{"forgotten", diagnoses::checkNflogLost},
+    RepeatCause{"not-connected", diagnoses::checkNotConnected},
+    RepeatCause{"udp-blocked", diagnoses::checkUdpBlocked},
+    RepeatCause{"gossip-lost", diagnoses::checkGossipLost},
+    RepeatCause{"short-turn", diagnoses::checkPeerWaitTooShort},
+    RepeatCause{"slept", diagnoses::checkSenderPaused},
 };
 
 constexpr std::array crossGroupCauses{
-    RepeatCause{"new-receiver", rulings::checkNewReceiver},
-    RepeatCause{"two-integrations", rulings::checkTwoIntegrations},
-    RepeatCause{"two-configurations", rulings::checkConfigsDiffer},
-    RepeatCause{"regrouped", rulings::checkRegrouped},
-    RepeatCause{"two-alerts", rulings::checkLabelsDiffer},
-    RepeatCause{"two-routes", rulings::checkTwoRoutes},
+    RepeatCause{"new-receiver", diagnoses::checkNewReceiver},
+    RepeatCause{"two-integrations", diagnoses::checkTwoIntegrations},
+    RepeatCause{"two-configurations", diagnoses::checkConfigsDiffer},
+    RepeatCause{"regrouped", diagnoses::checkRegrouped},
+    RepeatCause{"two-alerts", diagnoses::checkLabelsDiffer},
+    RepeatCause{"two-routes", diagnoses::checkTwoRoutes},
 };
 
 std::span<const RepeatCause> candidateCauses(const RepeatedNotification& repeat)
@@ -58,7 +58,7 @@ std::span<const RepeatCause> candidateCauses(const RepeatedNotification& repeat)
 Diagnosis unknownCauseInTrace(const RepeatedNotification& repeat)
 {
     return {.summary = formatText(I18n::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
-                {rulings::notificationSubject(repeat), repeat.current.member,
+                {diagnoses::notificationSubject(repeat), repeat.current.member,
                     formatHumanDuration(repeat.current.deliveryTime() - repeat.previous.deliveryTime()),
                     repeat.previous.member}),
         .details = I18n::tr("None of the causes that it knows fits the events below.")};
@@ -92,18 +92,18 @@ std::string formatMembersWithoutDebugLog(const ClusterHistory& clusterHistory)
     return out;
 }
 
-std::string rulings::notificationSubject(const RepeatedNotification& repeat)
+std::string diagnoses::notificationSubject(const RepeatedNotification& repeat)
 {
     return formatText(I18n::tr("The %1 notification"), {formatOrdinal(repeat.number)});
 }
 
-std::string rulings::networkAdvice()
+std::string diagnoses::networkAdvice()
 {
     return I18n::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for "
                     "UDP and TCP.");
 }
 
-std::string rulings::expectDuplicatesAdvice()
+std::string diagnoses::expectDuplicatesAdvice()
 {
     return I18n::tr("No setting rules this out. A receiver should expect duplicates: they have the same groupKey.");
 }

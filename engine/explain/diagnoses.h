@@ -4,7 +4,7 @@
 
 #include "explain/causes.h"
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 // Causes in the alerts that members received (diagnoses_alerts.cpp) and in their timing (diagnoses_outdated.cpp).
 /// Checks whether one Prometheus reported the alert as resolved while another reported it as firing.
@@ -53,4 +53,4 @@ std::string expectDuplicatesAdvice();
 /// Returns the subject of a sentence about the repeat, e.g. "The second notification".
 std::string notificationSubject(const RepeatedNotification& repeat);
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

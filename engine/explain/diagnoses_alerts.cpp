@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -155,4 +155,4 @@ Diagnosis checkAlertExpired(const RepeatedNotification& repeat)
     return ruledOut();
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -179,4 +179,4 @@ Diagnosis checkNotConnected(const RepeatedNotification& repeat)
                        "for TCP and UDP.")};
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

@@ -15,7 +15,7 @@
 #include <chrono>
 #include <iterator>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -136,4 +136,4 @@ Diagnosis checkReminder(const RepeatedNotification& repeat)
         : inconclusive(I18n::tr("whether repeat_interval had passed"));
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

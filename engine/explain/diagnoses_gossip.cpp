@@ -9,7 +9,7 @@
 #include <chrono>
 #include <optional>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -131,4 +131,4 @@ Diagnosis checkGossipLost(const RepeatedNotification& repeat)
     return out;
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -189,4 +189,4 @@ Diagnosis checkTwoRoutes(const RepeatedNotification& repeat)
                            "or make the matchers of one route stricter.")};
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

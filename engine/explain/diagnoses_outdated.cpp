@@ -12,7 +12,7 @@
 #include <chrono>
 #include <iterator>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -205,4 +205,4 @@ Diagnosis checkOvertaken(const RepeatedNotification& repeat)
     return out;
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <chrono>
 
-namespace halab::explain::rulings {
+namespace halab::explain::diagnoses {
 
 namespace {
 
@@ -183,4 +183,4 @@ Diagnosis checkSenderPaused(const RepeatedNotification& repeat)
                 {first.member})};
 }
 
-} // namespace halab::explain::rulings
+} // namespace halab::explain::diagnoses

@@ -8,7 +8,7 @@
 
 namespace halab::explain {
 
-namespace matters_detail {
+namespace {
 
 /// Notifications of different groups count as duplicates only within this time.
 constexpr Duration duplicateWindow = std::chrono::minutes{5};
@@ -31,7 +31,7 @@ bool haveConflictingLabels(const ParsedGroupKey& first, const ParsedGroupKey& se
     });
 }
 
-} // namespace matters_detail
+} // namespace
 
 RelatedGroups::RelatedGroups(const std::vector<GroupHistory>& histories)
     : m_histories(histories)
@@ -49,7 +49,6 @@ RelatedGroups::RelatedGroups(const std::vector<GroupHistory>& histories)
 /// A notification and its duplicates form a round, to which each history contributes at most one notification.
 void RelatedGroups::linkDuplicates(const std::vector<NotificationRef>& arrivals)
 {
-    using namespace matters_detail;
     std::vector<std::size_t> rounds(arrivals.size()); // for each notification, the first index of its round
     std::set<std::pair<std::size_t, const GroupHistory*>> contributions;
     for (std::size_t i = 0; i < arrivals.size(); ++i) {
@@ -79,7 +78,6 @@ void RelatedGroups::linkDuplicates(const std::vector<NotificationRef>& arrivals)
 
 bool RelatedGroups::isDuplicateOf(const NotificationRef& current, const NotificationRef& previous) const
 {
-    using namespace matters_detail;
     const auto& target = current.history->target;
     const auto& earlier = previous.history->target;
     if (current.notification->isAllResolved != previous.notification->isAllResolved)
@@ -106,7 +104,7 @@ bool RelatedGroups::shareRouteAndAlertName(const NotificationRef& first, const N
 {
     return first.history->target.integration == second.history->target.integration &&
         m_keys[indexOf(first.history)].route == m_keys[indexOf(second.history)].route &&
-        matters_detail::shareAlertBy(
+        shareAlertBy(
             *first.notification, *second.notification, [](const AlertRef& alert) -> auto& { return alert.name; });
 }
 

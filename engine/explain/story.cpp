@@ -63,7 +63,7 @@ std::optional<NotificationExplanation> explainNotification(
         out = explainPair(analysis, *original, current, index);
     if (out && out->cause != "news")
         return out;
-    if (auto copies = rulings::checkAlertCopies(analysis.receivedAlerts, *current.notification);
+    if (auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, *current.notification);
         copies.applies == Certainty::Yes)
         return NotificationExplanation{.cause = "two-alerts",
             .notificationIndex = index,

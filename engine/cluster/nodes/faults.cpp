@@ -15,7 +15,7 @@
 
 namespace halab::lab {
 
-namespace faults_detail {
+namespace {
 
 using Target = FaultDefinition::Target;
 using Icon = FaultDefinition::Icon;
@@ -528,9 +528,9 @@ Error invalidParameterError(const FaultDefinition& fault)
     return {.kind = ErrorKind::InvalidInput, .message = std::move(text), .file = {}};
 }
 
-} // namespace faults_detail
+} // namespace
 
-std::span<const FaultDefinition> faults() { return faults_detail::faultTable; }
+std::span<const FaultDefinition> faults() { return faultTable; }
 
 const FaultDefinition* faultNamed(std::string_view keyword)
 {
@@ -554,7 +554,7 @@ bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabComma
             (fault.requiredNodeKind && fault.requiredNodeKind != node->kind))
             return false;
         const auto machine = std::ranges::find(lab.site.machines, node->machine, &MachineView::name);
-        if (machine != lab.site.machines.end() && machine->isOff && faults_detail::startsNodes(fault))
+        if (machine != lab.site.machines.end() && machine->isOff && startsNodes(fault))
             return false;
     }
     return fault.wouldHaveEffect == nullptr || fault.wouldHaveEffect(lab, command);
@@ -575,7 +575,7 @@ Status validateFaultParameter(const FaultDefinition& fault, const LabCommand& co
     const double value = fault.parameter.isDuration ? seconds(command.duration) : command.number;
     if (fault.parameter.key.empty() || (value >= fault.parameter.min && value <= fault.parameter.max))
         return {};
-    return tl::unexpected(faults_detail::invalidParameterError(fault));
+    return tl::unexpected(invalidParameterError(fault));
 }
 
 Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, LabCommand& command)
@@ -583,12 +583,12 @@ Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, 
     if (fault.parameter.isDuration) {
         const auto duration = parseGoDuration(text);
         if (!duration)
-            return tl::unexpected(faults_detail::invalidParameterError(fault));
+            return tl::unexpected(invalidParameterError(fault));
         command.duration = *duration;
     } else {
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), command.number);
         if (error != std::errc{} || end != text.data() + text.size())
-            return tl::unexpected(faults_detail::invalidParameterError(fault));
+            return tl::unexpected(invalidParameterError(fault));
     }
     return validateFaultParameter(fault, command);
 }
