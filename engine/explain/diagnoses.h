@@ -29,8 +29,9 @@ Diagnosis checkConfigsDiffer(const RepeatedNotification& repeat);
 Diagnosis checkRegrouped(const RepeatedNotification& repeat);
 Diagnosis checkLabelsDiffer(const RepeatedNotification& repeat);
 Diagnosis checkTwoRoutes(const RepeatedNotification& repeat);
-/// Checks whether one notification holds an alert twice, because two Prometheus servers label it differently.
-Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const SentNotification& notification);
+/// Checks whether these notifications of one group report an alert twice, because two Prometheus servers label it
+/// differently.
+Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::vector<NotificationRef>& notifications);
 
 // Causes in the cluster (diagnoses_cluster.cpp, diagnoses_gossip.cpp, diagnoses_peer_wait.cpp).
 /// Checks whether the previous notification arrived without its sender getting a confirmation.

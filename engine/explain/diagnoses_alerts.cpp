@@ -126,8 +126,9 @@ Diagnosis checkAlertExpired(const RepeatedNotification& repeat)
     for (const auto& change : findStateChanges(repeat, false)) {
         const auto& last = change.updateBeforeResolved;
         const auto sender = last.peer.empty() ? std::string("Prometheus") : last.peer;
-        const bool wasRenewed =
-            change.latestUpdate.at > last.at && repeat.current.at - repeat.previous.at <= flushRoundMax;
+        // A trace names the sender of every update. In logs, an alert that returns much later may be a new incident.
+        const bool wasRenewed = change.latestUpdate.at > last.at &&
+            (!last.peer.empty() || repeat.current.at - repeat.previous.at <= flushRoundMax);
         if (!isFiringUpdate(last) || (change.alert.isFiring && !wasRenewed) || mayHaveEnded(repeat, change))
             continue;
         Diagnosis out{.applies = Certainty::Yes,

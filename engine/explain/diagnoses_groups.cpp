@@ -138,25 +138,28 @@ Diagnosis checkLabelsDiffer(const RepeatedNotification& repeat)
         .isExpected = !std::ranges::all_of(differing, isReplicaLabel)};
 }
 
-Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const SentNotification& notification)
+Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::vector<NotificationRef>& notifications)
 {
-    if (notification.flush == nullptr || notification.alerts.size() < 2)
-        return ruledOut();
+    std::vector<std::pair<const HistoryEvent*, AlertRef>> flushedAlerts;
+    for (const auto& [history, notification] : notifications)
+        for (const AlertRef& alert : notification->alerts)
+            if (notification->flush != nullptr && alert.isFiring)
+                flushedAlerts.emplace_back(notification->flush, alert);
     const auto labelsOf = [](const HistoryEvent* update) { return parseGroupKey(":" + update->text); };
     std::map<std::string, const HistoryEvent*> firstUpdates; // By alert name, job and instance.
-    for (const AlertRef& alert : notification.alerts) {
-        const auto received = receivedAlerts.updatesBefore(*notification.flush, alert);
+    for (const auto& [flush, alert] : flushedAlerts) {
+        const auto received = receivedAlerts.updatesBefore(*flush, alert);
         const auto hasSameSender = [&](const HistoryEvent* update) {
             return !update->peer.empty() && update->peer == received.front()->peer;
         };
-        if (!alert.isFiring || received.empty() || !std::ranges::all_of(received, hasSameSender))
+        if (received.empty() || !std::ranges::all_of(received, hasSameSender))
             continue;
         const HistoryEvent* update = received.front();
         auto labels = labelsOf(update).values;
         const HistoryEvent* other =
             firstUpdates.try_emplace(alert.name + "\n" + labels["job"] + "\n" + labels["instance"], update)
                 .first->second;
-        if (other->peer == update->peer)
+        if (other->peer == update->peer || other->text == update->text)
             continue;
         const auto names = joined(differingLabels(labelsOf(other), labelsOf(update)));
         return {.applies = Certainty::Yes,
@@ -164,7 +167,7 @@ Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const SentN
                 I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
                          "alerts, which begin and end separately."),
                 {std::min(other->peer, update->peer), std::max(other->peer, update->peer), names}),
-            .details = I18n::tr("Both are in the same group, so one notification lists the alert twice."),
+            .details = I18n::tr("Both are in the same group, so its notifications report the alert twice."),
             .advice = labelDropAdvice(names),
             .events = {other, update}};
     }

@@ -61,13 +61,13 @@ std::optional<NotificationExplanation> explainNotification(
     const auto* original = analysis.relatedGroups.findOriginal(*current.notification);
     if (original != nullptr && (!out || out->diagnosis.isExpected))
         out = explainPair(analysis, *original, current, index);
-    if (out && out->cause != "news")
+    if (out && (out->cause != "news" || !std::ranges::all_of(current.notification->alerts, &AlertRef::isFiring)))
         return out;
-    if (auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, *current.notification);
-        copies.applies == Certainty::Yes)
+    const auto compared = out ? out->notifications : std::vector{current};
+    if (auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, compared); copies.applies == Certainty::Yes)
         return NotificationExplanation{.cause = "two-alerts",
             .notificationIndex = index,
-            .notifications = out ? out->notifications : std::vector{current},
+            .notifications = compared,
             .diagnosis = std::move(copies)};
     return out;
 }

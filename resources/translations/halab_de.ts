@@ -5430,10 +5430,6 @@
         <translation>Für Alertmanager sind Alarme mit verschiedenen Labels verschiedene Alarme, und group_by legt sie in verschiedene Gruppen.</translation>
     </message>
     <message>
-        <source>Both are in the same group, so one notification lists the alert twice.</source>
-        <translation>Beide sind in derselben Gruppe, daher nennt eine Benachrichtigung den Alarm zweimal.</translation>
-    </message>
-    <message>
         <source>Both came through the same route, %1</source>
         <translation>Beide kamen über dieselbe Route, %1</translation>
     </message>
@@ -8615,6 +8611,10 @@
     <message>
         <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
         <translation>Der Lauf weicht von dem im Link ab (Trace %1). Der Link stammt aus einer anderen Version der Übung oder von HA Lab.</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so its notifications report the alert twice.</source>
+        <translation>Beide sind in derselben Gruppe, daher melden deren Benachrichtigungen den Alarm zweimal.</translation>
     </message>
 </context>
 <context>

@@ -5430,10 +5430,6 @@
         <translation>Pour Alertmanager, des alertes aux labels différents sont des alertes différentes, et group_by les met dans des groupes différents.</translation>
     </message>
     <message>
-        <source>Both are in the same group, so one notification lists the alert twice.</source>
-        <translation>Les deux sont dans le même groupe, donc une notification cite l’alerte deux fois.</translation>
-    </message>
-    <message>
         <source>Both came through the same route, %1</source>
         <translation>Les deux sont passées par la même route, %1</translation>
     </message>
@@ -8615,6 +8611,10 @@
     <message>
         <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
         <translation>L&apos;exécution diffère de celle du lien (trace %1). Il a été créé avec une autre version de l&apos;exercice ou de HA Lab.</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so its notifications report the alert twice.</source>
+        <translation>Les deux sont dans le même groupe, donc ses notifications signalent l’alerte deux fois.</translation>
     </message>
 </context>
 <context>

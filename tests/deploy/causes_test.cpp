@@ -223,6 +223,19 @@ void verifyExplanationMatchesFinding(
     QVERIFY2(finding.headline.ends_with(counted), (finding.headline + counted).c_str());
 }
 
+/// Drills `texts` for duplicates under `failures`, and returns the first cause. An unnoticed failure lasts 20 minutes.
+std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<drill::DrillFailure>& failures)
+{
+    drill::DrillOptions options{
+        .simultaneousFailures = 0, .promises = {DrillPromise::Once, DrillPromise::Noticed}, .cores = 1};
+    if (!failures.empty())
+        options.explicitFailures = {failures};
+    deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(), options);
+    while (!drill.advance()) { }
+    const auto result = drill.result();
+    return result.causes.empty() ? result.report.headline : result.causes.front().keyword;
+}
+
 } // namespace causes_test
 
 class CausesTest : public QObject {
@@ -271,6 +284,23 @@ private Q_SLOTS:
         drill.finish();
         const auto cause = drill.result().causes.at(0);
         QVERIFY2(cause.repair && !cause.repair->isEffective, causes_test::formatCause(cause).c_str());
+    }
+
+    void diagnosesReplicaLabelAcrossTwoAlertmanagers()
+    {
+        auto texts = causes_test::pairTexts();
+        for (const std::string side : {"east", "west"}) {
+            replaceAll(texts[side + "/prometheus.yml"], "regex: side", "regex: other");
+            replaceAll(texts[side + "/prometheus.yml"], "horn-east:9093, horn-west:9093", "horn-" + side + ":9093");
+        }
+        QCOMPARE(causes_test::causeOfDuplicate(texts, {}), std::string("labels-differ"));
+    }
+
+    void diagnosesAlertThatExpiredDuringAnOutage()
+    {
+        auto texts = causes_test::pairTexts();
+        replaceAll(texts["west/prometheus.yml"], "- mill.yml\n", "");
+        QCOMPARE(causes_test::causeOfDuplicate(texts, {causes_test::killFailure("eye-east")}), std::string("ran-out"));
     }
 
     void diagnosesHeartbeatOutlivingBothServers()
