@@ -1,5 +1,6 @@
 // Tests that YamlEditor preserves the rest of a user's file, in any YAML style.
 
+#include "base/edit/text_edit.h"
 #include "deploy/yaml_editor.h"
 #include "support/registry.h"
 
@@ -50,6 +51,22 @@ private Q_SLOTS:
         auto file = openEditor(before);
         QVERIFY(file.addMembers({"global"}, "# why\nlabels:\n  k: v\nlist:\n- x\n", {"so"}));
         QCOMPARE(editedText(file), after);
+    }
+
+    void editsItemsAroundOutdentedComments()
+    {
+        auto file =
+            openEditor("jobs:\n- name: a\n# kept\n  old:\n  - 1\n# removed\n  - 2\n  # next\n  last: x\n- name: b\n");
+        QVERIFY(file.editItems({"jobs"}, [](YamlEditor& job) { return job.removeMember({"old"}); }));
+        QCOMPARE(editedText(file), std::string("jobs:\n- name: a\n  # kept\n  # next\n  last: x\n- name: b\n"));
+    }
+
+    void repairsLineWithNonAsciiCharacters()
+    {
+        const edit::FileTexts texts{{"a.yml", "{größe: 1, wait: 2s}\n"}};
+        const auto repair = edit::SourceFiles(texts).replace({.file = "a.yml", .line = 1, .column = 12}, "2s", "15s");
+        QVERIFY(repair);
+        QCOMPARE(edit::withEdits(texts, {*repair})->at("a.yml"), std::string("{größe: 1, wait: 15s}\n"));
     }
 
     void appendsListItem_data()

@@ -298,11 +298,15 @@ Status YamlEditor::removeMember(const YamlPath& member)
     if (isPathInFlow(member) || indentOf(m_lines[key.line].text) != key.byte)
         return fail(ErrorKind::Unsupported, m_file + ": “" + member.back() + "” does not begin its line");
     const auto first = m_lines.begin() + static_cast<std::ptrdiff_t>(key.line);
-    m_lines.erase(first, std::find_if(first + 1, m_lines.end(), [&](const AnnotatedLine& line) {
-        const auto indent = indentOf(line.text);
-        return !line.text.empty() &&
-            (indent < key.byte || (indent == key.byte && !isListItem(line.text.substr(indent))));
-    }));
+    auto end = first + 1;
+    for (auto line = end; line != m_lines.end(); ++line) {
+        const auto indent = indentOf(line->text);
+        if (indent > key.byte || (indent == key.byte && isListItem(line->text.substr(indent))))
+            end = line + 1;
+        else if (!line->text.empty() && !isComment(line->text))
+            break;
+    }
+    m_lines.erase(first, end);
     return reparse();
 }
 
@@ -327,7 +331,8 @@ Status YamlEditor::editItems(const YamlPath& list, const std::function<Status(Ya
         for (; next < begin.line; ++next)
             edited.push_back(m_lines[next]);
         for (; next < end; ++next)
-            document.m_lines.emplace_back(m_lines[next]).text.erase(0, begin.byte);
+            document.m_lines.emplace_back(m_lines[next])
+                .text.erase(0, next == begin.line ? begin.byte : std::min(begin.byte, indentOf(m_lines[next].text)));
         HALAB_TRY(document.reparse());
         HALAB_TRY(edit(document));
         AnnotatedLines lines = indented(std::move(document.m_lines), begin.byte);
