@@ -14,7 +14,8 @@ std::string stripUserInfoAndQuery(std::string_view text)
 {
     const auto scheme = text.find("://");
     const auto rest = scheme == std::string_view::npos ? 0 : scheme + 3;
-    const auto end = std::min(text.find_first_of("/?#", rest), text.size());
+    // An unescaped "/", "?" or "#" in a password makes the URL invalid, so its user information may end anywhere.
+    const auto end = parseUrl(text) ? std::min(text.find_first_of("/?#", rest), text.size()) : text.size();
     const auto at = text.substr(0, end).rfind('@');
     const auto host = at == std::string_view::npos || at < rest ? rest : at + 1;
     return std::string(text.substr(0, rest)) + std::string(text.substr(host, text.find('?', host) - host));

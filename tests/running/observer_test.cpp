@@ -35,6 +35,9 @@ private Q_SLOTS:
         row("HTTPS://example.org/prometheus/", "https://example.org/prometheus");
         row("http://alertmanager-1:9093/#/alerts", "http://alertmanager-1:9093");
         row("http://admin:hunter2@[::1]:9090/", "http://[::1]:9090");
+        row("http://admin:hun/ter#2@prometheus-1:9090",
+            "http://prometheus-1:9090: this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH "
+            "behind a proxy");
         row("prometheus-1:9090", "prometheus-1:9090: an address starts with http:// or https://");
         row("http://admin:hunter2@prometheus-1:9090/graph?token=abc",
             "http://prometheus-1:9090/graph: leave out the question mark and what follows. A token belongs into the "
