@@ -85,4 +85,23 @@ std::string redactExcerpt(std::string_view lines, const SecretSet& secrets)
     });
 }
 
+std::string redactUrlPasswords(std::string text)
+{
+    // JSON escapes an "&" in a password as \u0026. Any other backslash ends the URL.
+    const auto findAuthorityEnd = [&](std::size_t from) {
+        auto end = std::min(text.find_first_of("/?# \t\r\n\"'<>\\", from), text.size());
+        while (text.compare(end, 2, "\\u") == 0)
+            end = std::min(text.find_first_of("/?# \t\r\n\"'<>\\", end + 1), text.size());
+        return end;
+    };
+    for (auto scheme = text.find("://"); scheme != std::string::npos; scheme = text.find("://", scheme)) {
+        scheme += 3;
+        const auto at = std::string_view(text).substr(scheme, findAuthorityEnd(scheme) - scheme).rfind('@');
+        const auto colon = text.find(':', scheme);
+        if (at != std::string::npos && colon < scheme + at)
+            text.replace(colon + 1, scheme + at - colon - 1, "***");
+    }
+    return text;
+}
+
 } // namespace halab::redact

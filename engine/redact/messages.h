@@ -23,4 +23,7 @@ std::string redactMessage(std::string_view message, const SecretSet& secrets = {
 /// Redacts lines that are quoted from a file. Their enclosing keys are unknown, so suspected secrets are removed, too.
 std::string redactExcerpt(std::string_view lines, const SecretSet& secrets = {});
 
+/// Returns `text` with the password of each URL masked: "http://admin:***@example.org".
+std::string redactUrlPasswords(std::string text);
+
 } // namespace halab::redact

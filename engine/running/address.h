@@ -32,7 +32,4 @@ bool isAddressWithoutScheme(std::string_view argument);
 /// messages omit the user information.
 Result<ServerAddress> parseServerAddress(std::string_view text);
 
-/// Returns `text` with the password of each URL masked: "http://admin:***@example.org".
-std::string redactUrlPasswords(std::string text);
-
 } // namespace halab::running

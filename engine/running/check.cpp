@@ -2,6 +2,7 @@
 
 #include "check/extra_rules.h"
 #include "check/linter.h"
+#include "redact/messages.h"
 #include "running/as_deployment.h"
 #include "running/rules/live_rule.h"
 
@@ -20,8 +21,8 @@ void sanitizeLiveFindings(std::vector<CheckFinding>& findings)
     for (CheckFinding& finding : findings) {
         finding.location = {.file = finding.location.file};
         finding.repair.reset();
-        finding.message = redactUrlPasswords(std::move(finding.message));
-        finding.fix = redactUrlPasswords(std::move(finding.fix));
+        finding.message = redact::redactUrlPasswords(std::move(finding.message));
+        finding.fix = redact::redactUrlPasswords(std::move(finding.fix));
     }
 }
 

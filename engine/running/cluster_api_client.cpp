@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "host/http/reference.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <array>
@@ -43,7 +44,7 @@ std::string shortenRequestError(std::string message)
     if (const auto url = message.find("\": "); message.starts_with("Get \"") && url != std::string::npos)
         message.erase(0, url + 3);
     message.erase(std::min(message.find('\n'), message.size()));
-    return redactUrlPasswords(std::move(message));
+    return redact::redactUrlPasswords(std::move(message));
 }
 
 std::string formatByteSize(std::size_t bytes)
@@ -137,7 +138,7 @@ void ClusterApiClient::onResponse(
             result.error = shortenRequestError(response->bodyError->message);
         else if (response->status / 100 == 3)
             result.error = describeRedirect(queue.address.url, *response);
-        result.body = redactUrlPasswords(std::move(response->body));
+        result.body = redact::redactUrlPasswords(std::move(response->body));
     }
     const auto done = std::move(queue.requests.front().done);
     queue.requests.pop_front();

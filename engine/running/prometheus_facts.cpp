@@ -4,6 +4,7 @@
 #include "base/yaml.h"
 #include "deploy/sources/programs.h"
 #include "prometheus/flags/release_flags.h"
+#include "redact/messages.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"
 
@@ -122,7 +123,7 @@ void readRules(const ObservedServer& server, PrometheusFacts& facts)
 std::string alertmanagerBaseUrl(const std::string& url)
 {
     const auto address = alertmanagerBaseAddress(url);
-    return address ? address->text() : redactUrlPasswords(url);
+    return address ? address->text() : redact::redactUrlPasswords(url);
 }
 
 void readTargetFacts(const ObservedServer& server, PrometheusFacts& facts)

@@ -1,6 +1,7 @@
 // Tests which requests are sent to running servers, and how their responses are interpreted.
 
 #include "check/linter.h"
+#include "redact/messages.h"
 #include "running/as_deployment.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"
@@ -67,7 +68,7 @@ private Q_SLOTS:
     void redactsPasswordsInUrls()
     {
         QFETCH(const QString, text);
-        QTEST(QString::fromStdString(redactUrlPasswords(text.toStdString())), "expected");
+        QTEST(QString::fromStdString(halab::redact::redactUrlPasswords(text.toStdString())), "expected");
     }
 
     /// This also holds after the server goes down. Two servers that merely share a start time remain distinct.
