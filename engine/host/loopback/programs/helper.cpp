@@ -2,6 +2,7 @@
 
 #include "host/loopback/programs/helper_protocol.h"
 
+#include <algorithm>
 #include <arpa/inet.h>
 #include <array>
 #include <cerrno>
@@ -212,7 +213,7 @@ void resetSignals()
     std::array<char, 256> line{};
     const int size =
         std::snprintf(line.data(), line.size(), "cannot %s: %s\n", failure.step, strerrordesc_np(failure.error));
-    (void)!::write(STDERR_FILENO, line.data(), static_cast<std::size_t>(size));
+    (void)!::write(STDERR_FILENO, line.data(), std::min(static_cast<std::size_t>(size), line.size() - 1));
     ::_exit(127);
 }
 
