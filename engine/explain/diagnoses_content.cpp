@@ -12,6 +12,7 @@
 #include "host/vocabulary.h"
 
 #include <algorithm>
+#include <cassert>
 #include <chrono>
 #include <iterator>
 
@@ -22,6 +23,7 @@ namespace {
 /// Counts the elements of `current` that are not in `previous`. Both must be sorted.
 std::size_t countAdded(const std::vector<std::string>& current, const std::vector<std::string>& previous)
 {
+    assert(std::ranges::is_sorted(current) && std::ranges::is_sorted(previous));
     std::vector<std::string> out;
     std::set_difference(current.begin(), current.end(), previous.begin(), previous.end(), std::back_inserter(out));
     return out.size();

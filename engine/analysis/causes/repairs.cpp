@@ -9,6 +9,7 @@
 #include "export/plan.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace halab::deploy {
 
@@ -216,6 +217,7 @@ void copyRule(
     const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
     const PrometheusSetup& setup = *server.prometheus;
     const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    assert(referenceRule != nullptr);
     addLocation(context, cause, setup.ruleFiles.empty() ? setup.location : setup.ruleFiles.back().location);
     addLocation(context, cause, referenceRule->location);
     const auto file = fileNameOf(referenceRule->location.file);

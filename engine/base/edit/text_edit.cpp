@@ -6,6 +6,7 @@
 #include "base/yaml.h"
 
 #include <algorithm>
+#include <cassert>
 #include <tuple>
 
 namespace halab::edit {
@@ -63,6 +64,7 @@ std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<TextE
     std::vector<ChangedLines> out;
     for (const auto& [location, before, after] : edits) {
         const std::string& text = texts.at(location.file);
+        assert(location.line > 0);
         const auto at = offsetOf(text, location), editEnd = at + before.size();
         const auto first = offsetOf(text, {.file = {}, .line = location.line});
         const std::string head = text.substr(first, at - first);
