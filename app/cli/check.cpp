@@ -100,7 +100,8 @@ int printExplanations(std::vector<std::string> names)
     return 0;
 }
 
-/// Reads the deployment under the given paths. A lab, given by name or folder, is read as the nodes that it starts.
+/// Reads the deployment under the paths in `names`. If they identify a lab, by name or folder, returns the lab's nodes
+/// as the deployment.
 Result<deploy::DeploymentInput> readCheckInput(const Disk& disk, std::vector<std::string> names)
 {
     if (names.empty())

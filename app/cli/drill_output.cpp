@@ -103,7 +103,8 @@ std::string formatRecordingLine(const DrillOutput& output, std::size_t finding)
     return output.recordingPaths.contains(finding) ? "  Watch: " + formatReplayCommand(output, finding) + "\n" : "";
 }
 
-/// Formats findings that share a cause: the story of the first one, the cause, and one line for each of the others.
+/// Formats findings that share a cause. The text has the timeline of the first finding, then the cause, and then one
+/// line for each other finding.
 std::string formatFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
 {
     const auto& findings = output.result.report.findings;
@@ -141,8 +142,9 @@ std::string formatVerdictCell(const DrillCell& cell)
     return "!" + textOr("broken");
 }
 
-/// Formats the table of verdicts by failure and promise. The failure is the last column, since it can have any length.
-/// Pairs of failures are numerous, so they are listed only if they break a promise.
+/// Formats the drill's verdicts as a table, with a row per failure and a column per promise (a guarantee that the drill
+/// tests). The failure's name comes last, since it can have any length. Pairs of failures are numerous, so they are
+/// listed only if they break a promise.
 std::string formatVerdictTable(const DrillReport& report)
 {
     std::vector<std::array<std::string, promises.size() + 1>> lines(1);
@@ -348,7 +350,8 @@ std::string renderDrillJson(const DrillOutput& output)
     return out.endObject().take() + "\n";
 }
 
-/// Returns the promise named `id` as a lint rule, which is what code-scanning formats expect.
+/// Returns a lint rule that represents the drill promise (a tested guarantee) named `id`. Code-scanning formats expect
+/// each finding to have a rule.
 const deploy::lint::LintRule* promiseRule(std::string_view id)
 {
     static const auto meanings = [] {

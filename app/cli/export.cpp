@@ -119,8 +119,8 @@ void printExportSummary(const deploy::ExportResult& exported, const SavedExport&
     terminal::line("README.md explains how to start it and how to test it.");
 }
 
-/// Tests the export in the simulated world and returns it with the outcomes. On a terminal, prints a progress line for
-/// each promise.
+/// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, prints a
+/// progress line for each guarantee that is tested.
 deploy::ExportResult runTrialWithProgress(deploy::ExportResult exported)
 {
     std::size_t lastReported = 0;

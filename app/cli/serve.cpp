@@ -45,7 +45,8 @@ Result<SocketAddress> parseServeAddress(Host& host, const std::string& text)
     return http::parseListenAddress(host, hasPort ? text : text + ":" + std::to_string(defaultServePort));
 }
 
-/// Returns `folderFlag`, which may hold any web page, or the folder of HA Lab's web build if it is empty.
+/// Returns the folder to serve. This is `folderFlag` if it is set, and otherwise the folder of HA Lab's web build. The
+/// folder in `folderFlag` may hold any web page.
 Result<std::string> resolvePageFolder(const std::string& folderFlag)
 {
     if (folderFlag.empty())

@@ -19,8 +19,8 @@ struct ServerQueryOptions {
     void registerFlags(Flags& flags);
 };
 
-/// Returns true for a server URL, and for HOST:PORT if no file has that name. queryServers() reports the missing scheme
-/// of the latter.
+/// Returns true if `argument` is a server URL, or has the form HOST:PORT and no file has that name. For HOST:PORT,
+/// queryServers() later reports that the scheme is missing.
 bool looksLikeAddress(const std::string& argument);
 
 /// Queries the running servers at `addresses`. On a terminal, prompts before querying servers discovered through them.

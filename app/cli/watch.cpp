@@ -166,9 +166,9 @@ private:
 
     const WatchArguments& m_arguments;
     bool m_isFirstPoll = true;
-    /// The keys of the explanations, and the logs with errors, that have been reported already.
+    /// The keys of the explanations already printed, and the paths of the logs whose errors were already reported.
     std::set<std::string> m_printedExplanations, m_reportedLogPaths;
-    std::vector<std::string> m_readErrors; ///< From the previous poll.
+    std::vector<std::string> m_readErrors; ///< The read errors of the previous poll.
 };
 
 /// Passes standard input to a callback as it arrives.

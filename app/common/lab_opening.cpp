@@ -17,7 +17,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns one line of the notice, or an empty string if there are no items.
+/// Formats one line of the notice about what a lab accesses: `verb`, such as "reads", followed by `items`. Returns an
+/// empty string if there are no items.
 std::string formatNoticeLine(const std::string& verb, const std::vector<std::string>& items)
 {
     static constexpr std::size_t shownMax = 20;

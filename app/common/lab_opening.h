@@ -28,9 +28,9 @@ private:
 /// Returns true if the lab in `folder` ships with HA Lab.
 bool isBuiltInLab(const std::string& folder);
 
-/// Prints to standard error what a lab starts, publishes and reads, if it is a third-party lab or refers to external
-/// addresses. `options` are those that it is opened with. Prints nothing for an unreadable lab, since opening it
-/// reports the error.
+/// Prints to standard error the nodes that a lab starts, the ports it publishes and the files it reads. Does so only
+/// for a third-party lab or one that refers to external addresses. Pass the `options` with which the lab will be
+/// opened. Prints nothing for an unreadable lab, since opening it reports the error.
 void printLabAccessNotice(const lab::SessionOptions& options);
 
 } // namespace halab::app

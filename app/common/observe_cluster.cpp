@@ -13,7 +13,8 @@ namespace halab::app {
 
 namespace {
 
-/// Limits the rounds of discovering servers through other servers. This many reach every member of a cluster.
+/// The maximum number of discovery rounds. Each round queries the servers that the previous round's servers refer to.
+/// This many rounds reach every member of a cluster.
 constexpr int discoveryRoundsMax = 4;
 
 running::ClusterObservation observeOnce(running::ClusterObserver& observer)

@@ -16,7 +16,8 @@ namespace halab::app {
 namespace {
 
 constexpr std::size_t zipFilesMax = 1000, unpackedBytesMax = 16UL * 1024 * 1024;
-constexpr qsizetype unpackedLabsMax = 24; ///< Matches the length of the list of recent clusters.
+/// The number of unpacked labs that are retained. It matches the length of the list of recent clusters.
+constexpr qsizetype unpackedLabsMax = 24;
 constexpr std::string_view labFileSuffix = "/lab.yaml";
 
 /// Returns the lab's folder within the zip, such as "/labs/first", or an empty string for the root.

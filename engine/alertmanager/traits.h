@@ -63,7 +63,9 @@ struct Traits {
     bool forbidsCaching; ///< Since 0.26: every API v2 response has Cache-Control: no-store.
 
     // Configuration
-    bool acceptsNewerIntegrations; ///< Integration types that later versions introduced are also parsed and notified.
+    /// True if the emulation also accepts, and sends notifications through, integration types that only later releases
+    /// have. Set only for 0.25.
+    bool acceptsNewerIntegrations;
     /// Before 0.28: `receivers` and `inhibit_rules` are lists of pointers, and a null entry crashes the real program.
     bool listsHoldPointers;
     /// Since 0.32: error messages name separate Go packages for some types: webhook.plain, not config.plain.
@@ -90,7 +92,8 @@ struct Traits {
     bool rendersWebexRoom; ///< Since 0.28: Webex's room_id is a template.
     bool usesAwsSdkV2; ///< Since 0.29: SNS requests have additional headers, and a failing template is an error.
     bool rendersWebhookUrl; ///< Since 0.31: a webhook's url is a template.
-    /// Since 0.33: if a template fails, the message is still sent, with that text and all later ones empty.
+    /// Since 0.33: a Slack message is still sent if one of its templates fails. The failed field and all fields
+    /// rendered after it are empty.
     bool ignoresSlackTemplateErrors;
     /// Since 0.32: HTML that is too long for Telegram cannot be truncated, so an explanation is sent instead.
     bool replacesLongTelegramHtml;
@@ -102,12 +105,15 @@ struct Traits {
     /// Since 0.26: loading the configuration warns if repeat_interval is below group_interval.
     bool warnsOfShortRepeats;
     bool hasReasonMetrics; ///< Since 0.28: /metrics counts maintenance runs, muted alerts, and failures by reason.
-    /// Since 0.33: /metrics covers API v2 responses, limits and alerts in groups, and no longer marked alerts.
+    /// Since 0.33: /metrics has series for API v2 responses, limits and the alerts in groups. It no longer has
+    /// alertmanager_marked_alerts.
     bool hasApiResponseMetrics;
     bool logsAlertCounts; ///< Since 0.33: a flush logs the number of alerts per name instead of listing them.
-    /// Since 0.34: a failure with status 401 or 403 has the reason authError, and one with 429 rateLimited.
+    /// Since 0.34: a failed notification has the reason authError if the HTTP status is 401 or 403, and rateLimited if
+    /// it is 429.
     bool hasAuthAndRateLimitReasons;
-    /// Since 0.34: shutdown and a failed start log different lines, and the node leaves the cluster last.
+    /// Since 0.34: the log lines for a shutdown and for a failed start have changed, and leaving the cluster is the
+    /// last step of a shutdown.
     bool usesNewShutdownSequence;
     bool logsAsSlog; ///< Since 0.28: log lines read time=… level=INFO source=… msg=…, not ts=… caller=… level=info.
 

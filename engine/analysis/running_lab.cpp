@@ -19,10 +19,11 @@ namespace {
 using lab::NodeSpec;
 using yaml::Node;
 
-/// A value that a timing has changed.
+/// A configuration value that was overridden by the lab's timing, which is a named set of intervals under `timings` in
+/// lab.yaml.
 struct TimingChange {
-    std::string path; ///< The path as timings write it, such as "route.group_wait".
-    /// The value that the timing set.
+    std::string path; ///< The dotted YAML path of the value, such as "route.group_wait".
+    /// The value after the lab's timing preset was applied.
     std::string timed;
     std::string original; ///< The author's value; empty if the author's file has no such key.
 };
@@ -62,8 +63,8 @@ std::pair<const Node*, const Node*> findAtPath(const Node& root, std::string_vie
     return {value, key};
 }
 
-/// Removes the line `member` that starts at `key`. A timing inserts a missing key on its own line, before the other
-/// keys of its map. Returns `text` unchanged if it does not have that form.
+/// Removes the line that starts at `key` and has the text `member`. This undoes a lab's timing preset, which inserts a
+/// missing key on its own line before the other keys of its map. Returns `text` unchanged if there is no such line.
 std::string removeInsertedLine(const std::string& text, const Node& key, const std::string& member)
 {
     std::size_t begin = 0;
@@ -86,7 +87,8 @@ const NodeSpec* findOriginalNode(const std::vector<NodeSpec>& nodes, const NodeS
 
 std::string argumentFlagName(const std::string& argument) { return argument.substr(0, argument.find('=')); }
 
-/// Removes from `arguments` the flags that the timing set, and restores those that it replaced.
+/// Removes from `arguments` the flags that the lab's timing preset set, and restores those that it replaced. `original`
+/// and `timed` are the node before and after the preset was applied.
 void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& original, const NodeSpec& timed)
 {
     const auto contains = [](const std::vector<std::string>& list, const std::string& argument) {

@@ -35,7 +35,7 @@ private:
 };
 
 /// Decompresses `compressed` and passes it to `consume` in chunks, stopping at the first error. Returns InvalidInput
-/// for damaged data; that message starts with "it".
+/// for damaged data, with a message such as "it ends too early" that does not name the file.
 Status forEachGzipChunk(std::string_view compressed, const std::function<Status(std::string_view chunk)>& consume);
 
 struct GzipLineLimits {

@@ -15,7 +15,8 @@ std::string formatTenths(double value)
     return I18n::formatNumber(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
 }
 
-/// Formats `count` small units, 60 of which make a large unit: "1 min 15 s".
+/// Formats `count` seconds as minutes and seconds, such as "1 min 15 s", or `count` minutes as hours and minutes. The
+/// caller supplies the names of both units.
 std::string formatSixtieths(long long count, const std::string& largeUnit, const std::string& smallUnit)
 {
     return std::to_string(count / 60) + largeUnit +

@@ -14,10 +14,11 @@ namespace halab {
 struct ReleaseFlag {
     enum class Note {
         None,
-        /// Introduced in `since` or slightly earlier, which is too vague to tell users that their release rejects it.
+        /// The flag was introduced in `since` or slightly earlier. Because the exact release is unknown, users are not
+        /// told that an older release rejects it.
         Approximate,
         DebianOnly, ///< Only Debian's packages have it.
-        AlwaysAccepted, ///< Our nodes accept it with every --like.
+        AlwaysAccepted, ///< HA Lab's servers accept the flag regardless of which release --like selects.
     };
     static constexpr int never = 99'999; ///< A release number greater than any other, including "latest".
 

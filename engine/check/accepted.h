@@ -45,9 +45,10 @@ struct AcceptResult {
 /// What was checked, relative to the folder that contains the accept file.
 struct AcceptScope {
     const DeploymentInput& input;
-    /// Returns a file's path relative to that folder.
+    /// Returns a file's path relative to the folder that contains the accept file.
     std::function<std::string(const std::string& file)> relativePathOf;
-    /// False if only part of that folder was checked, so that a finding may occur elsewhere.
+    /// False if only part of the accept file's folder was checked, so that an accepted finding may be in a file that
+    /// was not checked.
     bool coversWholeFolder = true;
 };
 

@@ -37,7 +37,7 @@ private:
     /// Fills m_siteGroups from the peer, Alertmanager and target addresses that lead to other sites.
     void groupConnectedSites(const Deployment& deployment);
 
-    /// Keyed by the address or name of their machine.
+    /// The servers, keyed by each address or name of their machine.
     std::multimap<std::string, ServerOnMachine, std::less<>> m_servers;
     /// The group of each site. A site without an entry is a group of its own.
     std::map<std::string_view, std::string_view> m_siteGroups;

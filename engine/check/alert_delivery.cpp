@@ -76,8 +76,8 @@ std::optional<std::vector<const DeployedServer*>> alertmanagersTargetedBy(
     return out;
 }
 
-/// Returns a name of the server that has the same form as `target`: as many dots, and an IP address only if it is one.
-/// Returns an empty string if there is none.
+/// Returns a name of the server that has the same form as the host of `target`: both have the same number of dots, and
+/// either both or neither are IP addresses. Returns an empty string if there is no such name.
 std::string hostNameInStyleOf(const std::string& target, const DeployedServer& server)
 {
     const auto host = parseHostAndPort(target).host;

@@ -169,7 +169,8 @@ void checkMissingRuleFiles(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-/// Returns true if the template `text` prints the alert's value. One that only compares it has few distinct results.
+/// Returns true if the template `text` prints the alert's value. A template that only compares the value does not
+/// count, because it produces few distinct outputs.
 bool printsAlertValue(std::string_view text)
 {
     static const Regex value = *Regex::compile(R"((\$value|\.Value)\b)");

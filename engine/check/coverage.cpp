@@ -40,7 +40,8 @@ public:
     }
 
 private:
-    /// Adds a gap, unless its aspect already has one with this key, or one without a key at this location.
+    /// Records an unknown fact as a Gap, unless it is a duplicate. It is one if an existing gap of the same aspect has
+    /// the same key, or has no key and the same location.
     void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
         const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
@@ -162,7 +163,7 @@ private:
     std::vector<Gap> m_gaps;
 };
 
-/// The servers that have a gap, and their kinds.
+/// The servers that share one Gap (an unknown or assumed fact), and their kinds.
 struct ServersWithGap {
     std::vector<std::string> servers;
     std::set<ServerKind> kinds;

@@ -72,7 +72,7 @@ private:
         const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
     ResolvedAddress resolveViaFrontend(
         const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
-    /// Returns true if a name that no server of the site has may belong to a host outside the files.
+    /// Returns true if `host`, which matches no server in `site`, may belong to a host that the files do not define.
     bool mayBeExternalHost(const std::string& site, const std::string& host) const;
     /// Returns true for an unqualified pod name such as "alertmanager-0" if the files show a Service for that pod. Such
     /// a name resolves only with the Service's name appended.

@@ -18,8 +18,8 @@ namespace {
 
 using Uncertainty = FileRejection::Uncertainty;
 
-constexpr int validationPassesMax = 8; ///< per file
-constexpr std::size_t rejectionsMax = 10; ///< per file
+constexpr int validationPassesMax = 8; ///< Maximum number of times that one file is validated.
+constexpr std::size_t rejectionsMax = 10; ///< Maximum number of errors reported for one file.
 constexpr int removalMarker = -1; ///< stored in the `part` field of a key to mark it for removeMarkedKeys()
 
 /// A value of the user's YAML tree, with its position in the text that was passed to the loader.
@@ -146,7 +146,8 @@ void removeMarkedKeys(yaml::Node& node)
         removeMarkedKeys(member.value);
 }
 
-/// Validates one file of one server, and retries after each uncertain error to find the errors behind it.
+/// Validates one file of one server. If an error may not occur in the real deployment, for example because a
+/// placeholder causes it, works around it and validates again to find further errors.
 class FileRejectionFinder {
 public:
     FileRejectionFinder(const DeployedServer& server, const ServerFileValidator& validator,
@@ -237,8 +238,8 @@ private:
         }
     }
 
-    /// Records the errors, and edits the tree to get past the uncertain ones. Returns false if another pass would find
-    /// nothing new.
+    /// Records the errors, and edits the YAML tree to work around those that a placeholder or a key of a newer release
+    /// may have caused. Returns false if another validation pass would find nothing new.
     bool handleErrors(const std::vector<LoaderError>& errors, const std::vector<LocatedValue>& locatedValues)
     {
         static const Regex aboutKeys = *Regex::compile("can only be used with|at most one of ");

@@ -78,8 +78,9 @@ std::string escapeGithubCommand(std::string_view text, bool isProperty)
     return out;
 }
 
-/// Returns the gaps, with unknown-value gaps of the same text merged into one that lists all their servers and rules. A
-/// merged gap keeps its first location, or has none if it spans several files.
+/// Returns the gaps (unknown or assumed facts) of `coverage`. Gaps with the reason Unknown and the same text are merged
+/// into one that lists all their servers and rules. A merged gap keeps its first location, or has no location if it
+/// spans several files.
 std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage& coverage)
 {
     const auto appendUnique = [](std::vector<std::string>& destination, const std::vector<std::string>& additions) {

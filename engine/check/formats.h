@@ -28,8 +28,8 @@ std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckC
 std::string formatAsSarif(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as GitHub Actions workflow commands, which annotate the changed lines.
 std::string formatAsGithub(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
-/// Formats the findings as JUnit XML. Errors become failed tests. Warnings, hints and gaps become skipped tests with a
-/// reason.
+/// Formats the findings as JUnit XML. Errors become failed tests. Warnings, hints and anything that could not be
+/// checked become skipped tests with a reason.
 std::string formatAsJunit(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 
 inline constexpr std::array<CheckOutputFormat, 5> outputFormats{{{"text", "as a compiler", formatAsText},

@@ -110,7 +110,8 @@ bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::st
     return !common.empty() && 2 * common.size() + (areReplicas ? 1 : 0) > std::max(a.size(), b.size());
 }
 
-/// Returns true if the external labels of the two servers differ in, and only in, a label with "replica" in its name.
+/// Returns true if the only difference between the external labels of the two servers is a label with "replica" in its
+/// name.
 bool areLabelledAsReplicas(const DeployedServer& a, const DeployedServer& b)
 {
     if (!a.prometheus || !b.prometheus)

@@ -15,7 +15,7 @@ struct NodeSpec;
 
 /// Returns the findings about all nodes together, errors first.
 std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes);
-bool isLintRule(std::string_view name);
+bool isLintRule(std::string_view rule);
 
 /// Caches the result of lintNodes() until a file or a flag changes.
 class NodeLintCache {

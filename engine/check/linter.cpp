@@ -20,7 +20,8 @@ bool isSuppressedByComment(const DeploymentView& view, const CheckFinding& findi
     return isSuppressedAt(line) || isSuppressedAt(line - 1);
 }
 
-/// Findings end up in the logs of pipelines. A repair that contains a secret is dropped, since it must match the file.
+/// Redacts secrets in the findings, because they end up in CI logs. An automatic repair that contains a secret is
+/// dropped instead, because a redacted repair would no longer match the file.
 void redactFindings(const Deployment& deployment, std::vector<CheckFinding>& findings)
 {
     const auto secrets = findings.empty() ? redact::SecretSet() : findSecrets(deployment);

@@ -163,7 +163,7 @@ void checkRepeatBeyondRetention(const DeploymentView& view, RuleReporter& report
     }
 }
 
-/// Returns nullptr if no integration has a timeout.
+/// Returns the integration with the longest timeout, or nullptr if no integration has a timeout.
 const DeployedIntegration* integrationWithLongestTimeout(const AlertmanagerSetup& setup)
 {
     const DeployedIntegration* out = nullptr;

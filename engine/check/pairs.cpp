@@ -305,7 +305,8 @@ public:
     }
 
 private:
-    /// A summary of a set of scrapers that is just enough to rule out a server scraping only itself.
+    /// Summarizes a set of scraping Prometheus servers. It stores just enough to tell whether the set contains a server
+    /// other than a given one, so that self-scrapes can be ignored.
     struct ScraperSet {
         const DeployedServer* first = nullptr;
         bool hasMultiple = false;
@@ -368,8 +369,8 @@ bool containsIdentifier(std::string_view text, std::string_view word)
     return false;
 }
 
-/// Returns true if the series is `up` or is recorded from it. An empty name and a recording rule that is not defined
-/// here also count.
+/// Returns true if the metric name `series` is `up` or a recording rule that uses `up`. Also returns true if that
+/// cannot be ruled out: for an empty name, or a recording rule that `setup` does not define.
 bool mayDeriveFromUp(const PrometheusSetup& setup, const std::string& series)
 {
     if (series.empty() || series == "up")

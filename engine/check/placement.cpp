@@ -51,8 +51,8 @@ struct ColocatedServers {
     std::vector<std::string> descriptions = {};
 };
 
-/// Returns the colocated servers by machine or zone. Skips those that also share `narrowerDomainOf`, because another
-/// rule reports them.
+/// Returns the servers that share a failure domain, keyed by the machine or zone that `domainOf` returns. Skips servers
+/// that also share the domain that `narrowerDomainOf` returns, because another rule reports them.
 std::map<std::string, ColocatedServers> findColocatedServers(
     const DeploymentView& view, FailureDomainGetter domainOf, FailureDomainGetter narrowerDomainOf = nullptr)
 {
@@ -161,8 +161,9 @@ bool hasPeerOutsideFiles(const DeploymentView& view, const DeployedServer& serve
     });
 }
 
-/// Returns true for one of several Prometheus servers if its configuration is unknown. When each machine has its own
-/// files, replicas cannot be matched without it.
+/// Returns true if the server is a Prometheus with an unknown configuration and the deployment has other Prometheus
+/// servers. They may be its replicas: when each machine has its own files, replicas can be matched only by their
+/// configuration.
 bool mayBeOneOfSeveral(const DeploymentView& view, const DeployedServer& server)
 {
     return server.kind == ServerKind::Prometheus && !server.prometheus &&

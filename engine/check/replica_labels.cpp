@@ -146,7 +146,8 @@ bool doJobsDiffer(const DeployedServer& a, const DeployedServer& b)
     return settings(a) != settings(b);
 }
 
-/// Returns true if a variable in an external label may be unset or unexpanded. Equal labels are then only a symptom.
+/// Returns true if a variable in an external label may be unset or unexpanded. If replicas then have identical external
+/// labels, that is only a symptom of the faulty variable.
 bool hasFaultyVariable(const DeployedServer& server)
 {
     return std::ranges::any_of(server.prometheus->externalLabels, [&](const auto& label) {

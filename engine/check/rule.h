@@ -27,8 +27,8 @@ public:
 
     /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
     CheckFinding& add(const SourceLocation& location, std::string message);
-    /// Adds a finding that is based only on these servers, so that gaps in others do not make it uncertain (see
-    /// rule_requirements.h).
+    /// Adds a finding that is based only on `servers`, so that missing information about other servers does not make it
+    /// uncertain (see rule_requirements.h).
     CheckFinding& add(
         const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message);
 

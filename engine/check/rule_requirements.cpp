@@ -14,7 +14,8 @@ struct RuleRequirement {
     ServerKind kind; ///< Other means both Prometheus and Alertmanager
     ServerAspect aspect;
     std::string_view keys = {}; ///< Space-separated names of the individual settings that the rule reads. See Gap::key.
-    bool mustBeComplete = false; ///< the rule draws conclusions from what is absent
+    /// True if the rule reports things as missing, which is reliable only if the aspect was read completely.
+    bool mustBeComplete = false;
 };
 
 constexpr RuleRequirement needsPrometheus(ServerAspect aspect, std::string_view keys = {})

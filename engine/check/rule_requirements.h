@@ -18,8 +18,8 @@ bool hasDeclaredRequirements(const LintRule& rule);
 /// server.
 bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
 
-/// Turns errors that a gap makes uncertain into warnings that name the gap. An error is uncertain if it is based on an
-/// assumption, or on the absence of something that an unread input may contain.
+/// Downgrades uncertain errors to warnings that say which fact is unknown or assumed. An error is uncertain if it is
+/// based on an assumption, or on the absence of something that an unread input may contain.
 void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
 
 } // namespace halab::deploy::lint

@@ -11,8 +11,8 @@ namespace halab::deploy::lint {
 
 namespace {
 
-/// Returns true if `server` also sends alerts to the wrong path of `scraped`. Both have the same cause, which
-/// path-prefix-missing reports.
+/// Returns true if `server` sends alerts to the Alertmanager `scraped` with the wrong path prefix. A wrong scrape path
+/// then has the same cause, which the rule path-prefix-missing already reports.
 bool sendsAlertsToWrongPath(const DeploymentView& view, const DeployedServer& server, const DeployedServer& scraped)
 {
     return std::ranges::any_of(server.prometheus->alertmanagers, [&](const AlertmanagerTargets& entry) {

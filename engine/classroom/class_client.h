@@ -34,7 +34,8 @@ public:
         std::function<void(const std::string&)> onEnded; ///< receives the reason; the client stops retrying
         std::function<void(bool)> onWatchedChanged = {}; ///< called when the teacher starts or stops watching this lab
         std::function<LabPreview()> captureLabPreview = {}; ///< called only while the teacher is watching
-        std::function<void()> onDisplaced = {}; ///< another window has taken the seat; the client stops retrying
+        /// Called when another window has taken over this student's session. The client stops retrying.
+        std::function<void()> onDisplaced = {};
     };
 
     ClassClient(ClassTransport transport, JoinRequest joinRequest, Callbacks callbacks);
@@ -45,7 +46,8 @@ public:
     /// state is queued and still delivered.
     void setProgress(const StudentProgress& progress);
     void setTaskBlocker(TaskBlocker blocker) { m_taskBlocker = blocker; }
-    void rename(const std::string& name); ///< keeps the seat and calls `onJoined` again
+    /// Changes the student's name without leaving the class, and calls `onJoined` again.
+    void rename(const std::string& name);
     /// Downloads the task's lab, cancelling any download in progress. With an empty `done`, it only cancels.
     void downloadLab(const ClassTask& task, LabDownload::DoneCallback done);
     /// Notifies the class that the student is leaving. Calls `done` once, even if the server does not respond.

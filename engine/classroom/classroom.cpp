@@ -38,7 +38,8 @@ int httpStatusOf(ErrorKind kind)
     }
 }
 
-/// Hashes the random bytes, so that the next ticket cannot be predicted from earlier ones of the same generator.
+/// Generates the secret token that authenticates a student. The random bytes are hashed, so that the next token cannot
+/// be predicted from earlier ones.
 std::string makeTicket(Random& random)
 {
     const auto bytes = random.bytes<32>();

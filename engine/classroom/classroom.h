@@ -40,8 +40,8 @@ public:
     bool servesWebApp() const { return m_webApp.has_value(); }
     void setWebAppFolder(const std::string& folder); ///< an empty string disables the web app
 
-    /// Offers a lab for seated students to download, replacing the previous one, and returns `task` with the lab's
-    /// digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
+    /// Offers a lab for download to the students who have joined, replacing the previous lab. Returns `task` with the
+    /// lab's digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
     ClassTask offerLab(ClassTask task, std::string bytes);
 
 private:

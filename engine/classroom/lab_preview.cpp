@@ -21,7 +21,8 @@ int parsePreviewNumber(const json::Value& value, int minimum, int maximum, int f
     return std::isnan(number) ? fallback : static_cast<int>(std::clamp<double>(number, minimum, maximum));
 }
 
-/// Omits the default value to keep reports small: most links are healthy, and most nodes have no text.
+/// Writes a text field, truncated to `maximum` bytes. Omits an empty field to keep reports small: most links are
+/// healthy, and most nodes have no text.
 void writeIfNotEmpty(
     json::Writer& out, std::string_view name, const std::string& text, std::size_t maximum = previewTextBytesMax)
 {

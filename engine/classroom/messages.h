@@ -71,7 +71,7 @@ struct ClassTask {
     bool operator==(const ClassTask&) const = default;
 };
 
-/// A message or instruction from the teacher to a seat.
+/// A message or instruction from the teacher to a student.
 struct TeacherCommand {
     enum class Kind {
         Hint, ///< a text for this student
@@ -89,13 +89,14 @@ struct TeacherCommand {
 
 struct JoinRequest {
     std::string name;
-    std::string ticket = {}; ///< the ticket of a seat to reclaim; may be empty
-    /// A random ID that is constant while a window is in the class. Each ID gets only one seat.
+    std::string ticket = {}; ///< The token from an earlier JoinResponse, to rejoin as the same student. May be empty.
+    /// A random ID of the student's window, constant while it is in the class. Repeated requests with the same ID add
+    /// only one student.
     std::string clientId = {};
 };
 
 struct JoinResponse {
-    std::string ticket; ///< authenticates all further requests for this seat
+    std::string ticket; ///< A secret token that authenticates all further requests of this student.
     int seat = 0;
     ClassTask task = {};
 };

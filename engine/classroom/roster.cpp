@@ -81,8 +81,9 @@ void Roster::logEntry(Seat& seat, SeatActivity logEntry)
     ++m_revision;
 }
 
-/// A reloaded page and a duplicated tab present the same ticket. Only a further report from the first window
-/// distinguishes them.
+/// Gives the student's session to the window `clientId`, unless another window may still be using it. A reloaded page
+/// and a duplicated tab present the same ticket, so they can be told apart only by whether the previous window sends
+/// another report.
 Status Roster::claimSeat(SeatSession& session, const std::string& clientId, Time now)
 {
     const auto& seat = m_seats.at(session.seat);
@@ -228,7 +229,8 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
         .commands = {session.pendingCommands.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
 }
 
-/// Once an exercise is completed, later work on it changes neither its time nor its answers.
+/// Stores the student's current progress as their result for the exercise, unless an earlier result is better. Once the
+/// exercise is completed, later work changes neither the recorded time nor the recorded answers.
 void Roster::storeBestResult(Seat& seat, Time now)
 {
     const auto& progress = seat.progress;
@@ -260,7 +262,8 @@ void Roster::watch(int seat)
     ++m_previewRevision;
 }
 
-/// Tolerates a few reports without a preview: the first one after watching starts has none, and a response may be lost.
+/// Stores the report's lab preview, or counts it as missing. A few missing previews are normal: the first report after
+/// the teacher starts watching has no preview, and the response that requests one may be lost.
 void Roster::updatePreview(const StudentReport& report)
 {
     m_reportsWithoutPreview = report.labPreview ? 0 : std::min(m_reportsWithoutPreview + 1, missingPreviewsMax);

@@ -18,7 +18,7 @@ namespace halab::classroom {
 
 struct SavedClass;
 
-/// One entry in the activity log of a seat.
+/// One entry in a student's activity log.
 struct SeatActivity {
     enum class Kind {
         Joined,
@@ -55,14 +55,15 @@ struct Seat {
     std::string enteredName = {}; ///< the name before it was made unique
     StudentProgress progress;
     Time joinedAt = zeroTime, lastContactAt = zeroTime;
-    Time lastProgressAt = zeroTime; ///< when the student last advanced, or last had no choice but to wait
+    Time lastProgressAt = zeroTime; ///< When the student last made progress, or was last waiting for a check to finish.
     Time doneAt = zeroTime;
     bool isConnected = true;
     bool hasLeft = false; ///< the student left on purpose
     bool isFrozen = false;
     std::map<std::string, int> hintsSent; ///< by lab ID
     std::deque<SeatActivity> activityLog; ///< oldest first
-    /// by lab ID, so that switching or restarting an exercise loses nothing
+    /// The student's best result in each exercise, by lab ID, so that switching or restarting an exercise loses
+    /// nothing.
     std::map<std::string, ExerciseResult> results;
     Time taskAssignedAt = zeroTime;
     TaskBlocker taskBlocker = TaskBlocker::None;
@@ -83,17 +84,17 @@ public:
     static constexpr std::chrono::minutes stuckAfter{3};
     /// A seat counts as disconnected after this long without a report. Clients report every second.
     static constexpr std::chrono::seconds disconnectTimeout{6};
-    /// Another window may take over a seat only after its holder has been silent for this long.
+    /// Another window may take over a student's session only after the current window has sent nothing for this long.
     static constexpr std::chrono::seconds takeoverTimeout{4};
 
     /// `makeTicket` must return unguessable strings.
     explicit Roster(ClassTask task, std::function<std::string()> makeTicket);
 
     // The students' side.
-    /// Assigns a seat. A known ticket or a repeated request gets the same seat again, possibly with a corrected name.
-    ///
-    /// Fails with Limit if the class is full, with Timeout if the seat's previous window may still be active (retry),
-    /// and with Unsupported if it is.
+    /// Adds a student to the class. A known ticket or a repeated request gets the existing Seat, possibly with a
+    /// corrected name. Fails with Limit if the class is full. Fails with Timeout if the student's previous window may
+    /// still be active, in which case the client should retry, and with Unsupported if that window is known to be
+    /// active.
     Result<JoinResponse> join(const JoinRequest& request, Time now);
     /// Records a student's report and returns pending commands. Fails with NotFound for an unknown ticket, with
     /// Canceled if the teacher has removed the seat, and with Unsupported if another window holds it.
@@ -112,10 +113,11 @@ public:
     /// Removes a seat. Its student is notified at the next report and may join again.
     void remove(int seat);
 
-    /// Selects the one seat whose lab the teacher watches, or none for 0. Discards the previous preview.
+    /// Selects, by seat number, the one student whose lab the teacher watches. Passing 0 stops watching. Discards the
+    /// previous preview.
     void watch(int seat);
     int watchedSeat() const { return m_watchedSeat; }
-    /// std::nullopt until the first one arrives
+    /// Returns the preview of the watched student's lab, or std::nullopt until the first preview arrives.
     const std::optional<LabPreview>& labPreview() const { return m_labPreview; }
     /// Returns true if the watched client has repeatedly sent no preview, which means that it is too old to support
     /// them.
@@ -167,7 +169,7 @@ private:
     std::map<std::string, SeatSession> m_sessionsByTicket;
     std::set<std::string> m_revokedTickets; ///< tickets of removed seats
     std::map<std::string, std::string> m_ticketsByClientId; ///< makes repeated join requests idempotent
-    std::optional<LabPreview> m_labPreview; ///< from the watched seat
+    std::optional<LabPreview> m_labPreview; ///< The latest preview from the student whom the teacher is watching.
     std::uint64_t m_lastCommandNumber = 0, m_revision = 0, m_previewRevision = 0;
     int m_watchedSeat = 0, m_reportsWithoutPreview = 0;
     int m_lastSeatNumber = 0;

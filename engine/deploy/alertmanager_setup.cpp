@@ -11,7 +11,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// The parser continues after an error, so a file with placeholders or mistakes still yields its other settings.
+/// Parses a route with Alertmanager's parser. The parser continues after an error, so a file with placeholders or
+/// mistakes still yields its other settings.
 alertmanager::RouteConfig parseRoute(
     const yaml::Node& node, const alertmanager::Traits& traits, bool* hasErrors = nullptr)
 {
@@ -98,8 +99,9 @@ DeployedReceiver readReceiver(const yaml::Node& node, const std::string& file, c
     return receiver;
 }
 
-/// Returns the input for the server's router, and lists the routes in the order of alertmanager::Route::index().
-/// A route with unknown matchers takes every alert, so the result shows whether an alert gets that far.
+/// Converts `route` to a configuration for Alertmanager's router, and appends the routes to `byIndex` in the order of
+/// alertmanager::Route::index(). A route with unknown matchers is made to match every alert, so that the caller can
+/// detect when an alert reaches it.
 alertmanager::RouteConfig toRouterConfig(const DeployedRoute& route, std::vector<const DeployedRoute*>& byIndex)
 {
     byIndex.push_back(&route);

@@ -32,7 +32,7 @@ struct DeployedReceiver {
 /// A node of the routing tree, with inherited settings filled in.
 struct DeployedRoute {
     SourceValue receiver;
-    std::vector<model::Matcher> matchers; ///< without those of its parents
+    std::vector<model::Matcher> matchers; ///< The route's own matchers, excluding those of its parents.
     bool areMatchersKnown = true;
     std::vector<std::string> groupBy;
     Duration groupWait = alertmanager::defaultGroupWait;

@@ -56,13 +56,15 @@ struct ServerStorage {
     std::string path; ///< as the server sees it
     std::string identity; ///< equal for servers that write to the same directory; empty if unknown
     Tristate outlivesServer = Tristate::Unknown; ///< whether the data survives replacing the container or pod
-    /// Compose passes it to the next container, but it is lost after `docker compose down`
+    /// True if the data is in an anonymous volume. Compose reuses that volume when it recreates the container, but the
+    /// data is lost after `docker compose down`.
     bool isAnonymousVolume = false;
     Tristate isNetworkFileSystem = Tristate::Unknown;
     SourceLocation location;
 };
 
-/// The machine and zone that a server fails together with. The names are unique only within its site.
+/// The machine and zone in which a server runs, and whose failure takes it down. Their names are unique only within
+/// DeployedServer::site.
 struct ServerPlacement {
     /// How the placement was determined.
     enum class Source {
@@ -78,7 +80,7 @@ struct ServerPlacement {
     bool mayShareMachine = false; ///< nothing prevents it from sharing a machine with another server of its kind
 };
 
-/// The time after its start at which a probe restarts a server that is not yet ready.
+/// How long a server may take to become ready before a Kubernetes probe restarts it.
 struct StartupDeadline {
     Duration time{};
     std::string probe; ///< "livenessProbe"
@@ -112,13 +114,13 @@ struct DeployedServer {
     /// The ports that let peers reach the gossip listener through a NetworkPolicy or a port mapping. Empty if access is
     /// not restricted.
     std::vector<PublishedPort> gossipIngressPorts;
-    /// whether it finds the address that peers can reach without a flag
+    /// Whether the server can detect, without --cluster.advertise-address, an address at which its peers can reach it.
     Tristate detectsOwnAddress = Tristate::Unknown;
     bool needsPublishedPorts =
         false; ///< a container on a machine-local network, which other machines reach only through published ports
     bool areNamesKnown = true; ///< false if the files do not state its host names, so that `names` may be incomplete
-    /// In a lab: an alert must fire when this server stops. If false, the lab has only the alerts that its lesson
-    /// needs.
+    /// Used only for labs. True if an alert must fire when this server stops; false if the lab has only the alerts that
+    /// its lesson needs.
     bool expectsDownAlert = true;
 
     std::string machine; ///< the machine whose network it is on; empty if a scheduler decides
@@ -129,13 +131,15 @@ struct DeployedServer {
     /// and differ by port.
     std::vector<std::string> names;
     std::string resource; ///< the name of its entry in Deployment::resources; empty for a standalone server
-    std::string shard; ///< identifies its part of sharded targets; servers of different shards are not replicas
+    /// Identifies which shard of the targets this server scrapes. Servers of different shards are not replicas.
+    std::string shard;
 
     // The configuration, parsed from the files or derived from an operator resource.
     std::optional<PrometheusSetup> prometheus;
     std::optional<AlertmanagerSetup> alertmanager;
 
-    std::vector<Gap> gaps = {}; ///< only those that readers recorded; gapsOf() returns all
+    /// The unknown or assumed facts that were recorded while reading this server. Use gapsOf() for the complete list.
+    std::vector<Gap> gaps = {};
 
     /// Returns the flag's last value, which wins as it does in the programs, or nullptr if it is not set.
     const SourceValue* flag(std::string_view flagName) const;
@@ -184,7 +188,8 @@ struct ServiceFrontend {
 struct KnownDnsDomain {
     std::string name; ///< empty for names without a dot
     std::string site;
-    /// Only names that end in a number are known, because "x.alertmanager" may be x in the namespace "alertmanager".
+    /// If true, only pod names, which end in a number, are fully known in this domain. Another name such as
+    /// "x.alertmanager" may still exist, as the Service x in the namespace "alertmanager".
     bool coversOnlyPodNames = false;
 };
 
@@ -207,13 +212,15 @@ struct Deployment {
     /// sites in which names that the files do not define may still resolve
     std::vector<std::string> sitesWithExternalNames;
     std::vector<KnownDnsDomain> knownDomains;
-    /// gaps that belong to no server, such as a script that may start one, or an address that did not respond
+    /// Unknown or assumed facts that belong to no particular server, such as a script that may start a server, or an
+    /// address that did not respond.
     std::vector<Gap> gaps = {};
     bool isRunning = false; ///< read from the servers themselves, not from files
 
     std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
     const DeployedServer* server(std::string_view name) const;
-    /// Returns true if a name that no server or frontend of the site has may still resolve to an unknown host.
+    /// Returns true if `name`, which matches no server or frontend in `site`, may still resolve to a host that the
+    /// files do not define.
     bool mayResolveExternally(std::string_view site, std::string_view name) const;
 };
 

@@ -24,7 +24,8 @@ template <class Adjust> void adjustPositions(yaml::Node& node, const Adjust& adj
     }
 }
 
-/// Upstream reads rule files with yaml.v3 and other files with yaml.v2, which accepts merge keys that v3 rejects.
+/// Parses `text`, accepting either Go YAML dialect. Upstream reads rule files with yaml.v3 and other files with
+/// yaml.v2, which accepts merge keys that v3 rejects.
 Result<yaml::Node> loadInEitherDialect(const std::string& text, const std::string& file)
 {
     auto root = yaml::load(text, file, yaml::Dialect::GoV3);

@@ -18,7 +18,7 @@ struct DeployedServer;
 /// A category of facts about a server.
 enum class ServerAspect {
     Release,
-    Flags, ///< including peers
+    Flags, ///< Command-line flags, including --cluster.peer.
     Environment,
     Configuration, ///< prometheus.yml; alertmanager.yml with its routes and receivers
     Rules,
@@ -52,7 +52,7 @@ struct Gap {
     auto operator<=>(const Gap&) const = default;
 };
 
-/// A gap together with all servers that have it.
+/// An unknown or assumed fact, together with all servers that it affects.
 struct GapWithServers {
     Gap gap;
     std::vector<std::string> servers; ///< empty if the gap belongs to the deployment itself

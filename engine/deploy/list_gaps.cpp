@@ -61,8 +61,8 @@ private:
     std::vector<Gap> m_gaps;
 };
 
-/// Returns true for a value such as "$(POD_IP):9094". It is not a gap: the address changes at every start, and the port
-/// is known.
+/// Returns true for a flag value such as "$(POD_IP):9094". Such a value is not reported as unknown, because the address
+/// changes at every start anyway and the port is known.
 bool isPodIpAddressFlag(const ServerFlag& flag)
 {
     const std::string& value = flag.value.value;

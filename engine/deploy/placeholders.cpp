@@ -39,9 +39,9 @@ bool hasMapAsKey(const yaml::Node& node)
 
 using YamlKeyPath = std::vector<std::string_view>; ///< The YAML keys from the root down to a value.
 
-/// Returns the aspect that a placeholder at `path` hides in a compose service or manifest, or std::nullopt if other
-/// code handles that key. The readers deal with single flags and variables; the keys here hold lists, or names that
-/// link objects.
+/// Returns the ServerAspect that becomes unknown if a compose service or manifest has a placeholder at `path`, or
+/// std::nullopt if other code handles that key. This function covers keys that hold lists, or names that link objects.
+/// The deployment readers handle individual flags and variables.
 std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
 {
     static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
@@ -70,8 +70,8 @@ std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
     return std::ranges::any_of(path, isReadElsewhere) ? std::nullopt : std::optional(ServerAspect::Other);
 }
 
-/// Returns the aspect hidden by a placeholder in `text`, the value at `path`. Returns std::nullopt if there is no
-/// placeholder, or if the server itself interprets that syntax there.
+/// Returns the ServerAspect that is unknown because of a placeholder in `text`, the value at `path`. Returns
+/// std::nullopt if there is no placeholder, or if the server itself interprets that syntax there.
 std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
@@ -109,8 +109,8 @@ std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path,
     return path.front().starts_with("scrape_config") || isBelow("global") ? ServerAspect::Jobs : ServerAspect::Other;
 }
 
-/// Returns the Gap::key for a placeholder at `path`. A placeholder in the Alertmanager targets does not affect alert
-/// labels.
+/// Returns the Gap::key for a placeholder at `path`. The key is "alertmanagers" for a placeholder in the Alertmanager
+/// targets, because it does not affect alert labels. Otherwise the key is empty, which means the entire aspect.
 std::string_view gapKeyAt(const YamlKeyPath& path)
 {
     const bool isInAlertmanagerEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";

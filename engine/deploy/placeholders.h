@@ -26,7 +26,8 @@ bool isUnquotedPlaceholder(const yaml::Node& node);
 /// What a file is used for. It determines which aspect of the deployment a placeholder hides.
 enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, ScrapeJobs, ComposeService, Manifest };
 
-/// Returns one gap for each aspect that placeholders in `document` hide, located at the first such placeholder.
+/// Returns one Gap for each ServerAspect that is unknown because of placeholders in `document`. Each is located at the
+/// first such placeholder.
 std::vector<Gap> findPlaceholderGaps(const SourceDocument& document, FileRole role);
 
 } // namespace halab::deploy

@@ -66,8 +66,8 @@ struct PrometheusSetup {
     std::map<std::string, SourceValue> externalLabels; ///< Values are not expanded: "${REPLICA}".
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
-    /// Location of the `alertingLocation` map, for inserting `alert_relabel_configs`. The line is 0 if the map is
-    /// missing or already has that key.
+    /// Location of the `alerting` map, for inserting `alert_relabel_configs`. The line is 0 if the map is missing or
+    /// already has that key.
     SourceLocation alertingLocation;
     std::vector<AlertmanagerTargets> alertmanagers;
     std::vector<SourceValue> ruleFiles;

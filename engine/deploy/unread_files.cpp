@@ -31,8 +31,8 @@ bool isNearServer(const std::string& path, const DeployedServer& server)
             path.starts_with(server.location.file.substr(0, server.location.file.find("etc/") + 4)));
 }
 
-/// Returns true if a server loads this file and already has a gap for it. Such a file does not affect how the server is
-/// started.
+/// Returns true if a server loads this file and it is already recorded as unreadable for that server. Such a file does
+/// not affect how the server is started.
 bool isReadByServer(const Deployment& deployment, const std::string& path)
 {
     return std::ranges::any_of(deployment.servers, [&](const DeployedServer& server) {
@@ -46,7 +46,8 @@ bool isReadByServer(const Deployment& deployment, const std::string& path)
     });
 }
 
-/// Adds a gap for an unreadable file to the servers that it may affect, or else to the deployment.
+/// Records an unreadable file as missing information (a Gap) on each server that it may affect. If it affects no
+/// server, records it on the deployment.
 void addUnreadableFileGap(Deployment& deployment, const SourceLocation& location, const std::string& text)
 {
     const bool mayMatter = mayDescribeDeployment(location.file) && !isReadByServer(deployment, location.file);
@@ -73,7 +74,8 @@ void addUniqueGaps(DeployedServer& server, const std::vector<Gap>& gaps)
             server.gaps.push_back(gap);
 }
 
-/// Adds gaps for the placeholders in compose services to the servers that these services define.
+/// Records the placeholders in each compose service as missing information (a Gap) on the servers that the service
+/// defines.
 void addServicePlaceholderGaps(
     const SourceDocument& document, const yaml::Node& services, const std::vector<DeployedServer*>& nearbyServers)
 {
@@ -86,7 +88,8 @@ void addServicePlaceholderGaps(
     }
 }
 
-/// Adds gaps for the placeholders in a manifest or Helm values to the servers that the document defines or may affect.
+/// Records the placeholders in a manifest or in Helm values as missing information (a Gap) on the servers that the
+/// document defines or may affect.
 void addManifestPlaceholderGaps(const SourceDocument& document, const std::vector<DeployedServer*>& nearbyServers)
 {
     const auto gaps = findPlaceholderGaps(document, FileRole::Manifest);
@@ -105,7 +108,8 @@ void addManifestPlaceholderGaps(const SourceDocument& document, const std::vecto
     }
 }
 
-/// Adds gaps for placeholders in all compose files, manifests and Helm values.
+/// Records the placeholders in all compose files, manifests and Helm values as missing information (a Gap) on the
+/// affected servers.
 void addPlaceholderGaps(DeploymentInput& input)
 {
     for (const auto& entry : input.documents) {

@@ -11,8 +11,8 @@
 
 namespace halab::deploy {
 
-/// Returns the source lines of `node`, or std::nullopt if it is in flow style or not in `fileText`. `firstLine` is the
-/// number of the first line of `fileText` in the node's positions. `node` may contain defaults that were added after
+/// Returns the source lines of `node`, or std::nullopt if it is in flow style or not in `fileText`. The node's line
+/// numbers count the first line of `fileText` as line `firstLine`. `node` may contain defaults that were added after
 /// parsing.
 std::optional<std::string> extractYamlBlock(std::string_view fileText, const yaml::Node& node, int firstLine = 1);
 

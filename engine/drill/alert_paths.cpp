@@ -22,8 +22,8 @@ constexpr Duration lookbackDelta = std::chrono::minutes{5}; ///< Queries do not 
 
 using Sources = std::vector<AlertSource>;
 
-/// Returns one list per alerting rule, with a source for each server that has it. Rules are matched by name, and also
-/// by expression and severity if a server uses the name twice.
+/// Returns one list per alerting rule, with an AlertSource for each Prometheus that has the rule. Rules are matched
+/// across servers by name. If a server uses a name twice, the expression and severity must match too.
 std::vector<Sources> collectAlertingRules(const ServerInventory& servers)
 {
     Sources allSources;
@@ -212,7 +212,8 @@ void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
         addRouteLabelSets(*child, labels, knownNames, out);
 }
 
-/// Returns the label sets that routes match on but only real series could supply. The first set is empty.
+/// Returns the sets of labels that routes match on but that no rule, target or external label supplies. Only the real
+/// series could have these labels. The first set is empty.
 std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
 {
     std::set<std::string_view> knownNames{model::alertNameLabel, "severity", "job", "instance"};

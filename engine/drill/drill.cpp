@@ -176,7 +176,8 @@ void Drill::State::planSingles()
     estimatedPairs = wantsPairs() ? std::min(candidatePairs().size(), pairsMax) : 0;
 }
 
-/// Returns the failure pairs of this shard. A pair is not checked for promises that fewer failures already break.
+/// Returns the failure pairs of this shard. A pair is not checked for a promise that is already broken by one of its
+/// failures alone, or without any failure.
 std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
     std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());

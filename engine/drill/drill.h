@@ -35,7 +35,7 @@ struct DrillOptions {
     /// If not empty, exactly these failure combinations are tried, and `kinds`, `targetNames` and
     /// `simultaneousFailures` are ignored. Used to verify a repair against the failures of a finding.
     std::vector<std::vector<DrillFailure>> explicitFailures = {};
-    bool isBrief = false; ///< Tries each failure at only one moment, and does not check the recovery from it.
+    bool isBrief = false; ///< Tries each failure at only one start time, and does not check the recovery from it.
     /// Runs part `shard` (1-based) of `shards`. When pairs are tried, every shard also runs all single failures.
     std::size_t shard = 1, shards = 1;
     Duration timeBudget{}; ///< Wall-clock limit; zero means unlimited.

@@ -34,7 +34,8 @@ bool Exemptions::hasFailure(DrillFailure::Kind kind) const
     return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
 }
 
-/// Ignores servers that a scheduler may have placed on one machine, because an anti-affinity rule would separate them.
+/// Returns false if a server is on the failed machine only because a scheduler may have placed it there. An
+/// anti-affinity rule would prevent that outage.
 bool Exemptions::isOnlyMachineDown() const
 {
     return std::ranges::any_of(m_run.failures, [&](const DrillFailure& failure) {
@@ -55,7 +56,8 @@ bool Exemptions::receivesAlerts(const std::string& alertmanager) const
     });
 }
 
-/// Applies only to pairs of failures: after a single failure, a second Prometheus would still deliver the alerts.
+/// Always returns false for a single failure. That case is avoidable, because a second Prometheus would still deliver
+/// the alerts.
 bool Exemptions::anyAlertmanagerWithoutAlerts() const
 {
     return m_run.failures.size() > 1 &&
@@ -120,7 +122,8 @@ Exemption Exemptions::forLostNotification(const PromiseViolation& violation) con
                                                                                      : Exemption::None;
 }
 
-/// One copy per Alertmanager can be unavoidable. Further copies come from retries, which depend on the configuration.
+/// Returns the exemption for a duplicate notification. Up to one copy per Alertmanager can be unavoidable. Further
+/// copies come from retries, which depend on the configuration.
 Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
 {
     const bool isAtMostOnePerPeer = violation.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);

@@ -36,8 +36,8 @@ private:
     /// Returns true if an Alertmanager that receives alerts stays connected to `receiver`.
     bool hasPathTo(const std::string& receiver) const;
     bool isGossipCut() const;
-    /// Returns true if the sender of `first` failed or lost its receiver around the time of sending, too soon to gossip
-    /// it.
+    /// Returns true if the sender of `first` went down or was cut off from its receiver around the time of sending,
+    /// before it could gossip the notification log entry.
     bool isSenderLost(const DrillNotification& first) const;
     /// Returns true if two Alertmanagers sent at nearly the same time because one of them got the alert late.
     bool peerWaitsCoincide(const PromiseViolation& violation) const;

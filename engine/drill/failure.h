@@ -41,7 +41,8 @@ struct DrillFailure {
     Kind kind = Kind::Kill;
     std::vector<std::string> names; ///< The affected nodes, machines or zones. For a link, its two ends.
     Duration delay{}; ///< Response time for SlowReceiver, or time between restarts for RollingRestart.
-    /// Receiver names in alertmanager.yml for the last node in `names`, if they differ from the node name. For display.
+    /// For display: the receivers in alertmanager.yml that send to the last node in `names`. Omits a receiver that has
+    /// the same name as the node.
     std::string receiverNames = {};
 
     bool operator==(const DrillFailure&) const = default;

@@ -22,7 +22,7 @@ constexpr Duration failureDurationMin = minutes{11};
 constexpr Duration recoveryTime = std::chrono::seconds{150};
 /// Long enough for a restarted Alertmanager to receive its alerts again.
 constexpr Duration rollingRestartInterval = std::chrono::seconds{90};
-/// Below and above the default peer timeout.
+/// Response times of a slow receiver: one shorter and one longer than the default peer timeout.
 constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDelay = std::chrono::seconds{20};
 
 bool isServer(const DrillCluster& cluster, const std::string& name)

@@ -114,8 +114,8 @@ std::vector<std::string> PromiseEvaluator::usedReceivers() const
     return out;
 }
 
-/// Mail relays, and bridges on the servers' own machines, count as one destination because they forward to the same
-/// people.
+/// Different nodes count as one destination if they are mail relays, or notification bridges that run on the servers'
+/// own machines. Such nodes forward to the same people.
 bool PromiseEvaluator::hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const
 {
     const auto isRelay = [&](const DrillNotification& candidate) {

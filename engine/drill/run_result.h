@@ -22,10 +22,12 @@ struct DrillNotification {
     Duration at{}; ///< The time of delivery, or of sending if it was not delivered.
     std::string sender, receiver, integration;
     std::string receiverNode = {}; ///< Empty if the notification did not arrive or was rejected.
-    /// Index into Scenario::alerts, if this is a test alert's dedicated group.
+    /// Index into Scenario::alerts if the notification is for a test alert that has a group of its own, otherwise
+    /// std::nullopt.
     std::optional<std::size_t> alertIndex = {};
     std::string groupKey = {}; ///< Set only if `alertIndex` is not.
-    /// Names of the firing alerts. Set only if `alertIndex` is not, once the sender has a response.
+    /// Names of the firing alerts. Filled in when the sender gets a successful response, and only if `alertIndex` is
+    /// std::nullopt.
     std::vector<std::string> firingNames = {};
     /// Numbers of alerts in the notification.
     int firing = 0, resolved = 0;

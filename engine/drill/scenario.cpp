@@ -24,8 +24,8 @@ constexpr Duration timeToNotifyMax = minutes{30};
 constexpr Duration firstAlertStart = std::chrono::seconds{30};
 /// The first alerts are delivered this long before the failures start.
 constexpr Duration notifiedAlertAge = std::chrono::seconds{90};
-/// The last test alerts start this long after the failures, which by then have raised their own, possibly inhibiting,
-/// alerts.
+/// The last test alerts start this long after the failures begin. By then the failures have caused alerts of their own,
+/// which may inhibit the test alerts.
 constexpr Duration lateAlertOffset = minutes{3};
 
 /// Returns by how much the rule's `for` exceeds holdDurationMax, or zero.

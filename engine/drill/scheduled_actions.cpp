@@ -13,7 +13,8 @@ namespace halab::lab::drill {
 namespace {
 
 constexpr Duration initialSilenceTime = std::chrono::seconds{20};
-constexpr Duration laterSilenceDelay = std::chrono::minutes{1}; ///< Counted from the start of the failures.
+/// Time from the start of the failures until the silence for the SilencedLater test alert is posted.
+constexpr Duration laterSilenceDelay = std::chrono::minutes{1};
 constexpr int failingReceiverStatus = 503;
 
 std::string makeSilenceJson(std::size_t alertIndex)

@@ -20,8 +20,8 @@ struct ApiResponse {
     /// The response body.
     std::string text;
     std::uint64_t version = 0; ///< Assigned by the poller. Different bodies never share a version.
-    /// Cache for the `metric` predicate, by series selector: it is evaluated more often than the page changes. Replace
-    /// the whole ApiResponse to change `text`.
+    /// Caches the sums for the `metric` predicate by series selector, because the predicate is evaluated more often
+    /// than the response changes. To change `text`, replace the whole ApiResponse, so that the cache is reset.
     mutable std::map<std::string, std::optional<double>> metricSums = {};
 };
 

@@ -85,14 +85,17 @@ enum class LinkLayer { Scrape, Alert, Gossip, Notification, Write };
 struct LinkView {
     std::string from, to;
     LinkLayer layer = LinkLayer::Scrape;
-    bool cut = false; ///< This direction is cut. For request-response traffic, either direction is.
+    /// True if traffic from `from` to `to` is cut. For request-response traffic, it is also true if only the reverse
+    /// direction is cut.
+    bool cut = false;
     bool degraded = false; ///< The link has a fault such as delay or packet loss.
     double messagesPerSecond = 0; ///< Averaged over the last few seconds.
     std::string fault = {}; ///< Describes a cut or degraded link, e.g. "cut by you, 00:24".
     bool isOneWay = false; ///< The cut drops only what one end sends, whether requests or responses.
     bool areNotPeers = false; ///< For gossip links: neither end lists the other as a peer.
-    /// What a firewall drops between the two nodes: "UDP", "port 9094", "UDP, port 9093". The link is then `cut` if it
-    /// needs that port, `degraded` if it is gossip without UDP, and else neither.
+    /// What a firewall drops between the two nodes: "UDP", "port 9094" or "UDP, port 9093". Blocking a port that the
+    /// link needs makes it `cut`. Blocking only UDP or only TCP makes a gossip link `degraded`. Other blocked traffic
+    /// sets neither flag.
     std::string blockedTraffic = {};
     std::string job = {}; ///< The job of a scrape link. Empty if it is unknown or there are several.
     int addressCount = 1; ///< Number of addresses at which `to` is scraped. A stand-in can serve many targets.

@@ -67,8 +67,8 @@ struct CheckView {
     ExerciseVerdict verdict = ExerciseVerdict::Unknown;
     std::string text; ///< The pass message, or feedback on why the check has not passed.
     int points = 0;
-    Duration elapsed{}; ///< Time since the step's anchor event. Frozen once the check passes.
-    Duration windowFrom{}; ///< Start of the expected time window, relative to the step's anchor event.
+    Duration elapsed{}; ///< Time since the event that started the step's timer. Frozen once the check passes.
+    Duration windowFrom{}; ///< Start of the expected time window, relative to the event that started the step's timer.
     Duration windowTo{}; ///< End of the expected time window, or 0 if there is none.
     double progress = 0; ///< Elapsed fraction of the window, from 0 to 1.
     bool running = false; ///< The check's timer is running.
@@ -179,7 +179,8 @@ struct SettingView {
 /// Initial values for the configuration editor and the silence form.
 struct FormDefaultsView {
     std::vector<SettingView> settings; ///< The current step's settings, at which the editor opens.
-    /// Taken from the latest step so far that creates a silence, otherwise from the next one that does.
+    /// Initial matchers for the silence form. They come from the latest step, up to the current one, that creates a
+    /// silence. If there is none, they come from the next step that creates one.
     std::string silenceMatchers;
 };
 

@@ -58,7 +58,8 @@ enum class AnchorKind {
     MemberDies, ///< One of two Alertmanagers dies, and the other has not noticed by the time it must notify.
 };
 
-/// The earliest and latest time at which a predicate should become true, relative to the step's anchor event.
+/// The earliest and latest time at which a predicate should become true, relative to the event that starts the step's
+/// timer.
 struct ExpectedWindow {
     Duration from{}, to{};
 };
@@ -71,7 +72,8 @@ public:
     Predicate(const Predicate&) = delete;
     Predicate& operator=(const Predicate&) = delete;
 
-    /// Evaluates the current state. For an Occurrence, tests whether the event happened within `scope`.
+    /// Evaluates the predicate against the current state. An OccurrencePredicate instead tests whether its event
+    /// happened within `scope`.
     virtual PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const = 0;
 
     /// Returns true if the nodes of this run report the data needed to evaluate the predicate.
@@ -84,8 +86,8 @@ public:
     /// Returns the nodes without which the predicate stays false whatever happens. While they are down, a false result
     /// proves nothing.
     virtual std::vector<std::string> evidenceSourceNodes() const { return requiredNodes(); }
-    /// Returns the nodes that must be running if the predicate has to hold for the entire exercise. In a step, starting
-    /// them may be the student's task.
+    /// Returns the nodes that must be running if the predicate has to hold for the entire exercise. This can include
+    /// nodes that requiredNodes() omits, because in a single step it may be the student's task to start them.
     virtual std::vector<std::string> nodesRequiredByInvariant() const { return requiredNodes(); }
     /// Returns true if the predicate depends on data that a Prometheus has scraped.
     virtual bool needsScrape() const { return false; }

@@ -14,7 +14,7 @@ namespace halab::lab {
 struct PredictionOutcome {
     enum class Kind {
         None,
-        Time, ///< Seconds from the step's anchor event until the check's condition was met.
+        Time, ///< Seconds from the event that started the step's timer until the check's condition was met.
         Count, ///< The number of events that the checks matched.
         Interval, ///< Seconds between the first and the last event that the check counted.
         Choice, ///< The answer is `choice` if the check passes.

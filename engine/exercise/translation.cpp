@@ -9,7 +9,8 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t translationPairsMax = 20'000; ///< Per file. A long lab has about 150.
+/// Maximum number of translated texts in one file. A long lab has about 150.
+constexpr std::size_t translationPairsMax = 20'000;
 
 /// Trims `text` and collapses each run of whitespace into one space.
 std::string normalizeWhitespace(std::string_view text)

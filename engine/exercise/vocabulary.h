@@ -20,7 +20,8 @@ inline constexpr char podReplaced[] = "pod.replaced"; ///< The pod was deleted f
 inline constexpr char podEvicted[] = "pod.evicted"; ///< Field: machine.
 /// A disruption budget blocked an eviction. Fields: budget, needed, ready.
 inline constexpr char evictionRefused[] = "eviction.refused";
-/// The pod cannot be scheduled. Fields: closed (machines that are cordoned or off), taken (the other machines).
+/// The pod cannot be scheduled. Fields: closed (machines that are cordoned or off), taken (machines ruled out by pod
+/// anti-affinity or topology spread constraints).
 inline constexpr char podPending[] = "pod.pending";
 /// Fields: machine, beside (other pods of its StatefulSet on that machine).
 inline constexpr char podScheduled[] = "pod.scheduled";
@@ -30,8 +31,8 @@ inline constexpr char podIngress[] = "pod.ingress";
 inline constexpr char machineCordoned[] = "machine.cordoned"; ///< Field: machine.
 inline constexpr char machineDrained[] = "machine.drained"; ///< Field: machine.
 inline constexpr char machineUncordoned[] = "machine.uncordoned"; ///< Field: machine.
-/// Fields: statefulset, machines, kept_apart, and the pod counts replicas, ready, serving (actually working), updated
-/// and pending.
+/// Fields: statefulset, machines (how many its pods use), kept_apart (true if its pods may not share a machine), and
+/// the pod counts replicas, ready, serving (actually working), updated and pending.
 inline constexpr char statefulSetStatus[] = "statefulset.status";
 inline constexpr char move[] = "move"; ///< A player's command in a challenge. Has the fields of the `fault` event.
 inline constexpr char drillStarted[] = "drill.started";

@@ -31,7 +31,8 @@ std::string formatOtherCandidateGroups(const GroupHistory& history)
 
 } // namespace
 
-/// A GaveUp event counts all attempts. If the log ends before it, the AttemptFailed events are used.
+/// A GaveUp event holds the total number of attempts. If the log ends before that event, the count comes from the
+/// AttemptFailed events instead.
 int countAmbiguousAttempts(const GroupHistory& history)
 {
     const auto sum = [&](HistoryEventKind kind) {

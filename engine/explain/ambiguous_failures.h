@@ -10,10 +10,11 @@ namespace halab::explain {
 
 inline constexpr std::string_view ambiguousGroupCause = "group-not-named";
 
-/// Counts the attempts among the group's ambiguous failures that may have been delivered.
+/// Counts the failed attempts that may have been delivered, among the failures that may belong either to this group or
+/// to another one.
 int countAmbiguousAttempts(const GroupHistory& history);
 
-/// Builds the diagnosis for a group with at least one ambiguous failure.
+/// Builds the diagnosis for a group that has at least one failure which may instead belong to another group.
 Diagnosis diagnoseAmbiguousFailures(const GroupHistory& history);
 
 } // namespace halab::explain

@@ -10,7 +10,8 @@ namespace halab::explain {
 struct CauseInfo {
     std::string_view name; ///< If `halab check` has a rule for the cause, this is the ID of that rule.
     std::string_view description;
-    /// Other names under which the drill and `explain` released this cause. Their JSON field `cause` keeps them.
+    /// The names that released versions of the drill and of `explain` use for this cause, if they differ from `name`.
+    /// Each command still writes its own name to the JSON field `cause`.
     std::string_view drillAlias = {}, explainAlias = {};
 };
 

@@ -50,7 +50,9 @@ struct Diagnosis {
     std::string note = {}; ///< If `applies` is No, what rules the cause out. If Unknown, what information is missing.
     // The remaining fields describe a cause that applies.
     std::string summary = {}, details = {}; ///< One sentence that names the cause, and a further explanation.
-    std::string brief = {}; ///< One short sentence for the guide on why the sender had no log entry. May be empty.
+    /// One short sentence that says why the sender had no notification log entry. It is shown in the lab's guide, and
+    /// may be empty.
+    std::string brief = {};
     std::string advice = {}; ///< How to prevent the problem.
     bool isExpected = false; ///< The behavior is normal, as for an update or a reminder.
     std::vector<InferredEvent> inferredEvents = {};
@@ -63,7 +65,7 @@ struct NotificationExplanation {
     std::string cause = {}; ///< A name or alias from the cause catalogue, e.g. "short-turn" or "unknown".
     /// Index of the explained notification in its story, or 0 if the story has none.
     std::size_t notificationIndex = 0;
-    /// The notification that it is compared with, if any, followed by the explained one.
+    /// The explained notification, preceded by the notification that it is compared with, if there is one.
     std::vector<NotificationRef> notifications = {};
     Diagnosis diagnosis = {};
     /// Notes on the causes that were excluded, and on those that could not be checked.

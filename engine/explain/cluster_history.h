@@ -65,8 +65,8 @@ enum class HistoryEventKind {
     PeerSuspected, ///< `peer` did not respond to a probe.
     UdpBlocked, ///< `peer` responds over TCP but not over UDP.
     Paused, ///< The process was suspended for `duration`, ending at `at`.
-    /// The member received `alerts`. If known, `peer`, `startedAt` and `duration` (until the alert ended on that peer)
-    /// are set.
+    /// The member received `alerts`. If known, `peer` is the Prometheus that sent the alert, `startedAt` is when it
+    /// began firing there, and `duration` is the time from this event until it ended there.
     AlertReceived,
     Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
     PeerWaitStarted, ///< The member began to wait `duration` for earlier peers.

@@ -61,7 +61,8 @@ private:
     struct Membership {
         Time since = zeroTime;
         std::string ownName; ///< Its own peer name. Empty if the log does not show it.
-        /// Everything since the start is logged, so an empty `ownName` means that clustering is off.
+        /// True if all membership changes since the member started are known. In that case an empty `ownName` means
+        /// that clustering is off.
         bool isComplete = false;
         std::set<std::string> peerNames;
         int loggedMemberCount = 0; ///< The member count logged at startup, even at info level.

@@ -23,7 +23,8 @@ using std::chrono::milliseconds;
 /// Smaller clock offsets are ignored, because gossip latency could explain them.
 constexpr Duration clockOffsetMin = milliseconds{500};
 
-/// Takes a flush's group from a notification with the same alerts. The JSON logs of 0.28 omit it from "flushing".
+/// Fills in the missing group of each flush from a notification with the same alerts. Alertmanager 0.28 omits the group
+/// from the "flushing" line of its JSON logs.
 void inferFlushGroups(ClusterHistory& clusterHistory)
 {
     std::map<std::vector<AlertRef>, std::string> groups;
@@ -65,8 +66,8 @@ void inferFlushedAlerts(ClusterHistory& clusterHistory)
     }
 }
 
-/// Finds each entry's writer by matching its timestamp to a notification. With two members, falls back to the other
-/// one.
+/// Finds the member that wrote each notification log entry, by matching the entry's timestamp to a notification. If
+/// none matches and there are two members, a gossiped entry is attributed to its recipient's peer.
 void inferEntryWriters(ClusterHistory& clusterHistory)
 {
     TimeIndex<NotificationTarget, HistoryEvent> sent;
@@ -141,7 +142,8 @@ private:
             known->second = std::min(known->second, duration);
     }
 
-    /// By recipient and writer, including their clock offset.
+    /// The shortest observed time from writing a notification log entry to receiving it, keyed by recipient and writer.
+    /// Each time includes the offset between their two clocks.
     std::map<std::pair<std::string, std::string>, Duration> m_minTransitTimes;
 };
 

@@ -184,8 +184,8 @@ DeliveryTracker::EventContext DeliveryTracker::onGroupEvent(const Event& event)
     return out;
 }
 
-/// The cause of an arrival is its attempt. Real programs record no causes, so their attempt is found by sender and
-/// group.
+/// Matches an arriving notification to its delivery attempt through `event.cause`. Events from real programs have no
+/// cause, so their attempt is found by sender and group.
 DeliveryTracker::EventContext DeliveryTracker::onNotificationReceived(const Event& event)
 {
     const auto inFlight = m_inFlight.extract(event.cause);

@@ -61,7 +61,8 @@ struct MemberDeliveryState {
 /// Maintains the delivery state of all Alertmanagers from a stream of trace events.
 class DeliveryTracker {
 public:
-    static constexpr std::size_t retainedAttemptsMax = 50; ///< Per delivery and per member.
+    /// Maximum number of attempts kept in each IntegrationDelivery::attempts and each MemberDeliveryState::requests.
+    static constexpr std::size_t retainedAttemptsMax = 50;
 
     /// The group, delivery and attempt that an event belongs to. Each is null if it does not apply.
     struct EventContext {
@@ -84,8 +85,8 @@ private:
     const Event* findTriggeringAlert(const Event& event) const;
 
     std::map<std::string, MemberDeliveryState> m_members;
-    std::map<EventId, std::weak_ptr<DeliveryAttempt>>
-        m_inFlight; ///< Recent attempts that have not arrived, by first event.
+    /// Recent attempts that have not reached the receiver, keyed by the ID of their notification.send event.
+    std::map<EventId, std::weak_ptr<DeliveryAttempt>> m_inFlight;
     std::deque<Event> m_receivedAlerts; ///< Recent alert.received events, for finding the cause of a flush.
 };
 

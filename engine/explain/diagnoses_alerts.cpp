@@ -21,7 +21,8 @@ struct AlertStateChange {
     const HistoryEvent& latestUpdate; ///< The last update before the flush of the later notification.
 };
 
-/// Newer releases log the alerts of a flush without their state. The gossiped log entry shows if all were resolved.
+/// Returns the notification's alerts, marked as resolved if its gossiped notification log entry shows that all were.
+/// Newer Alertmanager releases log the alerts of a flush without their state.
 std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
 {
     auto alerts = notification.alerts;
@@ -31,8 +32,8 @@ std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
     return alerts;
 }
 
-/// Returns the alerts whose state differs between the two notifications. If `needsSenders`, includes only those whose
-/// Prometheus is known, which logs do not show.
+/// Returns the alerts whose state differs between the two notifications. If `needsSenders`, includes an alert only if
+/// the Prometheus that sent it is known. Only traces show that; logs do not.
 std::vector<AlertStateChange> findStateChanges(const RepeatedNotification& repeat, bool needsSenders)
 {
     std::vector<AlertStateChange> out;
@@ -63,8 +64,9 @@ bool wasFiringAt(const HistoryEvent& update, Time at)
     return isFiringUpdate(update) && update.startedAt <= at && (!update.duration || update.at + *update.duration > at);
 }
 
-/// Returns an update showing that the alert was firing on another Prometheus at the flush, or nullptr. Servers resolve
-/// an alert at slightly different times, so the update must follow the first server's "resolved".
+/// Returns an update showing that the alert was still firing on another Prometheus at the flush, or nullptr. The update
+/// must have arrived after the first Prometheus sent "resolved", because servers normally resolve an alert at slightly
+/// different times.
 const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     const auto& server = change.updateBeforeResolved.peer;

@@ -73,7 +73,8 @@ Diagnosis checkTwoIntegrations(const RepeatedNotification& repeat)
             I18n::tr("If both reach the same people, remove one of them from the receiver %1."), {second.receiver})};
 }
 
-/// A route puts an alert into one group, and members with one configuration have the same groups.
+/// Checks whether the two senders have different configurations. A route puts an alert into exactly one group, so
+/// members with the same configuration would have the same groups.
 Diagnosis checkConfigsDiffer(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

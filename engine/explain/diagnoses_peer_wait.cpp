@@ -89,8 +89,8 @@ ReproductionSettings makeReproductionSettings(
         .alertName = alerts.empty() ? std::string() : alerts.front().name};
 }
 
-/// Returns advice on --cluster.peer-timeout using this notification's times. The entry is written when the receiver
-/// responds.
+/// Returns advice on --cluster.peer-timeout, based on the times of the two notifications. The wait must cover the
+/// receiver's response time, because the notification log entry is written only after the response.
 std::string peerTimeoutAdvice(const SenderOrder& order, const PeerWaitEstimate& wait)
 {
     static const std::string flag = "--cluster.peer-timeout";

@@ -208,7 +208,8 @@ struct FailureBatch {
         flushes.insert(failureFlushes.begin(), failureFlushes.end());
         failures.emplace_back(&failure, std::move(failureFlushes));
     }
-    /// Returns true if there are enough failures for every flush to have failed, so that any assignment is valid.
+    /// Returns true if there are enough failures for every candidate flush to have failed. It then does not matter
+    /// which failure is assigned to which flush.
     bool haveAllFailed() const
     {
         const auto notificationCount = std::ranges::count_if(failures, [](const auto& entry) {
@@ -241,8 +242,8 @@ void markAmbiguous(const FailureBatch& batch)
     }
 }
 
-/// Runs one inference pass over the failures of `kind`. Each assignment helps with others, so only the last pass marks
-/// failures as ambiguous.
+/// Makes one pass over the failures of `kind` and infers their missing groups. Each inferred group narrows the
+/// candidates of other failures, so only the last pass marks failures as ambiguous.
 void inferGroupsForKind(ClusterHistory& clusterHistory, FlushIndex& index, HistoryEventKind kind, bool isLastPass)
 {
     std::map<std::tuple<std::string, std::string, std::string>, std::vector<FailureBatch>> batches;

@@ -9,8 +9,9 @@ namespace halab::explain {
 
 namespace {
 
-/// Sets the alerts' states from the flush's counts, because an alert can expire without an update. Uses the received
-/// states only for a mixed flush. Returns an empty list if the counts do not match.
+/// Returns `alerts` with their states at the flush. If the flush counts only firing or only resolved alerts, all get
+/// that state, because an alert can expire without an update. Otherwise they keep the states in which they were
+/// received. Returns an empty list if they do not match the flush's counts.
 std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event& flush)
 {
     const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");

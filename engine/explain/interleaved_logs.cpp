@@ -17,11 +17,14 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr std::size_t streamMembersMax = 9; ///< More simultaneous lines than this must have another cause.
+/// Maximum number of members assumed to share one log stream. A larger number of simultaneous lines must have another
+/// cause.
+constexpr std::size_t streamMembersMax = 9;
 /// Flushes of a group within this time come from different members, since one member waits group_interval between
 /// flushes.
 constexpr Duration flushRoundWindow = milliseconds{900};
-/// An entry written within this time of a notification belongs to it. Entries of other members are further away.
+/// A notification log entry written within this time of a notification belongs to that notification. The timestamps of
+/// other members' entries differ from it by more.
 constexpr Duration ownEntryDelayMax = milliseconds{50};
 /// Delays up to this are too short to be a peer wait.
 constexpr Duration peerWaitMin = milliseconds{300};
@@ -78,8 +81,8 @@ private:
         std::size_t flushCount;
     };
 
-    /// Returns the member count that most flush rounds suggest. Routes with equal matchers share a group key, so
-    /// flushes are divided by the number of receivers.
+    /// Estimates the member count from the most common number of simultaneous flushes of one group. That number is
+    /// divided by the group's number of receivers, because routes with equal matchers share a group key.
     std::size_t countFromFlushes() const
     {
         std::map<std::size_t, int> votes;
@@ -101,7 +104,8 @@ private:
     std::size_t m_countFromEntries = 1;
 };
 
-/// Distributes one group's events among the members that share a stream. Their order is determined at the end.
+/// Distributes one group's events among the members that share a log stream. assignMembers() determines the members'
+/// cluster positions once all events have been added.
 class GroupEventAssigner {
 public:
     explicit GroupEventAssigner(std::size_t memberCount)
@@ -244,7 +248,8 @@ void splitStream(const std::string& stream, std::size_t memberCount, ClusterHist
         clusterHistory.members[name] = member;
 }
 
-/// Returns an estimator for each unnamed stream. Entries that another member's log explains are not evidence.
+/// Returns a member count estimator for each log stream that names no member. A notification log entry that matches a
+/// send in another member's log is not taken as a sign of a further member in the stream.
 std::map<std::string, MemberCountEstimator> estimateMemberCounts(const ClusterHistory& clusterHistory)
 {
     std::map<std::string, MemberCountEstimator> out;

@@ -7,8 +7,8 @@
 
 namespace halab::explain {
 
-/// Replaces each interleaved stream with numbered members, of which "all (1)" notifies first. Events must already have
-/// their groups.
+/// Splits each log that mixes the lines of several Alertmanagers into numbered members. For example, "all" becomes "all
+/// (1)" and "all (2)", and "all (1)" is the one that notifies first. Events must already have their groups.
 void splitInterleavedLogs(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -64,7 +64,8 @@ private:
     struct Peer {
         bool isMember = false, isSuspected = false;
     };
-    using Key = std::pair<std::string, std::string>; ///< a member, and a group or a peer
+    /// A member name, paired with a group key in m_flushes or with a peer name in m_peers.
+    using Key = std::pair<std::string, std::string>;
 
     Flush& flushOf(const HistoryEvent& historyEvent);
     std::string receiverOf(const HistoryEvent& historyEvent);

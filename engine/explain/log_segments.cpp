@@ -13,7 +13,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Shorter overlaps may be caused by clock corrections.
+/// Two log segments must overlap by more than this, or by more than half of the shorter one, to count as concurrent. A
+/// clock correction could cause a shorter overlap.
 constexpr Duration segmentOverlapMin = std::chrono::seconds{10};
 
 /// The segments attributed to one server.
@@ -24,7 +25,8 @@ struct ProcessLog {
     std::vector<LogSegment*> segments;
 };
 
-/// Names each origin by the first part that no other one shares: the pod, or the host where all have the same unit.
+/// Names each LogOrigin after its first component that no other origin has. This is typically the pod name, or the host
+/// name if all origins have the same systemd unit.
 class OriginNames {
 public:
     explicit OriginNames(const std::vector<LogSegment>& segments)

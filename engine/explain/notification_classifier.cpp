@@ -92,7 +92,8 @@ std::optional<ClassifiedNotification> NotificationClassifier::onNotificationRece
     return entries.back().notification;
 }
 
-/// Compares with the last notification of the same group or the same alerts, since alerts can take two routes.
+/// Compares `entry` with the latest earlier notification that has the same group or the same alerts. The group alone is
+/// not enough, because an alert can match two routes.
 void NotificationClassifier::compareWithPrevious(Entry& entry, const Entries& earlier) const
 {
     auto& notification = entry.notification;

@@ -32,8 +32,9 @@ public:
     /// Limits on the tracked state.
     static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
 
-    /// Returns the notification that `event` adds or reclassifies, or std::nullopt. Before release 0.32 the reason is
-    /// not in the payload, and is known only once the sender has a response.
+    /// Returns the notification that `event` adds or reclassifies, or std::nullopt. Before Alertmanager 0.32, the
+    /// payload lacks the sender's reason for notifying. The reason is then known only once the sender has a response,
+    /// and may change the classification.
     std::optional<ClassifiedNotification> onEvent(const Event& event);
     /// Returns the last notification that arrived at the node `receiver`, or nullptr.
     const ClassifiedNotification* last(const std::string& receiver) const;

@@ -36,11 +36,12 @@ struct LogPart {
     Time from = zeroTime, until = zeroTime; ///< The times of its first and last event.
 };
 
-/// In bytes. See PackedEvent::estimatedMemory().
+/// Default memory budget, in bytes, for analyzing one time slice of a long log. See PackedEvent::estimatedMemory().
 inline constexpr std::size_t partMemoryMax = std::size_t{48} * 1024 * 1024;
 
-/// Calls `onPart` with the report for each part, in time order. Each part includes earlier membership events and
-/// overlaps its neighbors by an eighth of `memoryMax`, so a group that is active at a boundary has a story in both.
+/// Splits the logs into time slices (parts) and calls `onPart` with the report for each, in time order. Each part
+/// includes the earlier membership events. It also overlaps its neighbors by an eighth of `memoryMax`, so a group that
+/// is active at a boundary appears in both reports.
 void explainInParts(const PackedLogs& logs, const std::function<void(const DiagnosisReport&, const LogPart&)>& onPart,
     std::size_t memoryMax = partMemoryMax);
 

@@ -30,7 +30,9 @@ std::optional<Duration> responseTimeOf(const RepeatedNotification& repeat, const
         : std::nullopt;
 }
 
-/// Returns the response time or, if a peer wait hides it, that of the nearest notification for which it is known.
+/// Returns the receiver's response time for `notification`. If that cannot be separated from the sender's peer wait,
+/// returns the known response time of the notification closest in time, or std::nullopt if there is none within
+/// flushRoundMax.
 std::optional<Duration> estimateResponseTime(const RepeatedNotification& repeat, const SentNotification& notification)
 {
     auto out = responseTimeOf(repeat, notification);

@@ -17,7 +17,8 @@ constexpr Duration timingTolerance = std::chrono::seconds{1};
 /// Notifications further apart than this are not from the same round of flushes, so no peer wait explains them.
 constexpr Duration flushRoundMax = std::chrono::minutes{5};
 
-/// Two notifications ordered by their senders' cluster positions, or by arrival if they are from different rounds.
+/// Two notifications, ordered by their senders' cluster positions. If they are too far apart to come from the same
+/// round of flushes, they are ordered by arrival instead.
 struct SenderOrder {
     const SentNotification& first;
     const SentNotification& second;

@@ -46,7 +46,8 @@ RelatedGroups::RelatedGroups(const std::vector<GroupHistory>& histories)
         linkDuplicates(mergeNotifications(receiverHistories));
 }
 
-/// A notification and its duplicates form a round, to which each history contributes at most one notification.
+/// Links each duplicate notification to its original, and merges the sets of their group histories. An original and its
+/// duplicates (a "round") include at most one notification from each history.
 void RelatedGroups::linkDuplicates(const std::vector<NotificationRef>& arrivals)
 {
     std::vector<std::size_t> rounds(arrivals.size()); // for each notification, the first index of its round

@@ -24,15 +24,16 @@ private:
     struct Round {
         std::vector<std::size_t> eventIds;
         Time at = zeroTime;
-        /// Rounds repeat each other only if both match. `epoch` changes with events that may affect any series, such as
-        /// a restart.
+        /// A Round repeats the previous one only if `contentHash` and `epoch` are both equal. `epoch` changes with each
+        /// event that may affect any alert or group, such as a restart.
         std::uint64_t contentHash = 0, epoch = 0;
         bool isForward = true; ///< This round is later than the previous one.
         bool repeatsPrevious = false;
         bool isInterrupted = false; ///< Another event has affected its alert or group since.
     };
 
-    /// Adds an event to the series `key`. Returns the previous round's ids if it now lies between two identical rounds.
+    /// Adds an event for the alert or group whose hash is `key`. Returns the event ids of the previous Round if it now
+    /// lies between two Rounds identical to it, so that these events can be dropped.
     std::vector<std::size_t> addToSeries(
         std::uint64_t key, std::uint64_t contentHash, std::uint64_t epoch, const HistoryEvent& event, std::size_t id);
     void interruptSeries(std::uint64_t key);

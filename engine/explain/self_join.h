@@ -10,9 +10,10 @@
 
 namespace halab::explain {
 
-/// Removes all PeerConnected events. If one precedes a member's first join, replaces it with the member's own join: the
-/// first peer logged only once during startup. (A peer from `--cluster.peer` is logged twice, as joined and
-/// "rejoined".) `events` must be sorted by time.
+/// Makes each member's own join its first one, and removes all PeerConnected events. If a PeerConnected event precedes
+/// the first join, it is replaced with the member's own join. The own join is the first whose name is logged only once
+/// during startup; a peer from `--cluster.peer` is logged twice, as joined and "rejoined". `events` must be sorted by
+/// time.
 void moveSelfJoinsFirst(std::vector<HistoryEvent>& events);
 
 } // namespace halab::explain

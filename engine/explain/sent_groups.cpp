@@ -68,7 +68,8 @@ public:
     }
 
 private:
-    /// Returns a pending flush with changed alerts from the second up to `last`, or else `*last`.
+    /// Searches backwards from `last`, for up to one second, for a pending flush whose alerts differ from its group's
+    /// previous flush. Returns that flush, or `*last` if there is none.
     template <class Iterator, class IsOpen>
     const HistoryEvent* preferChanged(Iterator last, Iterator end, IsOpen isPending) const
     {
@@ -110,8 +111,8 @@ private:
     std::map<Key, std::set<const HistoryEvent*>> m_flushes;
 };
 
-/// Maps each receiver to the groups that events name together with it. If there are none, uses the groups whose flushes
-/// most often directly precede its notifications.
+/// Maps each receiver to its groups, taken from events that name both. For a receiver without such events, uses the
+/// groups that were most often flushed just before its notifications.
 std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHistory& clusterHistory)
 {
     static constexpr Duration window = milliseconds{100};
@@ -146,8 +147,8 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHist
     return out;
 }
 
-/// Narrows down by route the groups that a receiver's notification may belong to. A group's first notification precedes
-/// any event that names both, and the log may end right after it.
+/// Uses routes to narrow down the groups that a notification to a receiver may belong to. Routes are needed because no
+/// event links a group to its receiver until after the first notification, and the log may end there.
 class CandidateGroups {
 public:
     explicit CandidateGroups(const ClusterHistory& clusterHistory)

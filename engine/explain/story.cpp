@@ -49,8 +49,8 @@ NotificationExplanation explainPair(
     return out;
 }
 
-/// Explains a notification as a successor in its own group or as a duplicate from another group, preferring an
-/// unexpected cause.
+/// Explains a notification by comparing it with the previous one of its own group, or with the one from another group
+/// that it duplicates. Prefers an explanation that reports unexpected behavior.
 std::optional<NotificationExplanation> explainNotification(
     const HistoryAnalysis& analysis, const NotificationRef& current, std::size_t index)
 {

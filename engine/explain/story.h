@@ -51,7 +51,7 @@ struct NotificationStory {
     NotificationTarget target = {};
     std::vector<std::string> relatedGroups = {}; ///< Keys of other groups that notified about the same alerts.
     std::vector<StoryNotification> notifications = {}; ///< From all of the story's groups, in order of arrival.
-    /// For repeated notifications, failed attempts or a missing notification.
+    /// Explanations of repeated notifications, failed attempts or a missing notification.
     std::vector<NotificationExplanation> explanations = {};
     int possibleDeliveries = 0; ///< Number of failed attempts that may also have been delivered.
     /// Covers the unexpected notifications, or all if none was unexpected.

@@ -148,8 +148,8 @@ std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& o
 
 } // namespace
 
-/// Selects the events for a timeline: those in the rounds (from flush to delivery) of the chosen notifications, and
-/// non-routine events between the rounds.
+/// Selects the events for a timeline. Includes the events between the flush and the delivery of each chosen
+/// notification (a "round"). Between rounds, it includes only non-routine events.
 class TimelineBuilder::Selection {
 public:
     std::set<const GroupHistory*> histories;
@@ -177,7 +177,7 @@ public:
             addRound(inferred.at, inferred.at);
     }
 
-    /// Selects the first round of a group that never notified. Later flushes only repeat it.
+    /// Selects the events around the first flush of a group that never notified. Later flushes only repeat them.
     void addFirstRound(const GroupHistory& history)
     {
         histories.insert(&history);
@@ -190,8 +190,8 @@ public:
         }
     }
 
-    /// Returns true if the event belongs in the timeline. A flush must have led to a notification, and a snapshot entry
-    /// must be the only record of one.
+    /// Returns true if the event belongs in the timeline. A flush belongs there only if it led to a notification. A
+    /// snapshot entry belongs there only if it is the sole record of a notification.
     bool includes(const HistoryEvent& event) const
     {
         if (evidence.contains(&event))
@@ -219,7 +219,8 @@ private:
         until = std::max(until, end);
     }
 
-    std::map<Time, Time> m_rounds; ///< Maps the end of each round to its start.
+    /// The selected time intervals, each from a flush to its delivery. Maps the end of each interval to its start.
+    std::map<Time, Time> m_rounds;
     /// File and time of the notifications known only from a snapshot.
     std::set<std::pair<std::string, Time>> m_snapshotEntries;
 };

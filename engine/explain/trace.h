@@ -19,7 +19,7 @@ DiagnosisReport explainTrace(std::span<const Event> events);
 /// Returns the kinds of events that readTrace() uses. A caller may omit all others.
 std::vector<std::string_view> traceKinds();
 
-/// The cause of one notification, independent of the trace that it was derived from.
+/// The cause of one notification. It holds no pointers into the trace, and so can outlive it.
 struct NotificationCause {
     std::string name; ///< A name or alias from the catalogue of causes.
     std::string summary, brief, advice; ///< See Diagnosis.

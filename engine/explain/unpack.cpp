@@ -16,7 +16,8 @@ namespace {
 using std::string_view_literals::operator""sv;
 
 constexpr int compressionLayersMax = 2; ///< Allows a file that was compressed twice.
-constexpr std::size_t compressionRatioMax = 1000; ///< Logs that repeat a single line come close to this.
+/// Maximum ratio of decompressed to compressed size. Logs that repeat a single line come close to it.
+constexpr std::size_t compressionRatioMax = 1000;
 /// Output up to this size is accepted at any compression ratio.
 constexpr std::size_t ratioExemptBytes = std::size_t{16} * 1024 * 1024;
 

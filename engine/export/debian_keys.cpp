@@ -34,7 +34,8 @@ constexpr auto debianDiscoveryKeys =
 constexpr auto debianIntegrationKeys = std::to_array<std::string_view>(
     {"discord_configs", "email_configs", "opsgenie_configs", "pagerduty_configs", "pushover_configs", "slack_configs",
         "sns_configs", "telegram_configs", "victorops_configs", "webex_configs", "webhook_configs", "wechat_configs"});
-/// Further keys that Debian's builds lack, including discovery keys that our own parser skips.
+/// Configuration keys that Debian's builds lack and that debianDiscoveryKeys and debianIntegrationKeys do not rule out.
+/// Includes service discovery keys that our own parser skips.
 constexpr auto otherUnsupportedKeys = std::to_array<std::string_view>({"azuread", "google_iam", "label_selector",
     "health_filter", "proxy_from_environment", "no_proxy", "http_headers", "proxy_connect_header", "jira_api_url",
     "mattermost_webhook_url", "mattermost_webhook_url_file", "rocketchat_api_url", "rocketchat_token",
@@ -106,7 +107,8 @@ void changeLineForDebian(AnnotatedLine& line, std::string text)
     line.reason = reasons::notInDebian;
 }
 
-/// Deletes an element of a flow collection, and one comma. A comment would also disable the rest of the line.
+/// Deletes an element of a YAML flow collection, and one adjacent comma. The element cannot be commented out, because
+/// that would also disable the rest of the line.
 void removeFlowElement(AnnotatedLines& lines, LinePosition begin)
 {
     int depth = 0;

@@ -12,8 +12,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns the server's sanitized placement if it comes from a lab's design, otherwise an empty one. Placements in
-/// other deployments are ignored, because the export is meant to improve on them.
+/// Returns the server's machine and zone, with sanitized names, if a lab's design specifies them. Otherwise returns an
+/// empty placement. Placements in other deployments are ignored, because the export is meant to improve on them.
 ServerPlacement designedPlacement(const PlannedServer& member)
 {
     const bool isDesigned =
@@ -39,7 +39,8 @@ void addDesignedMachines(ExportPlan& plan)
     std::ranges::sort(plan.machinePlacements, {}, sortKey);
 }
 
-/// Gives each member a separate machine, preferably its designed one. Appends to `machines` if needed.
+/// Gives each member a separate machine, preferably the one that it has in the lab's design. Appends to `machines` if
+/// needed.
 void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
 {
     std::set<std::size_t> taken;

@@ -51,7 +51,8 @@ std::vector<std::string> replicaLabels(const yaml::Node& root)
     return out;
 }
 
-/// Serializes the list under `key` in block style. Used if its items have no lines of their own.
+/// Serializes the list under `key` in block style. Used for a flow-style list, whose items cannot be copied line by
+/// line.
 AnnotatedLines serializeListItems(const AnnotatedLines& file, std::string_view key)
 {
     const auto root = yaml::load(textOf(file), {}, yaml::Dialect::GoV2);

@@ -70,7 +70,8 @@ struct ServerGroup {
     std::string flagValue(std::string_view flag, std::string_view fallback) const;
 };
 
-/// Replaces a secret that the servers cannot read from a file.
+/// The text written in place of a secret that the servers cannot read from a file. The user must replace it with the
+/// real value.
 inline constexpr std::string_view secretPlaceholder = "REPLACE-ME";
 
 /// Everything that an export target needs to write its files.
@@ -132,8 +133,9 @@ bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t 
 void reportUnexportedServices(const Deployment& deployment, ExportPlan& plan);
 /// Returns the prometheus.yml `text` with DNS discovery of exported servers replaced by static targets.
 std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text);
-/// Replaces secret settings by their `_file` variants, and relocates the files of existing ones. `ownFolder` is the
-/// server's folder if servers have separate files. `displayName` names the file in messages.
+/// Replaces secret settings by their `_file` variants, and points existing `_file` settings at the export's secrets
+/// folder. `ownFolder` is the server's folder if servers have separate files, otherwise empty. `displayName` names the
+/// file in messages.
 Status moveSecretsToFiles(
     YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder, const std::string& displayName);
 /// Replaces the secrets in all flags by `secretPlaceholder`. Returns a note for the user about each such flag.

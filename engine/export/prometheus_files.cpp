@@ -16,8 +16,8 @@
 
 namespace halab::deploy {
 
-/// A glob that moves from another folder into that of prometheus.yml would match prometheus.yml too, so its files are
-/// listed individually.
+/// If the export moves the files of a glob into the folder of prometheus.yml, they are listed individually. In that
+/// folder the glob would also match prometheus.yml.
 Status PrometheusConfigEditor::rewriteRuleFilePaths(const ServerFile& main)
 {
     const YamlPath ruleFilesPath{"rule_files"};

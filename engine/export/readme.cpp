@@ -23,8 +23,8 @@ std::string markdownBulletList(const std::vector<std::string>& items)
     return out;
 }
 
-/// Describes a changed line that cannot be quoted by its file and line number. Matches by suffix, because a manifest
-/// indents the line further.
+/// Returns a note with the file and line number of a changed line, for use when its text cannot be quoted. Finds the
+/// line by suffix, because a manifest indents it further.
 std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult& exported)
 {
     const auto isSameLine = [&](const AnnotatedLine& candidate) { return candidate.text.ends_with(line.text); };

@@ -47,7 +47,8 @@ std::vector<lint::CheckFinding> lintExport(const ExportResult& exported)
     return lint::checkDeployment(readDeployment(std::move(texts)));
 }
 
-/// Adds the promises of the verification steps, and those that follow from the number of servers.
+/// Adds the behaviours to test to `out.trialPlan`: those that the verification steps demonstrate, and those that apply
+/// to the exported number of servers.
 void addPromises(const ExportPlan& plan, ExportResult& out)
 {
     auto& promises = out.trialPlan.promises;

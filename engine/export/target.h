@@ -20,7 +20,8 @@ namespace halab::deploy {
 /// The user's choices for an export.
 struct ExportOptions {
     bool keepLabTimings = false; ///< If false, timings that are too short for production are raised.
-    /// For targets that need them. If empty, unroutable example addresses (192.0.2.x) are used.
+    /// The machines' addresses, for export targets that need them. If empty, unroutable example addresses (192.0.2.x)
+    /// are used.
     std::vector<std::string> machineAddresses;
     std::string notificationUrl; ///< Webhook for notifications. If empty, the lab's receiver is used.
     std::string heartbeatUrl; ///< Dead man's switch that receives the heartbeat. If empty, the lab's receiver is used.

@@ -72,7 +72,7 @@ std::string joinAllServerNames(const ExportPlan& plan);
 struct PlatformCommands {
     std::string deployCommand, execPrefix; ///< `execPrefix` runs the command that follows it inside a server.
     std::string logs; ///< Shows the notifications. Empty if they go to the user's own receiver.
-    /// Stop one Prometheus, start it again, and reload the files on all servers.
+    /// The commands that stop one Prometheus, start it again, and reload the files on all servers.
     std::string stop, start, reload;
     bool hasNumberedNames = true; ///< Server names end in numbers, so a shell loop can generate them.
 };

@@ -8,8 +8,8 @@
 
 namespace halab::exposition {
 
-/// Registers the process_* metrics. The start time is that of the node, because in a lab the real process is older.
-/// Later releases also expose the network byte counters.
+/// Registers the process_* metrics. The start time is that of the node, because in a lab the real process starts before
+/// its nodes. `includeNetworkMetrics` adds the network byte counters that newer upstream releases expose.
 void declareProcessMetrics(Host& host, Registry& metrics, bool includeNetworkMetrics);
 
 /// Registers the request counters of /metrics. Returns the counter to increment for each successful response.

@@ -21,8 +21,8 @@ std::optional<PodDisruptionBudget::Amount> readAmount(const ManifestField& field
     return PodDisruptionBudget::Amount{.number = percent, .isPercent = true};
 }
 
-/// Returns how many of the `expected` pods must stay healthy. Percentages are rounded up. Returns std::nullopt for a
-/// budget without an amount, which allows no disruption.
+/// Returns how many of the `expected` pods must stay healthy. Percentages are rounded up. Returns std::nullopt if the
+/// budget sets neither minAvailable nor maxUnavailable; such a budget allows no disruption.
 std::optional<int> desiredHealthy(const PodDisruptionBudget& budget, int expected)
 {
     const auto toPods = [&](const PodDisruptionBudget::Amount& amount) {

@@ -35,8 +35,9 @@ struct EvictionDecision {
     bool isAllowed = true;
     /// The budgets that cover the pod. If there are several, eviction is always rejected.
     std::vector<const PodDisruptionBudget*> budgets = {};
-    std::optional<int> desiredHealthy =
-        {}; ///< std::nullopt unless exactly one budget covers the pod and has an amount.
+    /// How many pods must stay healthy. It is std::nullopt unless exactly one budget covers the pod, and that budget
+    /// sets minAvailable or maxUnavailable.
+    std::optional<int> desiredHealthy = {};
     int currentHealthy = 0;
 };
 

@@ -141,7 +141,7 @@ private:
         m_nodeOrder.push_back(name);
     }
 
-    /// The space makes the name differ from every hostname.
+    /// Adds an empty node to `zone`. Its name contains a space, so that it cannot collide with a real hostname.
     void addSpareNode(const std::string& zone) { addNode("spare " + std::to_string(m_nodeOrder.size()), zone); }
 
     bool tryBind(const Pod& pod, const std::string& node)

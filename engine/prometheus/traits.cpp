@@ -114,7 +114,8 @@ constexpr Traits makeRelease313()
     return traits;
 }
 
-/// Oldest first. To add a release, derive it from the last one and append it.
+/// The emulated Prometheus releases, oldest first. To add a release, derive its traits from the last entry and append
+/// it.
 constexpr std::array allReleases{v2_42, makeRelease253(), makeRelease305(), makeRelease313()};
 
 constexpr Traits futureRelease = [] {

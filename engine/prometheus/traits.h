@@ -53,7 +53,8 @@ struct Traits {
 
     // Sending alerts
     bool drainsAlerts; ///< Since 2.54: the server sends its queued alerts before it stops.
-    std::size_t alertsPerRequestMax; ///< 64, and 256 since 3.4
+    /// The default limit on alerts per request to an Alertmanager: 64 before 3.4, and 256 since then.
+    std::size_t alertsPerRequestMax;
     /// Since 3.3: alerts count as dropped if, in any `alertmanagers` block, no Alertmanager accepted them. Having no
     /// discovered Alertmanager does not count as a drop.
     bool countsDropsByBlock;
@@ -128,9 +129,9 @@ const Traits& newestVerifiedRelease();
 bool isFutureReleaseNumber(int number);
 /// Returns true if `like` names a release that is newer than every emulated one, such as "3.17".
 bool isFutureReleaseName(std::string_view like);
-/// Returns the emulated release to use for a server of release `number`. This is the first one at or after it, which
-/// accepts all its keys, except that 2.x never maps to 3.x. For a future release it is the newest one with
-/// `isFutureRelease` set.
+/// Returns the emulated release to use for a server of release `number`. It picks the oldest one that is at least as
+/// new, because that accepts all of the server's configuration keys, but never maps 2.x to 3.x. If `number` is newer
+/// than all emulated releases, returns the newest one's traits with `isFutureRelease` set.
 const Traits& closestRelease(int number);
 /// Returns the --like value that selects closestRelease(number): its name, or for example "3.17" for a future release.
 std::string likeFlagValue(int number);

@@ -62,8 +62,8 @@ struct Semantics {
 
     // Annotations and messages
     bool hasAnnotations = false; ///< Since 2.48: queries return warnings and infos.
-    /// Only 2.53: rate() reports a metric name that does not look like a counter even if a single sample gives no
-    /// result.
+    /// Only 2.53: rate() adds its annotation about a metric name that does not look like a counter even if the range
+    /// has only one sample, and so gives no result.
     bool annotatesWithoutResult = false;
     bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
     bool separatesInfos = false; ///< Since 2.54: infos are returned separately from warnings.

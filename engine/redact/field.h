@@ -30,8 +30,8 @@ public:
     auto operator<=>(const ConfigField&) const = default;
 
 private:
-    /// How certain it is that the field's value is a secret. IfDistinctive means that it is one if it is neither short
-    /// nor made of ordinary words.
+    /// How certain it is that the field's value is a secret. With IfDistinctive, the value counts as a secret unless it
+    /// is short or made of ordinary words.
     enum class Secrecy { None, Suspected, IfDistinctive, Certain };
     /// What the keys below this field are. With Inherit, they get this field's secrecy.
     enum class ChildKind { Settings, Labels, Parameters, Headers, Inherit };

@@ -12,8 +12,8 @@ namespace {
 
 const std::string secretMark = "<secret>";
 
-/// Calls `isSecret` with each text between `opening` and the next unescaped quote, and replaces those that it accepts.
-/// The last character of `opening` is the quote. Returns whether anything was replaced.
+/// Redacts each quoted text in `message` for which `isSecret` returns true. A quoted text starts after `opening`, whose
+/// last character is the quote character, and ends at the next unescaped quote. Returns whether anything was replaced.
 template <class Predicate> bool replaceQuoted(std::string& message, std::string_view opening, const Predicate& isSecret)
 {
     bool replaced = false;

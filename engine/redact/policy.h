@@ -8,7 +8,8 @@ namespace halab::redact {
 
 /// Selects which values are redacted.
 enum class RedactionScope {
-    /// Values that their field or form identifies as secret. For files that must keep their meaning, such as exports.
+    /// Redacts only values that are known to be secret from their field or their format. Used for files that must keep
+    /// their meaning, such as exports.
     Recognized,
     /// Also values that might be secret: unknown headers, and words or URL parts that look generated.
     Suspected,

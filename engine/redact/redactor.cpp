@@ -14,7 +14,7 @@ namespace halab::redact {
 namespace {
 
 enum class FileFormat {
-    Yaml, ///< Or JSON.
+    Yaml, ///< A YAML or JSON file.
     Text, ///< Templates, PEM, metrics and notes.
     Url, ///< The file of a url_file setting.
     Opaque, ///< The file of a password_file setting, or anything else that may be a secret as a whole.

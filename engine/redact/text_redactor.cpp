@@ -48,7 +48,8 @@ bool startsWithPasswordHash(std::string_view text)
     return text.starts_with("$2") && bcrypt.matches(text);
 }
 
-/// Returns the part of the line before `offset`. The limit keeps the work linear on very long lines.
+/// Returns the part of the line before `offset`, but at most its last 200 bytes. That limit keeps the work linear on
+/// very long lines.
 std::string_view lineBefore(std::string_view text, std::size_t offset)
 {
     const auto length = std::min<std::size_t>(offset, 200);
@@ -184,7 +185,8 @@ std::string TextRedactor::redactValue(const ConfigField& field, std::string_view
     return redactText(value, strictness);
 }
 
-/// A stand-in key needs the stand-in certificate, because the servers check that the two belong together.
+/// Returns the replacement for a PEM block. If keys are replaced by a stand-in key, certificates are replaced by the
+/// matching stand-in certificate, because the servers check that the two belong together.
 std::string TextRedactor::redactPemBlock(std::string_view block)
 {
     const bool isCertificate = block.substr(pemBegin.size()).starts_with("CERTIFICATE");

@@ -19,7 +19,9 @@ public:
         Recognized, ///< See RedactionScope::Recognized.
         /// See RedactionScope::Suspected.
         Suspected,
-        Unparsed, ///< For YAML with a syntax error: also every URL path, anchored value and suspicious name.
+        /// For YAML with a syntax error. Like Suspected, but also redacts every URL path, every value with a YAML
+        /// anchor, and every value whose key suggests a secret.
+        Unparsed,
     };
 
     explicit TextRedactor(RedactionPolicy policy)

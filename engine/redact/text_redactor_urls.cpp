@@ -91,7 +91,7 @@ std::string TextRedactor::redactPath(const std::string& host, const std::string&
     return replacement;
 }
 
-/// `query` starts with its "?" or "#", and may include the fragment.
+/// Redacts the secrets in a URL's query and fragment. `query` includes the leading "?" or "#".
 std::string TextRedactor::redactQuery(std::string_view query, bool isWebhook, Strictness strictness)
 {
     std::string out;

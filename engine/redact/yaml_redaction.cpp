@@ -73,8 +73,8 @@ std::pair<std::size_t, std::size_t> findScalarContent(
     return {begin, end};
 }
 
-/// Applies a change to the source of a scalar line by line. Returns std::nullopt if the source spells a line
-/// differently.
+/// Edits the YAML `source` of a scalar by replacing each line of its old value `before` with the corresponding line of
+/// `after`. Returns std::nullopt if the line counts differ, or if an old line does not occur verbatim in `source`.
 std::optional<std::string> editScalarSource(std::string source, const std::string& before, const std::string& after)
 {
     const auto oldLines = splitAt(before, '\n'), newLines = splitAt(after, '\n');
@@ -184,8 +184,9 @@ private:
         }
     }
 
-    /// Returns the field that a map names for its value, as in {name: DB_PASSWORD, value: …} or {target_label:
-    /// __param_token, replacement: …}. Returns std::nullopt for other maps.
+    /// Handles maps in which one entry gives the name for another entry's value, such as {name: DB_PASSWORD, value: …}
+    /// or {target_label: __param_token, replacement: …}. Returns the field for that name, or std::nullopt for other
+    /// maps.
     std::optional<ConfigField> findNamedField(const yaml::SyntaxNode& map) const
     {
         for (std::size_t i = 0; i + 1 < map.children.size(); i += 2) {
@@ -281,8 +282,8 @@ private:
     const std::string& m_text;
     TextRedactor& m_redactor;
     yaml::SyntaxTree m_tree;
-    std::vector<std::pair<std::size_t, ConfigField>>
-        m_pending; ///< Nodes to visit. Alias chains are too deep for recursion.
+    /// The YAML nodes still to visit. They are kept in a list because alias chains can be too deep for recursion.
+    std::vector<std::pair<std::size_t, ConfigField>> m_pending;
     std::set<std::pair<std::size_t, ConfigField>> m_visitedAliases;
     std::map<std::size_t, Replacement> m_replacements; ///< Keyed by the scalar's index in m_tree.
     bool m_hasSecrets = false, m_lineHasSecret = false;

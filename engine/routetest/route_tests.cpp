@@ -30,8 +30,9 @@ Result<StringList> expandFilePatterns(
     return paths;
 }
 
-/// Returns the template patterns of the configuration, then those of the test file, after checking that the templates
-/// load. The former need not match a file, because they may name directories on a server.
+/// Returns the glob patterns of the template files, first from the Alertmanager configuration and then from the test
+/// file. Returns an error if the templates do not load. The configuration's patterns need not match a file, because
+/// they may name directories on a server.
 Result<StringList> collectTemplatePatterns(
     Disk& disk, const RoutingExplainer& routing, const RouteTestFile& file, const prometheus::RuleTestOutput& output)
 {

@@ -27,8 +27,9 @@ deploy::ServerFile makeMountedFile(const std::string& path, const std::string& t
     return {.path = path, .document = deploy::makeDocument(text, location), .mountLocation = location};
 }
 
-/// Returns the path to assume for the configuration file. A relative path is moved into the working directory, because
-/// Prometheus reports the paths in the file relative to that directory.
+/// Returns the path to assume for a Prometheus' configuration file. If --config.file is relative, the file is assumed
+/// to be directly in the server's working directory, because Prometheus reports the paths in the file relative to that
+/// directory.
 std::string configurationPath(const PrometheusFacts& facts)
 {
     const auto configFlag = facts.flags.find("config.file");

@@ -12,11 +12,13 @@ namespace halab::running {
 
 /// Builds a deployment whose servers have the same names as in `observation`. What the APIs do not report stays
 /// unknown: an Alertmanager's flags, where a server stores its data, and its other host names. Unavailable servers are
-/// left out. All of this is recorded as gaps, as are the discovered servers in `unqueried`.
+/// left out. The unknown values, the unavailable servers and the discovered servers in `unqueried` are recorded as
+/// missing information (deploy::Gap).
 deploy::Deployment asDeployment(
     const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried = {});
 
-/// Converts one observed server, including its gaps. The caller may have modified `facts`.
+/// Converts one observed server to the deployment model, and records what is unknown about it (deploy::Gap). The caller
+/// may have modified `facts` after extracting them from `observed`.
 deploy::DeployedServer toDeploymentServer(const ObservedServer& observed, const ServerFacts& facts);
 
 } // namespace halab::running

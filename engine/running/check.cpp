@@ -26,8 +26,8 @@ void sanitizeLiveFindings(std::vector<CheckFinding>& findings)
     }
 }
 
-/// Removes findings with the same rule and message. They come from several lines of one page, or from the file and live
-/// variants of a rule.
+/// Keeps only the first of the findings that have the same rule and message. Duplicates arise if a rule reports several
+/// lines of one server page, or if it checks both the configuration and the live state.
 void removeDuplicateFindings(std::vector<CheckFinding>& findings)
 {
     std::vector<CheckFinding> out;

@@ -15,7 +15,7 @@ namespace halab::running {
 /// Registers the live rules with the linter. Call it once, before the linter's rule list is used.
 void registerLiveRules();
 
-/// Converts an observation to the linter's input, including its gaps.
+/// Converts an observation to the linter's input, including the records of what could not be determined (deploy::Gap).
 deploy::DeploymentInput toDeploymentInput(
     const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried = {});
 

@@ -18,8 +18,8 @@
 
 namespace halab::running {
 
-/// Returns the client settings without --http.config.file. They use the proxies of the environment, as amtool and
-/// promtool do.
+/// Returns the HTTP client settings that apply if --http.config.file is not given. They use the proxies of the
+/// environment, as amtool and promtool do.
 outbound::ClientConfig defaultClientConfig();
 
 /// Loads the file of `--http.config.file` as amtool and promtool do, with the same errors. Relative paths in it are

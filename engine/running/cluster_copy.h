@@ -13,12 +13,12 @@
 
 namespace halab::running {
 
-/// Returns the files of a lab folder with the copy. Whatever the servers do not report is filled in, and listed in the
-/// notes. Returns an error if the deployment cannot be converted to lab nodes.
+/// Returns the files of a lab that reproduces the observed cluster. Whatever the servers do not report is filled in,
+/// and listed in the result's notes for the user. Returns an error if the deployment cannot be converted to lab nodes.
 Result<deploy::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title);
 
-/// Returns the copy as input for a drill, which supplies its own alerts and silences. Its source locations are the
-/// servers' web pages.
+/// Returns a copy of the observed cluster as input for a drill (a simulation of failures), which supplies its own
+/// alerts and silences. Source locations in the copy refer to the servers' web pages.
 Result<deploy::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
 
 } // namespace halab::running

@@ -12,7 +12,8 @@ namespace halab::running {
 
 namespace {
 
-constexpr std::size_t copiedSilencesMax = 500; ///< A lab creates 20 silences per second.
+/// Limit on the silences that are copied into a lab, which creates only 20 of them per second.
+constexpr std::size_t copiedSilencesMax = 500;
 
 bool seesPeer(const CopiedAlertmanager& a, const CopiedAlertmanager& b)
 {
@@ -49,9 +50,9 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
     }
 }
 
-/// Makes the stand-in for the integration type `kind` fail if the real receiver does. The counters identify only the
-/// type, so this requires a single such integration that fails on all members. Returns a note for the user, or an empty
-/// string if nothing fails.
+/// Makes the lab's simulated receiver for the integration type `kind` fail if the real receiver does. Alertmanager's
+/// counters identify only the type, so the failure is copied only if exactly one integration has that type and it fails
+/// on all members. Returns a note for the user, or an empty string if nothing fails.
 std::string copyReceiverFailure(
     const std::string& kind, const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
 {

@@ -53,7 +53,8 @@ Status replaceWithStaticConfigs(YamlEditor& entry, const Lines& staticConfigs)
     return entry.addMembers({}, joined(staticConfigs, "\n"), {});
 }
 
-/// Returns the path and value of each static target of an entry, unless the entry uses discovery.
+/// Returns the targets in the `static_configs` of `entry`, keyed by their YAML path within it. Returns an empty map if
+/// the entry uses service discovery or relabel_configs.
 std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
 {
     std::map<edit::YamlPath, std::string> targets;

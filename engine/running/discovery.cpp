@@ -50,8 +50,9 @@ std::set<std::string> queriedGossipNames(const ClusterObservation& observation)
     return out;
 }
 
-/// Returns whether every listed peer was queried, and the queried servers can account for all `activeCount`
-/// Alertmanagers of a Prometheus.
+/// Returns whether every peer that an Alertmanager lists is in `knownNames`, the gossip names of the queried
+/// Alertmanagers. In addition, the number of those names plus the number of unavailable servers must be at least
+/// `activeCount`, the number of Alertmanagers that a Prometheus sends to.
 bool wereAllAlertmanagersQueried(
     const ClusterObservation& observation, const std::set<std::string>& knownNames, std::size_t activeCount)
 {

@@ -9,8 +9,9 @@ namespace halab::running {
 
 namespace {
 
-/// Adds the omitted empty values to one relabel rule. They are appended to the `action` element of `lines`, so that all
-/// line numbers stay valid.
+/// Restores the empty `separator` and `replacement` that Prometheus' API omits from a relabel rule. The new text is
+/// appended to the element of `lines` that holds the rule's `action`, so that the line numbers of other rules remain
+/// valid indices.
 void restoreEmptyValuesInRule(const yaml::Node& rule, std::vector<std::string>& lines)
 {
     const yaml::Node* action = rule.find("action");

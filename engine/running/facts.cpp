@@ -9,8 +9,9 @@ namespace halab::running {
 
 namespace {
 
-/// Estimates the server's clock offset from its Date headers. The second in such a header began before the response
-/// arrived, and ended after the request was sent. Returns std::nullopt if there is no consistent estimate.
+/// Estimates the server's clock offset from its Date headers. Each header was written between the request and its
+/// response, and is truncated to whole seconds, so it gives a range of possible offsets. Returns the intersection of
+/// these ranges, or std::nullopt if it is empty or there is no Date header.
 std::optional<ClockOffsetRange> estimateClockOffset(const ObservedServer& server)
 {
     std::optional<ClockOffsetRange> out;

@@ -38,7 +38,8 @@ struct NotificationCounters {
 struct AlertSendCounters {
     /// Alerts sent, keyed by Alertmanager URL. Before 3.1, `failed` counts requests instead of alerts.
     std::map<std::string, AttemptCounts> alerts{};
-    /// Keyed by Alertmanager URL. Both counts have the same unit: requests before 3.1, alerts since.
+    /// Total and failed attempts to send, keyed by Alertmanager URL. Both numbers count requests before Prometheus 3.1,
+    /// and alerts since 3.1.
     std::map<std::string, AttemptCounts> requests{};
     double dropped = 0; ///< Alerts that no Alertmanager accepted. Since 3.10 this is a lower bound.
     /// True since 3.10, in which each Alertmanager has its own queue and drop counter.
@@ -77,7 +78,8 @@ struct PeerFact {
 
 /// An Alertmanager's gossip metrics.
 struct GossipFacts {
-    /// The numbers of current members, and of configured or former peers that are unreachable.
+    /// `members` counts the current cluster members. `failedPeers` counts the configured or former peers that are
+    /// unreachable.
     double members = 0, failedPeers = 0;
     /// Update messages. They use UDP, except for the few large ones that are received over TCP.
     double updatesSent = 0, updatesReceived = 0;
@@ -133,7 +135,7 @@ struct RecentNotifyFailures {
 
 /// The configuration and state that a Prometheus reports.
 struct PrometheusFacts {
-    /// The loaded prometheus.yml, with the empty relabelling values restored that the API omits.
+    /// The loaded prometheus.yml. The API omits empty values from relabel rules, but they are restored here.
     std::string configuration{};
     std::map<std::string, std::string> flags{}; ///< The flags that differ from the defaults of the release.
     std::string workingDirectory{};

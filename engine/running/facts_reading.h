@@ -16,7 +16,8 @@ std::optional<ParsedMetrics> parseServerMetrics(
     const ObservedServer& server, const std::set<std::string_view>& metricNames, std::string_view path = "/metrics");
 /// Adds `path` to `out.unreadPaths` unless `isRead`. Returns `isRead`.
 bool recordReadResult(bool isRead, const std::string& path, ServerFacts& out);
-/// Returns a configuration from Prometheus' API with the empty relabelling values that it omits before 3.14.
+/// Returns `configuration` with the empty values of its relabel rules restored. Before 3.14, Prometheus' API omits
+/// them.
 std::string restoreEmptyRelabelValues(const std::string& configuration);
 
 /// Parses an RFC 3339 string. Returns std::nullopt for any other value.

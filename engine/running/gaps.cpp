@@ -13,11 +13,12 @@ namespace {
 
 using deploy::ServerAspect, deploy::Gap;
 
-/// The gap to report if an endpoint cannot be read.
+/// Describes which information is missing if an API endpoint cannot be read. It is reported as a deploy::Gap.
 struct EndpointGap {
     const char* path;
     ServerAspect aspect;
-    const char* key; ///< The key by which rules look up the gap; see check/rule_requirements.cpp.
+    /// The key by which lint rules find out that this information is missing; see check/rule_requirements.cpp.
+    const char* key;
     const char* text; ///< The message, in which %1 is the reason.
 };
 
@@ -38,7 +39,8 @@ constexpr auto endpointGaps = std::to_array<EndpointGap>({
     {"/metrics", ServerAspect::State, "counters", I18n::trNoop("The counters could not be read: %1.")},
 });
 
-/// Returns a gap without a location, so that the same gap of several servers can be merged.
+/// Returns a record saying that information about `aspect` is unknown. It has no location, so that identical records of
+/// several servers can be merged.
 Gap makeUnknownGap(ServerAspect aspect, std::string text)
 {
     return {.reason = Gap::Reason::Unknown, .aspect = aspect, .text = std::move(text)};

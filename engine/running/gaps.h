@@ -10,11 +10,11 @@
 
 namespace halab::running {
 
-/// Returns the gaps of a server that responded: endpoints that could not be read, and data that no server of its kind
-/// reports.
+/// Returns what could not be determined about a server that responded: the data of endpoints that could not be read,
+/// and data that no server of its kind reports.
 std::vector<deploy::Gap> gapsOfServer(const ObservedServer& observed, const ServerFacts& facts);
 
-/// Returns a gap for each server that was unavailable or was not queried.
+/// Returns a record of missing information for each server that was unavailable or was not queried.
 std::vector<deploy::Gap> gapsOfCluster(
     const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried);
 

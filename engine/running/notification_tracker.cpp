@@ -75,7 +75,8 @@ void NotificationTracker::updateGroups(MemberState& member, const WatchedAlertma
         [&](const auto& entry) { return entry.second.empty() && !member.notifiedAlerts.contains(entry.first); });
 }
 
-/// Returns the groups that `sent` notifications were about, or an empty vector if that is ambiguous.
+/// Infers which alert groups the member's new notifications through `integration` were about. `sent` is the number of
+/// those notifications. Returns an empty vector if the answer is ambiguous.
 std::vector<NotificationTracker::GroupKey> NotificationTracker::inferNotifiedGroups(
     const MemberState& member, const WatchedAlertmanager& now, const std::string& integration, int sent)
 {
@@ -154,8 +155,8 @@ void NotificationTracker::addCounterEvents(
     }
 }
 
-/// Sets a deadline for each peer of `sender` that has the same alerts in `group`. Without deduplication, it would
-/// notify by then.
+/// Sets a deadline for each peer of `sender` that has the same alerts in `group`. The deadline is the time by which
+/// that peer would also send a notification, unless it deduplicates it.
 void NotificationTracker::startPeerWaits(const std::string& sender, const GroupKey& group, const ClusterPoll& now)
 {
     const auto& alerts = m_members[sender].currentAlerts[group];

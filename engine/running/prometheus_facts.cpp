@@ -165,8 +165,9 @@ void readAlertDelivery(const ObservedServer& server, PrometheusFacts& facts, Ser
     facts.hasPerAlertmanagerQueues = sent->hasPerAlertmanagerQueues;
 }
 
-/// Returns a lower bound on the alerts that no Alertmanager accepted. Each alert enters every queue, so this is the
-/// largest queue's total minus what all of them accepted together.
+/// Returns a lower bound on the number of alerts that no Alertmanager accepted. Prometheus queues each alert for every
+/// Alertmanager, so the bound is the highest total for any one Alertmanager minus the sum of the alerts that each
+/// accepted.
 double droppedByAll(const std::map<std::string, AttemptCounts>& alerts)
 {
     double maxPosted = 0, totalAccepted = 0;

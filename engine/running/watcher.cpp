@@ -13,7 +13,8 @@ namespace halab::running {
 
 namespace {
 
-/// Appends `more` to `events`. Its IDs and causes are local to it, so they are shifted past those of `events`.
+/// Appends `more` to `events`. The two lists are numbered independently, so the event IDs and cause IDs in `more` are
+/// increased by the highest ID in `events`.
 void appendRenumbered(std::vector<Event>& events, std::vector<Event> more)
 {
     EventId idOffset = 0;

@@ -32,7 +32,8 @@ struct ShareLink {
     lab::journal::JournalPosition until = {};
     /// The digest of the trace at the end of the replay, as computed by the link's creator.
     std::uint64_t traceDigest = 0;
-    /// Only the headline and the story are set. They come from the link's creator, and are not verified.
+    /// The drill finding that the link shares. Only its headline and its story (the account of what happened) are set.
+    /// They come from the link's creator, and are not verified.
     lab::drill::DrillFinding finding = {};
 };
 
@@ -41,7 +42,8 @@ inline constexpr std::size_t linkLengthMax = 32'000; ///< In characters. A longe
 inline constexpr std::size_t linkFileLengthMax = 500'000;
 inline constexpr std::size_t unpackedBytesMax = 8UL * 1024 * 1024;
 inline constexpr std::size_t filesMax = 200, pathBytesMax = 200, nodesMax = 60, journalEntriesMax = 50'000;
-/// Limits on the lines of a finding's story, and on the size of each of its texts.
+/// Limits for a drill finding in a link: the number of lines that describe what happened, and the size in bytes of each
+/// of its texts.
 inline constexpr std::size_t storyLinesMax = 100, sentenceBytesMax = 1000;
 /// Limit on the trace events of a replay.
 inline constexpr std::uint64_t eventsMax = 2'000'000;

@@ -127,8 +127,9 @@ void LinkMaker::applyReplayResult(const LinkReplayResult& replay)
     link.journal.entries = std::move(entries);
 }
 
-/// Starts a second replay without the read-only entries, or returns false if there are none. Most entries are the GUI's
-/// polls of the nodes, and are dropped if the trace is the same without them.
+/// Starts a second replay without the journal's read-only entries, or returns false if there are none. Most journal
+/// entries only record that the GUI polled a node. They are left out of the link if the second replay produces the same
+/// trace.
 bool LinkMaker::startReplayWithoutReads()
 {
     auto shorter = m_result.link;

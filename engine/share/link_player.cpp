@@ -115,8 +115,8 @@ Result<bool> LinkPlayer::replayBatch()
     return false;
 }
 
-/// Runs one batch of steps towards `position`, and returns whether it is reached. A replay with fewer steps than the
-/// original reaches it once nothing more is due by that time.
+/// Runs one batch of simulation steps towards `position`, and returns whether it is reached. A replay may need fewer
+/// steps than the original run, so the position also counts as reached when nothing more is scheduled up to its time.
 bool LinkPlayer::advanceTowards(const lab::journal::JournalPosition& position)
 {
     auto& world = m_session->world();

@@ -16,7 +16,8 @@ namespace halab::links {
 /// The state at the end of a link's replay.
 struct LinkReplayResult {
     lab::RecordedLab lab;
-    /// Has the positions of this replay, so that replaying the journal reproduces it exactly.
+    /// The replayed journal. Its entries carry the positions at which they ran in this replay, so that replaying it
+    /// again gives exactly the same run.
     lab::journal::Journal journal;
     lab::journal::JournalPosition position;
     std::uint64_t traceDigest = 0;

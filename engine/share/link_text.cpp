@@ -20,9 +20,11 @@ namespace {
 
 constexpr std::string_view linkPrefix = "halab", formatVersion = "1";
 constexpr std::string_view digits = "0123456789";
-/// Allows for text around a link and between its characters.
+/// Limit on the length of the text that is searched for a link. It exceeds the longest link, to allow for extra text
+/// around the link and between its characters.
 constexpr std::size_t inputLengthMax = 4 * linkFileLengthMax;
-/// Represents the step of JournalPosition::endOf() as a number that JSON holds exactly.
+/// Limit on the step number of an encoded journal position. JournalPosition::endOf() uses the largest 64-bit value,
+/// which a JSON number cannot hold exactly.
 constexpr std::uint64_t encodedStepMax = 1ULL << 52U;
 /// Indexed by ShareLinkKind.
 constexpr std::array<std::string_view, 4> kindNames{"step", "cluster", "moment", "finding"};

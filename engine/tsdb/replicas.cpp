@@ -11,7 +11,8 @@ namespace halab::tsdb {
 
 namespace {
 
-/// The penalty in milliseconds while the distance between samples is still unknown.
+/// After the first merged sample, the other replica's samples are skipped for this many milliseconds. A fixed value is
+/// needed because the distance between samples is still unknown.
 constexpr std::int64_t initialPenalty = 5000;
 constexpr std::size_t chunkSamplesMax = 60'000;
 
@@ -101,26 +102,26 @@ std::vector<model::Sample> lastOfEachInterval(const std::vector<model::Sample>& 
     return out;
 }
 
-Selection withoutReplicas(const Selection& all, const ReplicaDedupOptions& reading, Want want, Order order)
+Selection withoutReplicas(const Selection& selection, const ReplicaDedupOptions& options, Want want, Order order)
 {
-    const bool isCounter = want == Want::Counter && reading.correctsCounters;
+    const bool isCounter = want == Want::Counter && options.correctsCounters;
     want = samplesFor(want);
-    Selection out(all.mint(), all.maxt(), want);
+    Selection out(selection.mint(), selection.maxt(), want);
     std::map<model::Labels, std::size_t> indexByLabels;
     std::vector<std::vector<model::Sample>> samples;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        auto labels = all.labels(i);
-        labels.remove(reading.replicaLabel);
+    for (std::size_t i = 0; i < selection.size(); ++i) {
+        auto labels = selection.labels(i);
+        labels.remove(options.replicaLabel);
         std::vector<model::Sample> replicaSamples;
         if (want != Want::Labels)
-            all.read(i, replicaSamples);
-        if (reading.interval > 0)
-            replicaSamples = lastOfEachInterval(replicaSamples, reading.interval);
+            selection.read(i, replicaSamples);
+        if (options.interval > 0)
+            replicaSamples = lastOfEachInterval(replicaSamples, options.interval);
         const auto [entry, isNew] = indexByLabels.try_emplace(labels, samples.size());
         if (isNew) {
             auto& series = out.m_series.emplace_back();
             series.labels = std::move(labels);
-            series.ref = all.ref(i);
+            series.ref = selection.ref(i);
             samples.push_back(std::move(replicaSamples));
         } else {
             auto& merged = samples[entry->second];

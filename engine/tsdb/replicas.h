@@ -24,9 +24,9 @@ struct ReplicaDedupOptions {
     bool isDisabled() const { return replicaLabel.empty() && interval <= 0; }
 };
 
-/// Merges the time-ordered samples of two replicas. It follows one replica, and switches to the other only at a gap of
-/// more than twice the distance between the last two samples. If `isCounter` is true, a replica whose value is lower at
-/// a switch is offset by the difference from then on.
+/// Merges the time-ordered samples of two replicas. It follows one replica, and switches to the other only if samples
+/// are missing for more than twice the distance between the last two samples. If `isCounter` is true and a replica's
+/// value at a switch is below the last merged value, the difference is added to that replica's samples from then on.
 std::vector<model::Sample> mergeReplicas(
     const std::vector<model::Sample>& a, const std::vector<model::Sample>& b, bool isCounter);
 

@@ -134,8 +134,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// Renders a sample chart with `drawing`. `chartIndex` is 0 for lines, 1 stacked, 2 gossip spread, 3 scrape cost
-    /// and 4 empty.
+    /// Renders a sample chart with `drawing`. `chartIndex` is 0 for a line chart, 1 for a stacked chart, 2 for gossip
+    /// propagation times, 3 for scrape cost and 4 for an empty chart.
     static QImage renderChart(int chartIndex, std::unique_ptr<ChartRenderer> drawing)
     {
         RangeChart rangeChart;

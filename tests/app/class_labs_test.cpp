@@ -153,7 +153,8 @@ private Q_SLOTS:
         QVERIFY(seatView().isDone && !desk.hasLabChanged());
     }
 
-    /// This happens after a reload, or when a link is opened and the exercise has not caught up yet.
+    /// The teacher sees a student's earlier points while the student's lab is still starting. A lab is in that state
+    /// after a page reload, or when a link is opened and the exercise has not caught up yet.
     void showsEarlierPointsWhileLabStarts_data()
     {
         QTest::addColumn<QString>("lab");

@@ -265,7 +265,8 @@ private Q_SLOTS:
         }
     }
 
-    /// After the program exits without leaving the class, one click restores the seat, step and points.
+    /// The student's program exits without leaving the class. After a restart, one click restores the student's roster
+    /// entry, step and points.
     void rejoinsClassAfterRestart()
     {
         ClassHost desk;

@@ -123,7 +123,8 @@ private Q_SLOTS:
         QCOMPARE(LabProgress::recentUnfinishedLabId(now.addDays(2)), QString());
     }
 
-    /// `x` is an abandoned run and `f` a finished one, each followed by its score.
+    /// In the data rows, `x` stands for an abandoned run and `f` for a finished one. Each letter is followed by that
+    /// run's score.
     void combinesScoresOfSeveralRuns_data()
     {
         QTest::addColumn<QString>("runs");
@@ -362,7 +363,7 @@ private Q_SLOTS:
         QVERIFY(!lab.window().isInLab());
     }
 
-    /// The row behaves like the Continue button.
+    /// Clicking an exercise's row on the start page behaves like the Continue button.
     void clickingRowResumesSavedRun()
     {
         LabProgress{.score = 10, .finished = false, .step = QStringLiteral("Stop one")}.save(
@@ -403,7 +404,8 @@ private Q_SLOTS:
         QCOMPARE(savedStepCount(), std::size_t{1});
     }
 
-    /// An explicitly requested timing takes precedence.
+    /// A timing profile passed to openLab(), such as "workshop", takes precedence over the one selected on the start
+    /// page.
     void usesTimingSelectedOnStartPage()
     {
         LabWindow lab({1440, 900}, m_course->path());

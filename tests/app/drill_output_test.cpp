@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(output.exitCode(), 2);
     }
 
-    /// No CI system may show such a drill as passed.
+    /// A drill that could not be evaluated must not appear as passed in any CI output format.
     void unjudgedDrillIsAnError()
     {
         app::DrillOutput output;

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
     }
 
-    /// Tab visits every stop before the end is reported, in both directions.
+    /// Tab and Shift+Tab must each visit every focusable widget before isAtEndOfTabChain() returns true.
     void detectsBothEndsOfTabOrder_data()
     {
         QTest::addColumn<bool>("embedded");

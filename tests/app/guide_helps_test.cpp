@@ -65,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(heightOf(addBreakHints(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
     }
 
-    /// Otherwise a repeated key press could land on the button that solves the step.
+    /// If the hint button lost the focus, a repeated key press could activate the button that solves the step.
     void hintButtonKeepsFocus()
     {
         LabWindow lab;

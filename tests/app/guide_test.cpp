@@ -217,7 +217,7 @@ class GuideTest : public QObject {
     };
 
 private Q_SLOTS:
-    /// Activating a number expands or collapses its step above the current one.
+    /// Activating the number of a finished step expands or collapses that step, which is shown above the current step.
     void smallPanelCollapsesFinishedStepsToNumbers()
     {
         PanelFixture window({316, 420});
@@ -392,7 +392,8 @@ private Q_SLOTS:
         QCOMPARE(repairCommand, std::string("heal app prometheus-1"));
     }
 
-    /// The obstacle card is above the step, and the student may have scrolled to the bottom.
+    /// An obstacle is a problem that blocks the step, such as a stopped node. Its card appears above the step, and the
+    /// student may have scrolled to the bottom.
     void scrollsToNewObstacle()
     {
         PanelFixture window({290, 300});

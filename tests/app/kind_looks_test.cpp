@@ -44,7 +44,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Such a receiver stands in for an application, so its pages do not mention notifications.
+    /// A receiver node that is scraped but never notified represents an application, so its pages do not mention
+    /// notifications.
     void receiverThatIsOnlyScrapedIsAnApp()
     {
         lab::Snapshot lab;

@@ -32,8 +32,9 @@ class LessonTest : public QObject {
         QString lab;
         int screenshotCount = 0;
         int presses = 0;
-        int indexAtLastPress = -1; ///< index of the moment shown at the last key press
-        QStringList announcedTexts; ///< upcoming moments listed in the teacher's notes at the last key press
+        int indexAtLastPress = -1; ///< index of the LessonMoment (pause point) shown at the last key press
+        /// texts of the upcoming pause points, as listed in the teacher's notes at the last key press
+        QStringList announcedTexts;
 
         LessonFixture(const QString& name, double speed, const char* timing = "classroom")
             : lab(name)
@@ -53,7 +54,7 @@ class LessonTest : public QObject {
         {
             return waitFor([this] { return currentMoment() != nullptr; });
         }
-        /// Presses Space without waiting for the next moment.
+        /// Presses Space without waiting for the lesson to reach its next pause point.
         void pressSpace()
         {
             ++presses;
@@ -62,13 +63,14 @@ class LessonTest : public QObject {
             QTest::keyClick(&projector, Qt::Key_Space);
         }
         bool hasAdvanced() const { return currentMoment() && presenter.moments().shownIndex() > indexAtLastPress; }
-        /// Presses Space and waits for the next moment. Returns false on timeout.
+        /// Presses Space and waits for the lesson to reach its next pause point. Returns false on timeout.
         bool advance()
         {
             pressSpace();
             return waitFor([this] { return hasAdvanced(); });
         }
-        /// Presses Space until the current moment matches. Returns false if the lesson ends or stalls first.
+        /// Presses Space until the lesson is at a pause point that satisfies `matches`. Returns false if the lesson
+        /// ends or stalls first.
         bool advanceTo(const std::function<bool(const LessonMoment&)>& matches)
         {
             constexpr int pressesMax = 150;
@@ -82,7 +84,7 @@ class LessonTest : public QObject {
             return advanceTo([kind](const LessonMoment& moment) { return moment.kind == kind; });
         }
 
-        /// Returns all moments and check results, for use as a failure message.
+        /// Returns the texts of all the lesson's pause points and its check results, for use as a failure message.
         const char* diagnostics()
         {
             QStringList lines{lab};
@@ -147,7 +149,8 @@ class LessonTest : public QObject {
                                               : QStringList();
     }
 
-    /// Verifies that the current moment is no error, is the one announced in the notes, and (at speed 1) is readable.
+    /// Verifies that the lesson's current pause point reports no problem, and is the one that the teacher's notes
+    /// announced. At speed 1, also verifies that the projected text is large enough.
     static void checkMoment(LessonFixture& lecture, double speed)
     {
         constexpr int pressesMax = 120;
@@ -163,7 +166,8 @@ class LessonTest : public QObject {
         QVERIFY2(problem.isEmpty(), qPrintable(lecture.lab + u'\n' + problem + u'\n' + moment.text));
     }
 
-    /// Verifies that all steps passed, all questions were shown, and every section of the notes belongs to a moment.
+    /// Verifies that all steps passed, all questions were shown, and every section of the teacher's notes belongs to
+    /// one of the lesson's pause points.
     static void checkEnd(LessonFixture& lecture)
     {
         const auto& steps = lecture.presenter.liveSnapshot()->guide.steps;
@@ -311,7 +315,7 @@ private Q_SLOTS:
         test::saveScreenshot(lecture.projector, QStringLiteral("present-answer"));
     }
 
-    /// Includes the first key press, before any click.
+    /// The keys must work as soon as the presentation opens, without a mouse click first.
     void keysControlLessonInBothWindows()
     {
         test::LabWindow lab;

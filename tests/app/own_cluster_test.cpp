@@ -165,7 +165,8 @@ private Q_SLOTS:
         QVERIFY(waitForMachine("machine-1"));
     }
 
-    /// The files describe one machine. Moving half of the servers to a second one clears that finding.
+    /// The Compose file puts both servers on one machine, which causes the finding "one-machine". Moving one server to
+    /// a second machine clears it.
     void updatesFindingsWhenPlacementChanges()
     {
         const UserConfigFolder folder;

@@ -122,7 +122,8 @@ private Q_SLOTS:
         verifyLayout(view, *cluster);
     }
 
-    /// This holds whether or not the other node is running.
+    /// No gossip link is drawn from an Alertmanager that is alone in its cluster, whether the other node is running,
+    /// stopped or killed.
     void drawsNoGossipLinkBetweenUnjoinedNodes()
     {
         for (const auto state : {lab::NodeState::Running, lab::NodeState::Stopped, lab::NodeState::Killed}) {

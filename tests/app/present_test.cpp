@@ -60,7 +60,8 @@ private Q_SLOTS:
         QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).rest, rest);
     }
 
-    /// Moments that arrive together are shown one at a time, and past moments keep their snapshot.
+    /// A moment is a point at which a presentation pauses. Moments that are added together are shown one at a time, and
+    /// past ones keep their lab snapshot.
     void queuesMomentsAndRetainsSnapshots()
     {
         LessonMomentList moments;

@@ -169,7 +169,8 @@ private Q_SLOTS:
         QCOMPARE(fixture.shownSnapshot->guide.currentStep, 1);
     }
 
-    /// The lab fast-forwards until a message is sent.
+    /// When the lab fast-forwards to the sending of a message, earlier messages are shown as delivered. Only the new
+    /// message stays in flight.
     void timeJumpDeliversEarlierMessages()
     {
         Fixture fixture;

@@ -127,7 +127,8 @@ private Q_SLOTS:
         QVERIFY(compareRuns(before, decided("am-3", "am-1 told the same 5 s ago."), until).divergesAt);
     }
 
-    /// Needed to distinguish a duplicate from a firing and resolved pair, which both have two notifications.
+    /// The status is needed to distinguish a duplicate from a firing notification followed by a resolved one. Both
+    /// cases consist of two notifications.
     void notificationMarkRecordsResolvedStatus()
     {
         for (const char* status : {"firing", "resolved"}) {

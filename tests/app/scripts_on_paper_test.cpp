@@ -98,7 +98,8 @@ private Q_SLOTS:
         QCOMPARE(printFont(10).families().last(), "DejaVu Sans Mono");
     }
 
-    /// Holds for any set of installed fonts.
+    /// A name must be reported as unprintable exactly if no font supports its writing system, so the test passes with
+    /// any set of installed fonts.
     void reportsWritingSystemWithoutFont()
     {
         for (const auto& [script, name] :

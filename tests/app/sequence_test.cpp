@@ -349,7 +349,8 @@ private Q_SLOTS:
         QVERIFY(texts > 0);
     }
 
-    /// Two failures at nearly the same time: each lane has two of everything.
+    /// Two alerts fire at nearly the same time, so each node's lane in the diagram shows every event twice, close
+    /// together.
     void noTextIsPrintedOverAnother()
     {
         auto events = SplitBrainTrace().events;

@@ -184,7 +184,8 @@ private Q_SLOTS:
         QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
     }
 
-    /// One server's scrape gap stays visible next to the failed scrapes of the other, even long afterwards.
+    /// One server is stopped for a while, during which two scrapes of the other server fail. Both the missing and the
+    /// failed scrapes stay visible, even long afterwards.
     void keepsOldScrapeGapAndFailureVisible()
     {
         constexpr int last = int(ScrapeHistory::scrapesMax) + 500, stopSecond = last - 600;

@@ -383,7 +383,8 @@ private Q_SLOTS:
         }
     }
 
-    /// A stale "firing" is titled differently from the first one, and two routes of one alert share one button.
+    /// A "firing" notification that follows a "resolved" one has a different title from the first "firing". An alert
+    /// that is sent through two routes gets only one “Why?” button.
     static void notificationTitlesDescribeStateChange()
     {
         QStringList items;

@@ -89,7 +89,7 @@ private Q_SLOTS:
                     .contains("group_wait: 45s"));
     }
 
-    /// This also holds on the export page, while the cluster stays open in the background.
+    /// Opening an invalid file must not close the running cluster, even while the export page is shown in front of it.
     void invalidFileKeepsClusterOpen()
     {
         const UserConfigFolder folder;
@@ -154,7 +154,7 @@ private Q_SLOTS:
         QVERIFY(!lab.window().isInLab());
     }
 
-    /// Otherwise the edits would undo the solution at the node's next restart.
+    /// If unapplied edits were kept, they would undo the step's solution at the node's next restart.
     void solvingStepDiscardsUnappliedEdits()
     {
         LabWindow lab;

@@ -97,7 +97,7 @@ std::string checkModuleLayering(std::string_view path, std::string_view header)
         const auto relativePath = path.substr(layering.folder.size());
         const auto from = layerIndex(layering, relativePath);
         if (!from)
-            return std::string(firstComponent(relativePath)) + " has no floor in " + std::string(layering.folder);
+            return std::string(firstComponent(relativePath)) + " has no layer in " + std::string(layering.folder);
         if (!header.starts_with(layering.includePrefix))
             continue;
         const auto target = header.substr(layering.includePrefix.size());

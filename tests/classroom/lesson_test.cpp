@@ -250,7 +250,8 @@ private Q_SLOTS:
         QVERIFY(lesson.isUpToDateInRoster(student));
     }
 
-    /// The client was closed and reopened with its stored ticket.
+    /// The client is closed and reopened. It presents the ticket that it received when it first joined, and gets its
+    /// previous roster entry back.
     void restartedClientRegainsSeat()
     {
         ClassroomFixture lesson(2);

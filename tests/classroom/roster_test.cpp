@@ -147,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(QString::fromStdString(formatResultsCsv(fixture.roster)).contains(u"1,Anna,y,1,3,0,5,0,1\r\n"));
     }
 
-    /// Seats, results and names are restored after the teacher's program was closed by accident.
+    /// The students' roster entries, results and names are restored after the teacher's program was closed by accident.
     void resumesSavedClass()
     {
         RosterFixture before;

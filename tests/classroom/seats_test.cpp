@@ -23,7 +23,7 @@ class SeatsTest : public QObject {
         std::string host;
         std::unique_ptr<ClassClient> attendance;
         JoinResponse welcome = {};
-        /// Whether another client holds the seat, and whether the connection was ever lost.
+        /// Whether another client holds this student's roster entry, and whether the connection was ever lost.
         bool isDisplaced = false, wasLost = false;
         std::optional<Result<std::string>> downloadedLab = {};
 

@@ -271,7 +271,8 @@ private Q_SLOTS:
             causes_test::verifyExplanationMatchesFinding(*drill.scenario(), drilled.report.findings.front(), cause);
     }
 
-    /// The server that lacks the rule also drops its alerts.
+    /// One server has two flaws: it lacks an alerting rule, and it drops its alerts. Repairing only one of them is not
+    /// enough.
     void marksInsufficientRepairAsNotWorking()
     {
         const auto flaws = causes_test::flaws();

@@ -128,8 +128,8 @@ inline ComposeFileTexts withReplacement(
     return texts;
 }
 
-/// Returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]", followed by one line per gap,
-/// prefixed with "gap: ".
+/// Returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]". These are followed by one line,
+/// prefixed with "gap: ", for each thing that could not be determined about the deployment.
 inline std::string formatLintReport(const deploy::DeploymentInput& input)
 {
     std::string out;

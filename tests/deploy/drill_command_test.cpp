@@ -127,7 +127,8 @@ private Q_SLOTS:
         }
     }
 
-    /// No promise can be verified, so accepting the finding does not make the drill pass.
+    /// If nobody is ever notified, the drill cannot verify any of its guarantees. Accepting the finding therefore does
+    /// not make the drill pass.
     void neverPassesIfNobodyIsNotified()
     {
         QCOMPARE(runHalab("drill @mute").code, 1);

@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(editedText(file), std::string("# top\nl:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
     }
 
-    /// The window uses these to highlight and explain the edited lines.
+    /// The GUI uses each line's origin and reason to highlight and explain the edited lines.
     void recordsOriginAndReasonPerLine()
     {
         auto file = openEditor("a: 1\nb: 2\n");

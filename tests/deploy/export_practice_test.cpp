@@ -77,7 +77,8 @@ private Q_SLOTS:
         }
     }
 
-    /// These targets split jobs and rules into operator resources, which must work for block and flow style.
+    /// The "operator" and "helm" exports split scrape jobs and rules into Prometheus Operator resources. This must work
+    /// for YAML lists in both block and flow style.
     void handlesFlowStyleLists_data()
     {
         QTest::addColumn<QString>("target");

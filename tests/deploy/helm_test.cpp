@@ -72,7 +72,8 @@ private Q_SLOTS:
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
-    /// The file names do not show which one overrides the other.
+    /// The names of the two values files do not show which file overrides the other, so a setting that a file omits
+    /// counts as unknown.
     void assumesNoDefaultsWithSeveralValuesFiles()
     {
         const auto deployment =

@@ -364,7 +364,8 @@ private Q_SLOTS:
                 rule.check == nullptr || deploy::lint::hasDeclaredRequirements(rule), std::string(rule.id).c_str());
     }
 
-    /// This applies to every rule, but only if the assumption concerns a server that the finding is about.
+    /// An error becomes a warning if a value had to be assumed while reading the deployment. This applies to every lint
+    /// rule, but only if the assumption concerns a server that the finding is about.
     void assumptionDowngradesErrorToWarning()
     {
         auto input = deploy::readDeployment(

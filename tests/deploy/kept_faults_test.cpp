@@ -29,8 +29,8 @@ struct DeploymentBuilder {
     std::size_t alertmanagerCount = 2;
     /// The addresses that Prometheus sends alerts to, and the values of --cluster.peer.
     std::vector<std::string> alertTargets = {}, peers = {};
-    /// An additional Alertmanager flag, and the ports that a NetworkPolicy allows besides 9093 (", {port: 9094}").
-    /// There is no policy if the latter is empty.
+    /// `extraFlag` is an additional Alertmanager flag. `extraPolicyPorts` lists the ports that a NetworkPolicy allows
+    /// besides 9093, as in ", {port: 9094}". If it is empty, no policy is generated.
     std::string extraFlag = {}, extraPolicyPorts = {};
 
     std::string alertmanagerHost(std::size_t i) const

@@ -116,7 +116,8 @@ private Q_SLOTS:
         QTEST(layered_values_test::hasAssumptionGap(deployment), "isGuess");
     }
 
-    /// The merged document has no source text: a Helm export copies the user's lines, and no single file has them all.
+    /// The merged configuration must have an empty `originalText`. A Helm export copies the user's original lines, but
+    /// no single values file contains all of them.
     static void mergesConfigSplitAcrossFiles()
     {
         const auto deployment =

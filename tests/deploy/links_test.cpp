@@ -363,8 +363,8 @@ private Q_SLOTS:
         QCOMPARE(lab::readRecording(replayed.recording).value().length(), link.until.at);
     }
 
-    /// Never regenerate these files: users have links in this format. Their traces may differ, which is reported on
-    /// opening.
+    /// Never regenerate the stored version 1 links that this test opens, because users have links in this format. A
+    /// replay's trace may differ from the original one, which is reported when the link is opened.
     void opensVersion1Links_data()
     {
         QTest::addColumn<int>("kind");

@@ -323,7 +323,8 @@ private Q_SLOTS:
         QCOMPARE(triggeredRuleNames(testCase.texts), std::string(testCase.expectedRules));
     }
 
-    /// Preferred anti-affinity gives a hint. Older charts have none by default, which gives a warning.
+    /// With preferred pod anti-affinity, the "same-node" finding is only a hint. Older Helm charts set no anti-affinity
+    /// by default, so the finding is a warning.
     void olderChartLacksPreferredAntiAffinity()
     {
         const auto severityIn = [](const std::string& version) {

@@ -58,7 +58,8 @@ std::string manyVariables()
     return out;
 }
 
-/// Adds a test row. `gap` has the form "REASON ASPECT FILE:LINE".
+/// Adds a test row. `gap` is the expected record of missing information (deploy::Gap), in the form "REASON ASPECT
+/// FILE:LINE".
 void addGapRow(const char* name, const Texts& texts, const char* gap) { QTest::newRow(name) << texts << gap; }
 
 void addContainerRows()

@@ -430,8 +430,8 @@ private Q_SLOTS:
         QVERIFY(halab::json::parse(history::writeJson(report)).has_value());
     }
 
-    /// The clock of b is one minute ahead. Its entry seems to arrive before it was written, and that of a one minute
-    /// late.
+    /// The clock of member b is one minute ahead. Its notification log entry therefore seems to reach member a before
+    /// it was written, and a's entry seems to reach b one minute late.
     static void correctsClockSkew()
     {
         const auto report =

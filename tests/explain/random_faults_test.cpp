@@ -49,7 +49,8 @@ private Q_SLOTS:
             }
     }
 
-    /// Limits how often the cause is "unknown". The trace never contradicts that cause, so it would always pass.
+    /// Verifies that the diagnosed cause is rarely "unknown". The trace never contradicts that cause, so the other
+    /// checks would pass even if nothing were ever diagnosed.
     void cleanupTestCase()
     {
         int problemCount = 0;

@@ -100,7 +100,8 @@ std::string runInSingleThreadedChild(const std::function<std::string()>& work)
     return output;
 }
 
-/// Runs all branches. Returns "same" or "other", compared with `expected`, followed by the number of trunks started.
+/// Runs all branches. Returns "same, begun N" if their results equal `expected`, and otherwise "other, begun N". N is
+/// how often the simulation that they fork from was started.
 std::string runAndCompareBranches(BranchFixture& fixture, const BranchResults& expected)
 {
     runBranches(fixture.branches);

@@ -30,7 +30,7 @@ class HttpAnswersTest : public QObject {
     }
 
     /// Sends a GET to a server that writes `bytes` in chunks of `chunkSize` and then closes the connection. Returns the
-    /// scrapeErrorOf() the response.
+    /// error as formatted by scrapeErrorOf(), or an empty string on success.
     static std::string scrapeRawResponse(const std::string& bytes, std::size_t chunkSize)
     {
         const auto world = makeSimulatedWorld();

@@ -231,7 +231,8 @@ private Q_SLOTS:
         QCOMPARE(run.restartCount(), 0);
     }
 
-    /// Otherwise the remaining actions of the previous solution would interleave with those of the next.
+    /// If solving a step did not wait, the remaining actions of the previous step's solution would interleave with its
+    /// own.
     void solveWaitsForPreviousSolutionToFinish()
     {
         const lt::LabFolder folder(

@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 60);
     }
 
-    /// Points from the first attempt are retained.
+    /// Running a step's `play` actions a second time starts a new attempt. Points from the first attempt are retained.
     void secondPlayStartsNewAttempt_data()
     {
         QTest::addColumn<QString>("again");

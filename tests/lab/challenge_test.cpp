@@ -183,7 +183,8 @@ private Q_SLOTS:
         QCOMPARE(run->runner().verdict(), ExerciseVerdict::Pass);
     }
 
-    /// A test that failed before the move does not show that the move is wrong.
+    /// The student tests the challenge, which fails, and then makes a move (stops a node). The earlier failure does not
+    /// show that the move is wrong, so a retry is suggested only after another test.
     void suggestsRetryOnlyAfterMoveIsTested()
     {
         const lt::LabFolder folder(challengeLabYaml("{fewest: 1, most: 1}"));
@@ -247,7 +248,7 @@ private Q_SLOTS:
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// This proves that the minimum shown to students is achievable.
+    /// Proves that each challenge can be won with the minimum number of moves that is shown to students.
     void solutionUsesFewestKnownMoves()
     {
         QFETCH(QString, lab);

@@ -78,7 +78,7 @@ private Q_SLOTS:
             QVERIFY2(!texts.label.empty() && !texts.sentence.empty(), reason.data());
     }
 
-    /// Without it, the event's block in the story would be empty.
+    /// An event without a brief text would appear as an empty block on the step's timeline.
     void storyEventsHaveBriefText()
     {
         int storyKindCount = 0;

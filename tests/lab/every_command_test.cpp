@@ -54,8 +54,8 @@ std::vector<LabCommand> availableCommands(const halab::lab::Snapshot& snapshot)
     return out;
 }
 
-/// Returns whether `command` is in the step's solution. A kill counts as a stop, and any node of the same kind counts
-/// if the step's anchor names no particular node.
+/// Returns whether `command` is in the step's solution. A kill counts as a stop. Any node of the same kind counts if
+/// the step's anchor (the event that starts its checks) names only a node kind.
 bool isPartOfSolution(const Session& session, const Step& step, const LabCommand& command)
 {
     const auto verbOf = [](const LabCommand& labCommand) {
@@ -77,8 +77,8 @@ bool isPartOfSolution(const Session& session, const Step& step, const LabCommand
     });
 }
 
-/// Returns whether the command is a valid alternative to the solution. Two steps accept any way of making the second
-/// app fail or a pod restart.
+/// Returns whether the command is a valid alternative to the step's solution. One step of "when-will-it-ring" accepts
+/// any way of making app-2 fail, and one step of "killed-by-a-probe" accepts any way of making a pod restart.
 bool isAcceptedAlternative(const QString& lab, const StepCommand& candidate)
 {
     if (lab.endsWith(u"killed-by-a-probe"))
@@ -88,7 +88,7 @@ bool isAcceptedAlternative(const QString& lab, const StepCommand& candidate)
         (candidate.command.node == "app-2" || candidate.command.otherNode == "app-2");
 }
 
-/// Runs for up to 40 s, and returns the IDs of the step's passed checks, without guards.
+/// Runs for up to 40 s, and returns the IDs of the step's passed checks. Checks that are marked as `guard` are omitted.
 std::set<std::string> runAndListPassedChecks(Session& session, const Step& step)
 {
     const int current = session.runner().currentStep();

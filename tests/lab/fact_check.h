@@ -33,7 +33,8 @@ public:
     /// Returns the claims that the trace has contradicted so far.
     const std::set<std::string>& contradictions() const { return m_contradictions; }
 
-    /// Verifies the current node cards, links and guide. Does nothing directly after a relevant event.
+    /// Verifies the current node cards, links and guide. Does nothing within 250 ms after a notification or a change of
+    /// a node or link, because the views lag behind.
     void verifyCurrentViews()
     {
         // The views lag behind: checks are re-evaluated 10 ms after an event, and the cards poll the nodes.
@@ -246,8 +247,8 @@ private:
         return value + (isWeb && node ? ":" + std::to_string(node->webPort) : "") + text.substr(text.find("}}") + 2);
     }
 
-    /// Returns the matching notifications since the check's anchor. For a passed check, only those within its time
-    /// window count.
+    /// Returns the matching notifications since the event that started the check. For a passed check, only those within
+    /// its time window count.
     std::vector<const Event*> notificationsForCheck(const halab::lab::Judge& judge) const
     {
         const auto& time = judge.check().temporal;

@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY(m_session->snapshot().manualAlerts.empty());
     }
 
-    /// As with Prometheus, it arrives with the next resend.
+    /// The restarted Alertmanager receives the alert when the lab next resends it, as it would from a Prometheus.
     void restartedAlertmanagerReceivesAlert()
     {
         QVERIFY(lt::act(*m_session, "stop", "am-2"));

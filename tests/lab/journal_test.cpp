@@ -111,7 +111,8 @@ private Q_SLOTS:
             QTest::newRow(lab) << QString::fromUtf8(lab);
     }
 
-    /// Continuing from that moment must reproduce the original run.
+    /// Replays the journal up to a random point in time. Continuing the replay from there must reproduce the original
+    /// run.
     void replaysToAnyMoment()
     {
         QFETCH(QString, lab);

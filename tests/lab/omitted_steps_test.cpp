@@ -14,8 +14,9 @@ namespace lt = halab::test::lab;
 class OmittedStepsTest : public QObject {
     Q_OBJECT
 
-    /// Returns whether waiting can never pass the current step, because a question is unanswered or its checks still
-    /// wait for a command. The latter does not count in labs that issue commands themselves, in `setup` or `play`.
+    /// Returns whether waiting alone can never pass the current step. That is the case if a question is unanswered, or
+    /// if the step's checks start only after a command that was not given yet. A missing command does not count in labs
+    /// that issue commands themselves, in `setup` or `play`.
     static bool requiresStudentAction(const halab::lab::Session& session)
     {
         namespace kind = halab::kind;

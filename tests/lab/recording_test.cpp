@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(!recording.result.isFinished);
     }
 
-    /// The second play starts while the first could still succeed.
+    /// The step's `play` actions are started a second time while the first attempt could still succeed.
     void regradeReproducesRepeatedPlay()
     {
         const auto session = recorded::openRecordedSession("ghost", "simulated", "classroom");

@@ -77,7 +77,8 @@ private Q_SLOTS:
         QVERIFY(!replaceValue("a: [\n", "a", "b").has_value());
     }
 
-    /// Timings use this to override values in files, including expressions with commas and braces.
+    /// A lab's timing profiles use substituteScalar() to override values in files. Such a value may be an expression
+    /// with commas and braces.
     void substitutesEntireScalar()
     {
         const std::string file = "- expr: up{job=\"app\"} == 0, or so\n- {a: 1, b: 2}\n";

@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(session.world().runUntil([&] { return lab.showsCutLink() == isCut; }, 10s));
     }
 
-    /// The topology view shows these actions, so they are reported like any others.
+    /// The topology view shows the effects of a step's `play` actions, so their events are reported like any others.
     void playActionsAreNotHidden()
     {
         const ObservedSession lab(
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QVERIFY(!world.runUntil(isFiring, 20s));
     }
 
-    /// A new run gets a random cause, while a resumed run retains its own.
+    /// The seed selects the lab's hidden fault. A new run gets a random seed, while a resumed run retains its own.
     void picksRandomSeedUnlessGivenOrResumed()
     {
         std::set<std::uint64_t> seeds;

@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(view.choiceLocations.at("w").file.empty());
     }
 
-    /// On resume, the lab's solution supplies them.
+    /// When the run is resumed, the lab's solution supplies the answers to multi-select questions.
     void savedRunOmitsMultiSelectAnswers()
     {
         submitAnswers("x u z");

@@ -70,7 +70,7 @@ class StandInsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// The user's environment must not leak into it.
+    /// The user's environment variables must not leak into a node's environment.
     void nodeHasItsOwnEnvironment()
     {
         qputenv("HALAB_TEST_OUTSIDE", "secret");
@@ -113,7 +113,8 @@ private Q_SLOTS:
             session->snapshot().guide.steps.front().checks.front().text, "It is " + expectedText.toStdString() + ".");
     }
 
-    /// A node name takes precedence over the role, so that existing labs stay valid.
+    /// "holder" is also the name of a role, which refers to the node that holds an alert. A node with that name takes
+    /// precedence, so that existing labs stay valid.
     void nodeMayBeNamedHolder()
     {
         auto text = lt::smallLab();

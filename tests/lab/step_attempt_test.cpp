@@ -20,7 +20,8 @@ constexpr std::array phaseNames{"waiting", "running", "doubtful", "failed", "pas
 constexpr halab::Time anchoredAt{1000s};
 constexpr halab::EventId anchorEvent = 10, outcomeEvent = 20, restartEvent = 30;
 
-/// Fake evidence one minute after the anchor: all nodes are running, and one question has been answered.
+/// Fake evidence one minute after the event that started the step's checks. All nodes are running, and one question has
+/// been answered.
 class MinuteAfterAnchorEvidence final : public halab::lab::Evidence {
 public:
     MinuteAfterAnchorEvidence()

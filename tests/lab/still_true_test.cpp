@@ -81,9 +81,9 @@ private Q_SLOTS:
 
     static void labsHaveNoStartPausesOrMisleadingWindows_data() { lt::addLabAndTimingRows(); }
 
-    /// A pause at the start of a step would show its instruction while the previous step is still on screen. The guide
-    /// presents a check window under ten minutes as the time that the check takes, so a deadline for the student must
-    /// be at least ten minutes.
+    /// No lab may pause at the start of a step, because the pause would show its instruction while the previous step is
+    /// still on screen. A check's time window that serves as a deadline for the student must be at least ten minutes,
+    /// because the guide presents a shorter window as the time that the check takes.
     static void labsHaveNoStartPausesOrMisleadingWindows()
     {
         QFETCH(const QString, lab);
@@ -115,7 +115,8 @@ private Q_SLOTS:
         QCOMPARE(session->snapshot().guide.steps.at(1).commands, std::vector<std::string>{"Sent a test alert."});
     }
 
-    /// Verifies the exercise's claim about the longest gap: “A little more than two intervals. Three leave a margin.”
+    /// Verifies the exercise's claim about the longest time between two heartbeat notifications: “A little more than
+    /// two intervals. Three leave a margin.”
     static void heartbeatGapMatchesExerciseText()
     {
         constexpr auto interval = 4s;

@@ -92,7 +92,8 @@ private Q_SLOTS:
                 5 * (b.indexOf(u'+') - a.lastIndexOf(u'+')));
     }
 
-    /// Replica a ends at 20 s with 1200. The clock of b is 15 s ahead: at 26 s it has 1110, and at 40 s 1250.
+    /// The last sample of replica a is at 20 s and has the value 1200. The clock of replica b is 15 s ahead, so its
+    /// counter is only 1110 at 26 s, and 1250 at 40 s.
     void queriesCountersMergedFromSkewedReplicas_data()
     {
         QTest::addColumn<QString>("flags");

@@ -122,7 +122,8 @@ private Q_SLOTS:
         QCOMPARE(exercise->shown("Stop it"), std::string("Stop it"));
     }
 
-    /// In a variable's pool of values, choice IDs look like translatable text.
+    /// A lab variable can list the IDs of a question's choices as its possible values. There they look like
+    /// translatable text, but must not be translated.
     void idsOfChoicesAreNotTranslated()
     {
         const auto machine = halab::makeMachineHost();

@@ -93,8 +93,8 @@ private:
         m_factCheck.verifyCurrentViews();
     }
 
-    /// Solves the current step. Predictions are answered as the student, because the guide gives feedback only on the
-    /// student's own.
+    /// Solves the current step. Prediction questions are answered on behalf of the student, because the guide gives no
+    /// feedback on answers that the lab fills in.
     void doStep()
     {
         const auto& step = *m_session->runner().step();

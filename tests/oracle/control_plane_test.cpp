@@ -39,7 +39,8 @@ class ControlPlaneTest : public QObject {
         }) + "}";
     }
 
-    /// Each node has a resource of its own. A pod that requests it can run only there, without a node selector.
+    /// Generates the Kubernetes nodes. Each offers its own extended resource, example.org/<name>, so that a pod can be
+    /// pinned to the node by requesting that resource instead of using a node selector.
     void generateNodes()
     {
         m_nodes.addNode("worker-1").labels[halab::k8s::zoneLabel] = "zone-1"; // control_plane.sh adds this one
@@ -60,7 +61,8 @@ class ControlPlaneTest : public QObject {
         addManifest("cluster.yaml", "v1", "Namespace", "metadata: {name: other}");
     }
 
-    /// The label `case` keeps the cases independent of each other.
+    /// Returns a random label selector. It always requires the label `case` to equal `id`, which keeps the test cases
+    /// independent of each other.
     std::string generateSelector(const std::string& id)
     {
         return "{matchLabels: {case: " + id + "}, matchExpressions: [" +

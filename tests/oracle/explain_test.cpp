@@ -95,8 +95,8 @@ private Q_SLOTS:
         QTest::newRow("never answered") << false << "no-answer";
     }
 
-    /// The receiver must have got at least the accepted notifications, and at most those plus the attempts reported as
-    /// uncertain.
+    /// The number of notifications at the receiver must be at least the number that the diagnosis reports as accepted.
+    /// It may exceed that by at most the number of attempts reported as uncertain.
     static void diagnosesFailedAttempts()
     {
         QFETCH(const bool, isAnswered);

@@ -98,7 +98,8 @@ private Q_SLOTS:
         QVERIFY(prometheus::printConfig(*config, traits).find("job_name: b") == std::string::npos);
     }
 
-    /// Without the warning, both servers of a pair would silently get the same label.
+    /// If a variable such as ${HOSTNAME} in a label is not expanded, both servers of a pair get the same label value.
+    /// Without a warning, nobody would notice.
     void warnsAboutUnexpandedLabelVariable_data()
     {
         QTest::addColumn<QString>("value");

@@ -185,7 +185,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Such targets remain in the list of active targets.
+    /// Targets with invalid addresses remain in the list of active targets.
     void targetsWithInvalidAddressesAreDown()
     {
         Bench bench;

@@ -18,7 +18,8 @@ class ServerReleasesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// With one selector, series are returned in query order. With several they are merged, which sorts them.
+    /// With one selector, /api/v1/series is sorted in 2.42, but unsorted in 2.53 and 3.5. With several selectors the
+    /// results are merged, which always sorts them.
     void seriesOrderDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");

@@ -71,7 +71,8 @@ private Q_SLOTS:
         QTEST(QString::fromStdString(halab::redact::redactUrlPasswords(text.toStdString())), "expected");
     }
 
-    /// This also holds after the server goes down. Two servers that merely share a start time remain distinct.
+    /// A server with two addresses counts as one, even after it goes down. Two servers that merely share a start time
+    /// remain distinct.
     void watchesServerWithTwoAddressesOnce()
     {
         for (const bool isSameServer : {true, false}) {

@@ -239,7 +239,8 @@ class OnCallTest : public QObject {
             [](EditablePair& pair) { pair.servers["alertmanager-3"] = pair.servers["alertmanager-1"]; });
     }
 
-    /// Returns one line per coverage gap, with the rules that it affects.
+    /// Returns one line for each piece of information that the check could not obtain, with the lint rules that need
+    /// it.
     static std::string formatCoverageGaps(const running::ClusterObservation& observation)
     {
         std::string out;
@@ -295,7 +296,8 @@ private Q_SLOTS:
         page("alertmanager-1/api/v2/silences", "everything-muted");
         page("alertmanager-1/metrics", "receiver-fails");
     }
-    /// An unreadable endpoint causes no error finding. It is listed as a gap, with the rule that needs it.
+    /// An unreadable endpoint causes no error finding. It is listed as missing information, with the lint rule that
+    /// needs it.
     static void reportsUnreadableEndpointAsGap()
     {
         QFETCH(const QString, page);

@@ -47,7 +47,8 @@ private Q_SLOTS:
         row("/api/v1/targets?state=active", 2, "targets_up", "targets unknown");
         row("/api/v1/status/runtimeinfo", 2, "started", "Could not be read");
     }
-    /// Neither an endpoint's first response nor a failure between two responses produces events.
+    /// No events may be produced when an endpoint is read for the first time, or when it fails between two successful
+    /// polls.
     static void showsUnreadableEndpointAsUnknown()
     {
         QFETCH(const QString, path);

@@ -9,7 +9,7 @@ class ScriptsNamespacesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// The limit is set only inside a namespace that the test creates.
+    /// Sets user.max_user_namespaces to 0, but only inside a namespace that the test creates.
     void errorNamesSysctlLimit()
     {
         const QString limited = "unshare -Urn sh -c 'echo 0 >/proc/sys/user/max_user_namespaces && \"$@\"' _ ";

@@ -41,7 +41,7 @@ private Q_SLOTS:
         m_page->saveScreenshot("web_home");
     }
 
-    /// This must also work when no element has the focus, as after closing a menu.
+    /// The Enter key must work even when no element has the focus, as after closing a menu.
     void enterStartsTheFirstExercise()
     {
         openApp("");

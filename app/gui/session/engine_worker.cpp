@@ -11,8 +11,9 @@ namespace halab::app {
 
 namespace {
 
-/// Delays until the next snapshot is published: shortly after an event, and otherwise periodically to advance the
-/// clocks. The longest delay applies if nothing moves except clocks that show seconds.
+/// Delays until the next snapshot is published. publishAfterEventMs applies after an event. Otherwise a snapshot is
+/// published every publishIntervalMs to advance the displayed clocks, or every idlePublishIntervalMs if only clocks
+/// that show whole seconds are changing.
 constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 200;
 /// The cost of a snapshot grows with its links, so snapshots are spaced by one millisecond per link, up to this limit.
 constexpr std::size_t snapshotSpacingMsMax = 400;

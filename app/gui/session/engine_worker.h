@@ -1,6 +1,6 @@
 #pragma once
 
-// The engine thread's side of LabController. It carries requests to the lab's Pilot, and news back to the window.
+// The engine thread's side of LabController. It carries requests to the lab's LessonController, and news back to the window.
 
 #include "lab/pilot/lesson_controller.h"
 #include "exercise/snapshot.h"
@@ -25,13 +25,13 @@ public:
     EngineWorker();
     ~EngineWorker() override;
 
-    /// The window waits for this run from now on. `opening` asks the Pilot for it, with options that lead its events here.
+    /// The window waits for this run from now on. `opening` asks the LessonController for it, with options that lead its events here.
     void open(const lab::SessionOptions& options, quint64 generation,
         const std::function<void(lab::LessonController&, const lab::SessionOptions&)>& opening);
     /// On any thread: the lab that the window waits for. Others need not be finished.
     void want(quint64 generation) { m_wanted = generation; }
     void run(double speed, lab::RunUntil until);
-    /// Asks something of the Pilot, and lets it do what follows from that.
+    /// Asks something of the LessonController, and lets it do what follows from that.
     void ask(const std::function<void(lab::LessonController&)>& request);
     void perform(const lab::LabCommand& command);
     /// `number` is the window's, for cancelRequest.

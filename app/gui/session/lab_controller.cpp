@@ -332,7 +332,8 @@ void LabController::setWaitsForReader(bool on)
         stopWaitingBeforeStep();
 }
 
-/// The resume is deferred, because the guide calls this while it handles an update.
+/// Resumes the lab if it was paused until the guide shows `step`. Resuming is deferred, because the guide calls this
+/// function while it handles an update.
 void LabController::onStepShown(int step)
 {
     if (waitsBeforeStep() && step >= m_pause.beforeStep)
@@ -345,8 +346,9 @@ void LabController::stopWaitingBeforeStep()
         setPaused(false);
 }
 
-/// Messages sent at the moment of the pause stay visible in mid-flight. At the end of a step or before a question, the
-/// remaining messages arrive instead, so that the views are up to date.
+/// Updates the pause state if the engine has paused itself. Messages sent just as the pause began stay visible in
+/// mid-flight. If the pause is at the end of a step or before a question, the remaining messages arrive instead, so
+/// that the views are up to date.
 void LabController::handleEnginePause(const lab::Snapshot& snapshot)
 {
     const auto& pause = snapshot.pause;

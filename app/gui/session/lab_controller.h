@@ -169,8 +169,8 @@ private:
     /// Returns a function with which the engine thread posts a callback to the GUI thread. The callback is dropped if
     /// `context` has been destroyed or the lab closed by then.
     std::function<void(std::function<void()>)> makeGuiDispatcher(QObject* context);
-    /// Sets the pause text to the first of `events` that has a description. Used after a single step has let animated
-    /// messages arrive.
+    /// Sets the pause text to the description of the first of `events` that has one. Called when the user has stepped
+    /// to the next event and animated messages have arrived as a result.
     void describeArrivalInPauseText(const std::vector<Event>& events);
     /// Updates the pause state if `snapshot` shows that the engine has paused itself.
     void handleEnginePause(const lab::Snapshot& snapshot);

@@ -17,7 +17,7 @@ inline constexpr Duration pastMessageTravelTime = std::chrono::milliseconds{700}
 /// Returns the messages to draw as in flight at a past `moment`. `events` must be sorted by time.
 template <class Events> std::vector<MovingGlyph> messagesAt(const Events& events, Time moment)
 {
-    /// At progress 0, the sender's card would hide the message.
+    /// The fraction of its path at which a message is first drawn. At 0, the sender's card would hide the message.
     constexpr double initialProgress = 0.35;
     std::vector<MovingGlyph> messages;
     for (auto event = std::ranges::upper_bound(events, moment, {}, &Event::at); event != events.begin();) {

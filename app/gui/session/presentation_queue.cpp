@@ -12,14 +12,15 @@ namespace halab::app {
 
 namespace {
 
-/// Longest wait of an event, in message travel times. Two covers a notification and the log entry that follows it.
+/// The longest time that an event is held back, as a multiple of the duration of one message animation. Two is enough
+/// for a notification and the log entry that follows it.
 constexpr int chainedMessagesMax = 2;
 constexpr std::chrono::milliseconds waitTimeoutMargin{300};
 /// Events that arrive this soon after a pause began were already in progress, and are not user actions.
 constexpr std::chrono::milliseconds pauseSettleTime{500};
 
-/// Returns true for a successful scrape of one server by another. The topology view has no line for those, unless the
-/// step shows samples, in which case this returns false.
+/// Returns true if `event` is a successful scrape of one server by another, for which the topology view draws no line.
+/// Always returns false if the current step shows samples, because the line is then drawn.
 bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
     const auto& steps = snapshot.guide.steps;
@@ -271,7 +272,8 @@ lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
-/// A single snapshot may contain both that step and the effects of in-flight messages. It must be used anyway, because
+/// Like snapshotBefore(), but never returns a snapshot from before the exercise step that the views already know about.
+/// The first snapshot with that step may also show the effects of in-flight messages. It must be used anyway, because
 /// no other snapshot follows during a pause.
 lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {

@@ -20,8 +20,8 @@ struct MarkStyle {
     const char* colorName = "";
 };
 
-/// Returns the mark style for each kind of story block. Waits and an Alertmanager's sends have no mark, only their
-/// outcomes do.
+/// Returns the style of the timeline mark for each StoryBlock::Kind that has one. Waiting periods and an Alertmanager's
+/// send attempts get no mark; only their outcomes do.
 const std::map<lab::StoryBlock::Kind, MarkStyle>& markStyles()
 {
     using enum lab::StoryBlock::Kind;

@@ -14,8 +14,8 @@ namespace {
 /// Number of event times stored per node or link. No more events than this occur within the detection delay.
 constexpr std::size_t eventTimesMax = 64;
 
-/// Returns the key of a link in m_eventTimes. Link events come from the lab's own host, so their node cannot be the
-/// key.
+/// Returns the key of a link in m_eventTimes. Event::node cannot be the key, because link events are emitted by the
+/// lab's own host, not by either end of the link.
 std::string linkName(const std::string& from, const std::string& to) { return from + '\n' + to; }
 
 /// At the memory limit, the oldest 1/evictionDivisor of the recorded period is evicted.
@@ -50,8 +50,8 @@ template <class Track> auto valueAt(const Track& track, Time moment) -> decltype
     return after == track.begin() || !std::prev(after)->second ? nullptr : &*std::prev(after)->second;
 }
 
-/// Returns the track of `key`, creating it if needed. Snapshots have a stable order, so the index `next` is tried
-/// first. Advances `next` past the result.
+/// Returns the value history of `key` in `tracks`, creating it if needed. Snapshots list their objects in a stable
+/// order, so the index `next` is tried first. Advances `next` past the result.
 template <class Tracks, class Key> auto& findOrAddTrack(Tracks& tracks, const Key& key, std::size_t& next)
 {
     const auto hasKey = [&](const auto& entry) { return entry.first == key; };

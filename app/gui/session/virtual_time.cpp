@@ -7,7 +7,8 @@ namespace halab::app {
 namespace {
 
 constexpr int tickIntervalMs = 10;
-/// Real time beyond this between two ticks is not caught up, so a busy machine slows the lab down.
+/// The maximum real time that one timer tick accounts for. Any excess since the previous tick is dropped, so a busy
+/// machine slows the lab down.
 constexpr qint64 tickGapMaxMs = 100;
 constexpr qint64 fastForwardSliceMs = 12; ///< Real time spent per tick, limited so that requests are served in between.
 /// Lab time simulated between two checks of the real clock.

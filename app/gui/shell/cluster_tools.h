@@ -26,7 +26,8 @@ class ClusterTools : public QObject {
     Q_OBJECT
 
 public:
-    /// `left` is the guide's pane, in which the lab page shows panel() instead of the guide.
+    /// `left` is the pane that normally holds the guide. For a user's own cluster, the lab page shows panel() there
+    /// instead.
     ClusterTools(LabController& controller, RunPanes& panes, QWidget* left);
 
     /// Enables the tools for a newly opened cluster.

@@ -17,7 +17,8 @@ namespace halab::app {
 /// Callback that executes the command chosen in a menu.
 using LabCommandHandler = std::function<void(const lab::LabCommand&)>;
 
-/// Creates a node's context menu, which deletes itself when closed. Returns nullptr for an unknown node or a guest.
+/// Creates a node's context menu, which deletes itself when closed. Returns nullptr if the node is unknown or is an
+/// external program that joined the lab's cluster.
 QMenu* makeNodeMenu(
     const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const LabCommandHandler& perform);
 /// Creates the context menu for the link between two nodes. It deletes itself when closed.

@@ -32,8 +32,8 @@ protected:
 
 private:
     void openDropped(const QStringList& paths);
-    /// Switches to the cluster page unless a lab is open. Errors in the opened files are shown on one of those two
-    /// pages.
+    /// Switches to the cluster page unless a lab is open, because errors in opened files are shown only on the cluster
+    /// page or the lab page.
     void ensureErrorsAreVisible();
     void showDropHint(const QString& hint);
 

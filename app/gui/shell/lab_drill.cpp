@@ -97,7 +97,8 @@ void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool
     m_pages.showOverlay(m_page);
 }
 
-/// A running node accepts new file contents and flags, but no additional file, volume or machine.
+/// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is open
+/// or the nodes differ in structure, because a running node cannot gain a file, volume or machine.
 bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after)
 {
     const auto hasSameStructure = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {

@@ -151,8 +151,8 @@ void LabHeader::setHasDetails(bool hasDetails, bool canChange)
     updateVisibility();
 }
 
-/// In the calm view the live indicator goes before the buttons, so that they do not move under the mouse when it
-/// appears.
+/// Switches to or from the calm (simplified) view. That view puts the live indicator before the buttons, so that they
+/// do not move under the mouse when the indicator appears.
 void LabHeader::setCalm(bool isCalm)
 {
     if (std::exchange(m_isCalmView, isCalm) == isCalm)
@@ -168,7 +168,8 @@ void LabHeader::showMenus()
         button->click();
 }
 
-/// The calm view has no timeline, so there this button also returns from the past to the live view.
+/// Pauses or resumes the lab. If the calm (simplified) view is showing the past, returns to the live state instead,
+/// because that view has no timeline.
 void LabHeader::onPauseClicked()
 {
     if (m_isCalmView && !m_rewind.isLive())
@@ -320,8 +321,8 @@ void LabHeader::placeTitle()
     titleRow->insertWidget(titleRow == row() ? 3 : 2, title(), titleRow == row() ? 0 : 1);
 }
 
-/// The hidden information is available elsewhere: the timeline has a clock, and the title's tooltip has the course
-/// position.
+/// Hides the step text, the clock or the course position if the title needs the space. The timeline also has a clock,
+/// and the title's tooltip also has the course position.
 void LabHeader::fitTitle()
 {
     auto* optionalLabel = m_isCalmView && m_steps ? m_steps->text() : m_isSmall ? clock() : m_positionLabel;
@@ -365,7 +366,8 @@ void LabHeader::updateVisibility()
     clock()->setVisible(!m_isCalmView && (isFull || !clock()->isHidden()));
 }
 
-/// The button has text only in the calm view. While the past is shown, it reads "Back to live".
+/// Updates the pause button's text, which only the calm (simplified) view shows. While the past is shown, the text is
+/// "Back to live".
 void LabHeader::updatePauseButtonText()
 {
     const auto text = !m_rewind.isLive() ? tr("Back to live") : m_controller.isPaused() ? tr("Continue") : tr("Pause");

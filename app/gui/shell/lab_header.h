@@ -32,7 +32,7 @@ public:
         QString cluster = {}; ///< For a user's own cluster, what it was created from; otherwise empty.
         QString chapter = {}; ///< Shown instead of the number for a lab outside the course.
     };
-    /// Shows the title, course position, world and speed of a newly opened lab.
+    /// Shows the title, course position, runtime and speed of a newly opened lab.
     void begin(const QString& name, const CoursePosition& position);
     /// Resets the header for another run of the same lab.
     void resetRunState();
@@ -102,7 +102,7 @@ private:
     TimeButtons* m_time;
     QLabel* m_liveIndicator;
     QComboBox* m_speed;
-    QWidget* m_spacer; ///< Hidden in the calm view, which aligns all controls to the right.
+    QWidget* m_spacer; ///< Hidden in the calm (simplified) view, which aligns all controls to the right.
     QToolButton* m_details;
     QToolButton* m_worldBadge;
     Worlds* m_worlds; ///< Provides the menu of m_worldBadge.

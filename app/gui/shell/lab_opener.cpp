@@ -223,7 +223,8 @@ void LabOpener::leaveLab(const std::function<void()>& then)
     askToLeave(then);
 }
 
-/// A tab stores only one cluster, so opening another replaces it.
+/// Calls `then` once `location` may be opened. A browser tab stores only one cluster, so the user must confirm before
+/// another cluster replaces one with unsaved changes.
 void LabOpener::leaveFor(const PageLocation& location, const std::function<void()>& then)
 {
     const PageLocation cluster{.page = PageLocation::cluster};

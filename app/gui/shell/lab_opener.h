@@ -34,8 +34,8 @@ public:
 
     /// Sets the base options for all labs, such as the nodes' network access and the web origins that they accept.
     void setOptions(const lab::SessionOptions& options) { m_options = options; }
-    /// Sets the store that preserves the work in a closed lab, which makes a confirmation unnecessary. Only used in a
-    /// browser.
+    /// Sets the store that preserves the user's work when a lab is closed, so that closing needs no confirmation. Only
+    /// used in a browser.
     void setSessionStore(TabSessionStore* store) { m_sessionStore = store; }
 
     /// Settings for one lab that override the base options.
@@ -88,7 +88,8 @@ Q_SIGNALS:
 private:
     void openLab(const LabInfo& lab, const OpenOptions& overrides);
     void startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location);
-    /// Works like leaveLab(), but also asks before opening `location` replaces the cluster that the tab has stored.
+    /// Works like leaveLab(), but also asks for confirmation if opening `location` would replace an unsaved cluster
+    /// that the browser tab has stored.
     void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);

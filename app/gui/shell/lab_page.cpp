@@ -209,7 +209,8 @@ void LabPage::connectParts()
     connect(m_failure, &FailurePage::homeRequested, this, &LabPage::backRequested);
 }
 
-/// Feeds the step story with the same updates as the guide. Clicking in it jumps to that moment and node.
+/// Connects the step story (the diagram of what happened during a step) to the same updates as the guide. Clicking an
+/// event in it jumps to that event's time and node.
 void LabPage::connectStory()
 {
     panes()->setStory(m_story);

@@ -46,7 +46,7 @@ public:
     void markPresented() { m_isPresented = true; }
     /// Restarts the lab, asking for confirmation first if points or changes would be lost.
     void confirmRestart();
-    /// Reopens the lab at the current step in another world, such as "loopback" or "simulated".
+    /// Reopens the lab at the current step with another runtime, such as "loopback" or "simulated".
     void changeWorld(const std::string& runtime);
 
     /// Selects a node. An empty name clears the selection, so that the inspector shows the whole cluster.

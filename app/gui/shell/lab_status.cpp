@@ -13,7 +13,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns a note that names the stand-ins, so that nobody wonders whether the real Slack was notified.
+/// Returns a note that names the nodes that stand in for real services, so that nobody wonders whether the real Slack
+/// was notified.
 QString standInsText(const lab::Snapshot& snapshot)
 {
     QStringList standIns;

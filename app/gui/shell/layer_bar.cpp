@@ -87,8 +87,8 @@ void LayerBar::resizeEvent(QResizeEvent* event)
     updateLayout();
 }
 
-/// Shows only the icons if the texts do not fit; the tooltips still name them. Next hides the drill button, which the
-/// menu duplicates.
+/// Reduces the toggles to icons if their texts do not fit; the tooltips still name them. If the bar is still too wide,
+/// hides the drill button, whose command is also in the menu.
 void LayerBar::updateLayout()
 {
     const auto setToggleStyle = [this](Qt::ToolButtonStyle style) {

@@ -36,7 +36,7 @@ private:
     WindowPages& m_pages;
     QMenuBar& m_bar;
     QMenu* m_labMenu = nullptr;
-    /// Actions that apply only to exercises, and only to clusters.
+    /// The actions that apply only to exercises, and those that apply only to a user's own cluster.
     QList<QAction*> m_exerciseActions, m_clusterActions;
 };
 

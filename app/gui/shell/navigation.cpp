@@ -42,8 +42,8 @@ QList<PageLocation> parseTrail(const QString& json)
     return trail;
 }
 
-/// Closes any popup and modal dialog. Returns true if there was a dialog, in which case Back does nothing more, as on a
-/// phone.
+/// Closes the active popup and modal dialog, if any. Returns true if a dialog was open. The browser's Back button then
+/// only closes the dialog and does not navigate, as on a phone.
 bool closeDialog()
 {
     if (auto* menu = QApplication::activePopupWidget())
@@ -89,8 +89,8 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     openInitialUrl();
 }
 
-/// Inside a frame, such as on a blog or learning platform, finished steps don't block leaving: the tab is not
-/// responsible for storing them there.
+/// Returns true if leaving the page needs a confirmation. Inside an iframe, such as on a blog or learning platform,
+/// finished steps alone need none, because the tab is not responsible for storing them there.
 bool Navigation::shouldConfirmLeave() const
 {
     return m_sessionStore->shouldConfirmLeave(!m_bar->isFramed()) && !m_urlParameters.embed;
@@ -162,7 +162,8 @@ void Navigation::open(const PageLocation& location)
         tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
-/// Clears the previous page's notices. URL warnings stay until the user interacts, because a link may open late.
+/// Clears the previous page's notices. Warnings about URL parameters stay until the user interacts, because a link may
+/// finish opening and change the page after they have appeared.
 void Navigation::onPageChanged()
 {
     m_notices->clear();

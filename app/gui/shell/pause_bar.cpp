@@ -39,8 +39,9 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     hide();
 }
 
-/// Normally the guide explains a wait before a step, and the topology view explains a pause at an event. For a manual
-/// pause, the header of a small window shows only a symbol.
+/// Shows the bar if the lab is paused and no visible pane explains why. The guide explains a wait before a step, and
+/// the topology view explains a pause at an event. A manual pause needs the bar only in a small window, whose header
+/// shows just a symbol.
 void PauseBar::refresh()
 {
     const auto* panes = m_run.panes();

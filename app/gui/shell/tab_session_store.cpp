@@ -169,8 +169,9 @@ bool TabSessionStore::store(const QCborMap& record)
     return m_isStored && m_hasLabFiles;
 }
 
-/// A lab cannot start with a file that its node rejects. The cluster is therefore stored with its original file
-/// contents, and the changes are restored as edits.
+/// Fetches the running cluster's files and node settings into m_cluster. The files are stored with their original
+/// contents, because a lab cannot start if a node rejects an edited file. The user's changes are restored later as
+/// edits.
 void TabSessionStore::fetchClusterState()
 {
     const auto snapshot = m_controller.snapshot();

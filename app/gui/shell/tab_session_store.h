@@ -36,8 +36,9 @@ public:
     bool save();
     /// Discards the stored edits of the running lab, or the whole record of a cluster, and stops storing the lab.
     void discard();
-    /// Reopens an exercise, the cluster or the dropped lab where it was left. Returns false if the tab does not have
-    /// it. `timing` applies to an exercise that starts from the beginning.
+    /// Reopens an exercise, the user's own cluster or a lab that was dropped onto the page, in the state in which the
+    /// user left it. Returns false if the browser tab has not stored it. `timing` applies to an exercise that starts
+    /// from the beginning.
     bool reopen(const PageLocation& location, const QString& timing = {});
 
     /// Returns true if the browser should ask before leaving the page. Browsers do not distinguish a reload from
@@ -80,7 +81,7 @@ private:
     std::optional<int> m_noticeStep; ///< The step to which the last notice refers.
     int m_runCount = 0; ///< How many times the current lab has been started.
     std::optional<ClusterState> m_cluster; ///< std::nullopt while fetchClusterState() is pending.
-    std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the files of the dropped lab.
+    std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the files of the lab that the user dropped onto the page.
 };
 
 } // namespace halab::app

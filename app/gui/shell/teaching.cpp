@@ -156,7 +156,8 @@ void Teaching::present()
     });
 }
 
-/// Deletes the stage immediately: its windows are connected to the lab and would otherwise stay open.
+/// Ends the presentation. Its windows are deleted immediately, because they are connected to the lab and would
+/// otherwise stay open.
 void Teaching::endPresentation()
 {
     delete std::exchange(m_stage, nullptr);
@@ -204,7 +205,8 @@ QList<LabInfo> Teaching::exercises() const
     return labs;
 }
 
-/// Built-in labs are bundled too, for students whose HA Lab lacks them.
+/// Builds the class's task and the bundle of lab files, and passes both to `then`. Built-in labs are bundled too,
+/// because a student's installation may lack them.
 void Teaching::prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then)
 {
     if (!lab.error.isEmpty())

@@ -45,8 +45,9 @@ public:
     /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
     bool hasUnsavedResults() const;
-    /// Joins a class as a student. Asks for a name, and for the address if none is given. If this machine already has a
-    /// seat in that class, there is no dialog: this tab's own seat is resumed, and any other is offered.
+    /// Joins a class as a student. Asks for a name, and for the address if none is given. There is no dialog if a
+    /// student has already joined that class from this machine: the tab that joined rejoins at once, and any other tab
+    /// offers to rejoin.
     void joinClass(const QString& address = {});
     ClassHost* classHost() const { return m_classHost; } ///< Returns nullptr until a class has been opened.
     ClassPage* page() const { return m_page; }

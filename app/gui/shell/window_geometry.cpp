@@ -15,7 +15,7 @@ namespace {
 
 constexpr char geometryKey[] = "window/place", maximizedKey[] = "window/maximized";
 
-/// In characters. The window is 1440 × 900 pixels at the default text size.
+/// Default window size and title bar height, in font heights. The window is 1440 × 900 pixels at the default text size.
 constexpr double defaultWindowWidth = 110.8, defaultWindowHeight = 69.3, titleHeight = 3;
 
 qint64 areaOf(const QRect& box) { return box.isEmpty() ? 0 : qint64(box.width()) * box.height(); }

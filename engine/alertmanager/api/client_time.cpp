@@ -7,8 +7,8 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-/// Earlier timestamps are not shifted, because Go's zero time and 1970 mean "never" or "not set". The year 9999, which
-/// means "forever", is not shifted either.
+/// Timestamps before this one are not shifted between client time and lab time, because Go's zero time and 1970 mean
+/// "never" or "not set". The year 9999, which means "forever", is not shifted either.
 constexpr Time earliestShiftableTime{std::chrono::hours{24 * 365}};
 
 bool isTimestampField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }

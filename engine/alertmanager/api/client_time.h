@@ -13,8 +13,8 @@
 
 namespace halab::alertmanager::api {
 
-/// Returns `request` with its timestamps in lab time, and makes `responder` convert those of the response back. The
-/// client's clock is `ahead` of the lab's by this duration.
+/// Returns `request` with its timestamps converted to lab time, and makes `responder` convert the response's timestamps
+/// back to client time. `ahead` is how far the client's clock is ahead of the lab's.
 http::Request convertToLabTime(http::Request request, Duration ahead, const http::Responder& responder);
 
 /// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shift`. Labels,

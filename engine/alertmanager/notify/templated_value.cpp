@@ -13,7 +13,8 @@ namespace {
 
 /// Recursion limit: a template can expand to a list of templates that expand to lists. Upstream has no limit.
 constexpr int renderDepthMax = 100;
-/// Maximum number of templates rendered for one value. An alert's text can be a template that contains itself twice.
+/// Maximum number of templates rendered for one value. An alert's text can be a template that expands to two copies of
+/// itself, so the work could otherwise grow exponentially.
 constexpr int templatesPerValueMax = 500;
 
 json::Value renderRecursively(const json::Value& value, Rendering& rendering, int depth, int& templatesLeft);

@@ -156,7 +156,8 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
     return std::nullopt;
 }
 
-/// Uses the same diagnosis of a duplicate as *Why?*, and adds the user's lines and a repair if they are known.
+/// Explains why a notification was sent twice, using the same diagnosis as the “Why?” page. Adds the responsible lines
+/// of the user's files and a repair, if they are known.
 std::optional<RootCause> detectDuplicateNotification(const FindingContext& context)
 {
     const auto& diagnosis = context.trace.duplicateCause();

@@ -16,7 +16,9 @@ namespace halab::deploy {
 struct DrillRepair {
     std::vector<edit::TextEdit> edits;
     std::vector<edit::ChangedLines> changedLines; ///< The same edits as changed lines, for display.
-    bool isEffective = false; ///< With the edits, the failures of the findings no longer break their promises.
+    /// True if, with the edits applied, the same injected failures no longer violate the guarantees (DrillPromise) that
+    /// the findings are about.
+    bool isEffective = false;
     /// For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
     std::string resultText = {};
 };
@@ -24,7 +26,8 @@ struct DrillRepair {
 /// A location in the user's files, with the text of its line.
 struct QuotedLocation {
     SourceLocation location;
-    /// In the form that edit::ChangedLines uses. Empty if the location is a whole file or an address.
+    /// The text of the line, without surrounding whitespace. Empty if the location is a whole file or an address, or if
+    /// the line is longer than 300 bytes.
     std::string lineText;
 };
 
@@ -37,7 +40,8 @@ struct RootCause {
     std::string advice = {}; ///< How to fix it; empty if not known.
     std::vector<QuotedLocation> locations = {}; ///< The responsible lines. The one to change comes first.
     std::optional<DrillRepair> repair = {};
-    /// Indices into DrillReport::findingIndices. The texts describe the first one.
+    /// The findings that this cause explains, as indices into DrillReport::findings. The cause's texts describe the
+    /// first of them.
     std::vector<std::size_t> findingIndices = {};
 };
 

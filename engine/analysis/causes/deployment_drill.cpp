@@ -30,8 +30,8 @@ bool wereAllRulesRead(const Deployment& deployment)
     });
 }
 
-/// Returns the options for the drill's runs: four fifths of the budget, and by default no Noticed promise if some rules
-/// were not read.
+/// Returns the options for the drill's runs, which get four fifths of the time budget. If some alerting rules were not
+/// read, DrillPromise::Noticed is checked only if `options` asks for it explicitly.
 drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
 {
     options.timeBudget -= options.timeBudget / 5;
@@ -138,8 +138,8 @@ void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
     existing->findingIndices.push_back(findingIndex);
 }
 
-/// Starts a drill of the repaired deployment. It repeats the failures of each promise's first finding, at all of their
-/// times.
+/// Starts a drill of the repaired deployment. For each guarantee (DrillPromise) that `cause` violates, it repeats the
+/// failures of the first finding, at every injection time.
 void DeploymentDrill::State::startRepairTest(RootCause& cause)
 {
     auto changed = withRepairApplied(input, cause.repair->edits);

@@ -19,7 +19,8 @@ struct DrillInput {
         std::string folder, timing;
     };
 
-    /// Its `files` are the user's files, keyed by the names that source locations use. Running servers have no files.
+    /// The input from which the deployment was read. Its `files` are the user's files, keyed by the names that source
+    /// locations use. There are no files if the deployment was read from running servers.
     DeploymentInput source;
     lab::drill::DrillCluster cluster;
     /// Maps each node's name to the name of its server in the deployment.
@@ -33,8 +34,8 @@ struct DrillInput {
 /// Builds the drill input from a user's files. Returns the errors of makeClusterFiles(). Also fails if a server's
 /// configuration was not read, because the findings would then not be about these files.
 Result<DrillInput> makeDrillInput(const DeploymentInput& source);
-/// Builds the drill input from a deployment without files and its existing nodes. Fails if a server's configuration was
-/// not read.
+/// Builds the drill input from a deployment that has no source files, and from the lab nodes already built for it.
+/// Fails if a server's configuration was not read.
 Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster);
 
 /// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the first one. Returns the lab

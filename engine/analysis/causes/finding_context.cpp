@@ -123,7 +123,8 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     return out;
 }
 
-/// Events name an integration by type and index, such as "webhook[1]".
+/// Returns the configured integration that `event` refers to, or nullptr. Events name an integration by type and index,
+/// such as "webhook[1]".
 const DeployedIntegration* FindingContext::integration(const Event& event) const
 {
     const auto& setup = server(event.node).alertmanager;

@@ -31,7 +31,8 @@ struct FindingContext {
     NodeNameList survivors(ServerKind kind) const;
     /// Returns all nodes of this kind that the cluster starts.
     NodeNameList nodes(ServerKind kind) const;
-    /// Returns the server that `node` simulates, or an empty Server without location and setup if there is none.
+    /// Returns the server that `node` simulates. If there is none, returns an empty DeployedServer, which has no
+    /// location or configuration.
     const DeployedServer& server(const std::string& node) const;
     /// Returns the test alert that the finding is about, or nullptr.
     const lab::drill::DrillTestAlert* testAlert() const;

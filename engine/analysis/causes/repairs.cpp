@@ -57,7 +57,8 @@ void addLocation(const FindingContext& context, RootCause& cause, const SourceLo
     cause.locations.push_back({.location = location, .lineText = line.size() > lineBytesMax ? "" : std::string(line)});
 }
 
-/// Handles both a command-line flag and a key of lab.yaml.
+/// Adds edits to `cause` that change `flag` to `value` on all servers of this kind that set it. The flag may be written
+/// on a command line or as a key in lab.yaml.
 void setFlag(
     const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value)
 {

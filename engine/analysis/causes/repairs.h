@@ -10,7 +10,8 @@
 
 namespace halab::deploy {
 
-/// Adds a location with the text of its line. Ignores duplicates, and all after the first four.
+/// Adds `location` and the text of its line to `cause`. Does nothing if `cause` already has that line or has four
+/// locations.
 void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location);
 /// Adds the locations, edits and advice of the first of `rules` that `halab check` reports. Returns that finding, or
 /// nullptr.
@@ -35,7 +36,8 @@ void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const
 void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
 /// Publishes the Compose ports at the locations of `cause` for UDP, too.
 void publishUdpPorts(const FindingContext& context, RootCause& cause);
-/// Points at the storage of these nodes. In a lab, also gives them a volume.
+/// Adds the source locations of the storage settings of the `lost` nodes to `cause`. If the input is a lab, also adds
+/// edits that give these nodes a volume.
 void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost);
 /// Gives the Prometheus `node` the target or job that `alert` needs.
 void copyScrapeTarget(

@@ -21,8 +21,8 @@ using TraceEventPointers = std::vector<const Event*>;
 class TraceQuery {
 public:
     /// Repeats the finding's run and records its trace. Alert and group events are retained only for the finding's test
-    /// alert, or for all test alerts if it names none. For the promise `noticed`, they are retained for the alerts that
-    /// the failure made fire or pend.
+    /// alert, or for all test alerts if it names none. For a finding about DrillPromise::Noticed, they are retained for
+    /// the alerts that became pending or firing because of the failure.
     static Result<TraceQuery> replay(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
 
     /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the
@@ -34,7 +34,7 @@ public:
     bool isUnavailable(const std::string& node, Duration at) const;
     /// Returns when a receiver last accepted a heartbeat, or zero if none did.
     Duration lastHeartbeat() const { return m_lastHeartbeat; }
-    /// For a finding about a duplicate, returns the cause that *Why?* gives for it.
+    /// Returns the cause that the “Why?” page would give, if the finding is about a duplicate notification.
     const std::optional<explain::NotificationCause>& duplicateCause() const { return m_duplicateCause; }
 
     /// Returns the event's time since the start of the cluster.

@@ -64,8 +64,8 @@ lab::Site spreadOverMachines(std::vector<NodeSpec>& nodes, const ClusterCounts& 
     return site;
 }
 
-/// Returns the `formatTimingsYaml` section of lab.yaml: the workshop's timing, and a faster one for the classroom.
-/// group_interval must be longer than the last member's peer wait.
+/// Returns the `timings` section of lab.yaml: the workshop's timing, and a faster one for the classroom. group_interval
+/// must be longer than the last member's peer wait.
 std::string formatTimingsYaml(int members)
 {
     const int lastPosition = std::clamp(members, 1, clusterCountMax) - 1;

@@ -9,7 +9,8 @@
 
 namespace halab::deploy {
 
-/// Targets from files are added, and get a stand-in, only until a job has this many.
+/// Maximum number of targets per job when adding those from file_sd_configs. Further targets from those files are left
+/// out and get no stand-in node.
 inline constexpr std::size_t fileTargetsMax = 200;
 
 /// Returns true if `file` is a list of targets in the format of `file_sd_configs`.

@@ -13,8 +13,9 @@ namespace {
 
 using PlacedBy = ServerPlacement::Source;
 
-/// Returns the key that identifies the server's machine. It includes the site only if necessary, because two containers
-/// of one machine can be on separate networks, which are separate sites.
+/// Returns the key that identifies the server's machine. It includes the server's site (the scope in which its host
+/// names resolve) only if the machine's name may be ambiguous without it. Two containers of one machine can be on
+/// separate networks, and so in separate sites.
 std::string machineKey(const DeployedServer& server)
 {
     const std::string& machine = server.placement.machine;
@@ -22,8 +23,8 @@ std::string machineKey(const DeployedServer& server)
     return isGloballyUnique ? machine : server.site + "|" + machine;
 }
 
-/// Returns a short name, such as "mon1" for "Docker of compose project hosts/mon1". The only machine is called
-/// "machine", because its folder name carries no information.
+/// Returns a short name, such as "mon1" for "Docker of compose project hosts/mon1". If such a machine is the
+/// deployment's only one, returns "machine", because its folder name carries no information.
 std::string shortMachineName(const ServerPlacement& placement, bool isOnlyOne)
 {
     std::string name = placement.machine.substr(0, placement.machine.find('|'));

@@ -24,7 +24,7 @@ public:
     /// Returns the machine that `from` reaches under the name or address `host`, or an empty string if it is unknown or
     /// ambiguous.
     std::string resolveMachine(const DeployedServer& from, const std::string& host) const;
-    /// Returns the site with only the machines on which one of `nodes` runs.
+    /// Returns the lab's machines and zones, omitting the machines on which none of `nodes` runs.
     lab::Site siteOf(const std::vector<lab::NodeSpec>& nodes) const;
     /// Appends notes on what is unknown about the nodes' placement and storage, and what the lab assumes.
     void addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const;

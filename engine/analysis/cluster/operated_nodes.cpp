@@ -70,8 +70,9 @@ std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vect
               {formatFileAndLine(entry.location), joined(targets)});
 }
 
-/// Gives a Prometheus that finds its Alertmanagers only through a platform's service discovery a static list of those
-/// in its site. A lab has no platform to query.
+/// Replaces a platform's service discovery with a static list, if it is the only way in which a Prometheus finds its
+/// Alertmanagers. A lab has no platform to query. The list has the Alertmanagers of the same site, such as the same
+/// Compose project or Kubernetes cluster.
 void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
 {
     const auto& entries = server.prometheus->alertmanagers;
@@ -135,9 +136,9 @@ std::string formatAlertingSection(
         (items.empty() ? "" : "  alertmanagers:\n" + items);
 }
 
-/// Returns the scrape configs for a monitor with which kube-prometheus-stack scrapes its own servers, or an empty
-/// string for another job. Such a monitor is named after the servers' resource, and scrapes two ports of each pod under
-/// one job.
+/// Returns the scrape configs for `job` if it is a ServiceMonitor with which kube-prometheus-stack scrapes its own
+/// servers, otherwise an empty string. Such a monitor is named after the servers' Kubernetes resource, and scrapes two
+/// ports of each pod under one job.
 std::string formatChartMonitorJobs(const Deployment& deployment, const ScrapeJob& job)
 {
     std::string servers, reloaders, path;

@@ -19,7 +19,8 @@ enum class ServerPortRole {
     Other, ///< Another program on the same machine or pod may listen there.
 };
 
-/// Returns what listens on the port of `reach`, for an address with this `host` that leads to `server`.
+/// Returns what listens on the port that an address leads to on `server`. `reach` is the resolved address, and `host`
+/// is the address's host name.
 ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
     const lint::ResolvedAddress& reach, const std::string& host);
 

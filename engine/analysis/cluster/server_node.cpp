@@ -236,8 +236,8 @@ void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, std::vector
         formatText(I18n::tr("The configuration of %1 was not read, so it runs with the workshop's."), {server.name}));
 }
 
-/// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported as gaps of
-/// the deployment.
+/// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported among the
+/// parts of the deployment that could not be read.
 void copySupportedFlags(const DeployedServer& server, NodeSpec& node, std::vector<std::string>& notes)
 {
     const auto& kind = lab::kindOf(node.kind);

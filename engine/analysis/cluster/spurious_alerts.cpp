@@ -18,7 +18,8 @@ namespace halab::deploy {
 namespace {
 
 constexpr std::size_t standInSeriesMax = 200; ///< Maximum number of series added to a stand-in.
-/// An alert with more spurious series gets a single silence on its name.
+/// If an alert has more spurious series than this and no genuine ones, it gets a single silence on its name instead of
+/// one per series.
 constexpr std::size_t silencesPerAlertMax = 5;
 constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 

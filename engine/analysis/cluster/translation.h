@@ -77,7 +77,8 @@ private:
     void connectAlerts(const DeployedServer& server);
     void connectScrapes(const DeployedServer& server);
     void connectAlertmanager(const DeployedServer& server);
-    /// Makes all members of the server's group peers of `node`, if its real peers are unknown.
+    /// If the server's real peers are unknown, sets --cluster.peer of `node` to all members of the server's replica
+    /// group.
     void assumePeers(const DeployedServer& server, NodeSpec& node);
     /// Blocks the gossip traffic to `server` that is also blocked in the deployment.
     void blockGossip(const DeployedServer& server);
@@ -96,7 +97,7 @@ private:
     /// Records the notification services of `from` that need a stand-in.
     void addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
     void addStandIns();
-    /// Gives a Prometheus the workshop's configuration, adapted to the existing nodes.
+    /// Gives a Prometheus node the default configuration files from lab::workshopNode(), adapted to the existing nodes.
     void assignWorkshopFiles(NodeSpec& prometheus) const;
     /// Adds nodes for everything that is referenced but was not read, and those needed to make an alert fire.
     void addMissingNodes();
@@ -107,8 +108,8 @@ private:
     /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
     void keepUnreachable(const UnreachableAddress& unreachable);
 
-    /// Returns the machine that `host` means for `from`, or an empty string. If `from` has several nodes, localhost is
-    /// a different machine for each.
+    /// Returns the machine that the server `from` reaches at `host`, or an empty string if it is unknown. Localhost
+    /// counts as unknown if `from` has several nodes, because it is a different machine for each.
     std::string machineAt(const DeployedServer& from, const std::string& host)
     {
         const bool isAmbiguous = lint::isLoopback(host) && nodesOf(from).size() > 1;

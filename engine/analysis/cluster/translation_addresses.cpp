@@ -146,7 +146,8 @@ AddressResolution DeploymentTranslator::resolveAddress(
     return out;
 }
 
-/// Without a balancer node, the lab's DNS would return the address of every Alertmanager.
+/// Adds a load balancer node for a load-balanced Alertmanager address. Without that node, the lab's DNS would return
+/// the address of every Alertmanager.
 bool DeploymentTranslator::addBalancer(const DeployedServer& from, const SourceValue& address)
 {
     const auto reach = m_view.resolveAddress(from, address, ServerKind::Alertmanager);
@@ -303,7 +304,8 @@ void DeploymentTranslator::blockGossip(const DeployedServer& server)
     }
 }
 
-/// The address could become reachable because a node can have a name that its server does not have.
+/// Keeps an address that is unreachable in the deployment unreachable in the lab, if possible. It could otherwise
+/// become reachable, because a lab node can have a name that the original server does not have.
 void DeploymentTranslator::keepUnreachable(const UnreachableAddress& unreachable)
 {
     const lab::NodeNameResolver names(m_nodes);
@@ -326,7 +328,8 @@ void DeploymentTranslator::keepUnreachable(const UnreachableAddress& unreachable
             {formatFileAndLine(unreachable.address.location), unreachable.address.value}));
 }
 
-/// For example, "alertmanager-1.alertmanager" replaces the same name with each of the node's own ports.
+/// Shortens aliases that only repeat a node's own ports. For example, "am.example:9093" and "am.example:9094" become
+/// the single alias "am.example".
 void DeploymentTranslator::simplifyAliases()
 {
     std::map<std::string, std::set<std::string>> owners;

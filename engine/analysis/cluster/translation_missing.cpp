@@ -27,7 +27,8 @@ void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
     prometheus.originalFiles = prometheus.files;
 }
 
-/// A stand-in at a machine's address is placed on that machine, so that it fails with it.
+/// Adds stand-in nodes for the missing notification services and scrape targets. A stand-in that has a machine's
+/// address is placed on that machine, so that it goes down when the machine does.
 void DeploymentTranslator::addStandIns()
 {
     for (auto& [machine, missing] : m_missing) {

@@ -7,7 +7,8 @@
 
 namespace halab::deploy {
 
-/// Runs the trial and returns the export with the outcomes added to its README and proofs.
+/// Tests the exported configuration in a simulation, and returns the export with the outcomes added, both as results
+/// and in its README.
 ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress = {});
 /// Returns a function that does runExportTrial() step by step, for callers that must repaint in between. Its last call
 /// returns the export.

@@ -28,7 +28,8 @@ using Verdict = PromiseOutcome::Verdict;
 
 constexpr Duration trialTimeStep = std::chrono::seconds{5}; ///< Reported waiting times are multiples of this.
 constexpr Duration clusterFormationTimeout = minutes{3};
-constexpr Duration stopDurationMin = minutes{4}; ///< The last test alert begins after three minutes.
+/// Minimum time for which a server stays stopped. It must cover the last test alert, which begins after three minutes.
+constexpr Duration stopDurationMin = minutes{4};
 constexpr Duration resolvedNotificationTimeout = minutes{40};
 constexpr char trialAlertName[] = "TryIt";
 
@@ -48,8 +49,8 @@ bool notifiesAbout(const drill::DrillNotification& notification, const std::stri
         std::ranges::find(notification.firingNames, alert) != notification.firingNames.end();
 }
 
-/// Builds the trial's scenario. Its test alerts match the README's command instead of being copies of the user's rules,
-/// which run unchanged.
+/// Builds the scenario in which an export is tested. The test alerts are modelled on the test command in the export's
+/// README, not on the user's rules. The user's rules also run, unchanged.
 Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const TrialPlan& plan)
 {
     const std::string rule =
@@ -73,7 +74,7 @@ Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const Tri
     return out;
 }
 
-/// Tests the promises of a TrialPlan one at a time, in the simulated world.
+/// Tests an export in a simulation. Verifies the expected behaviours (promises) of a TrialPlan one at a time.
 class Trial {
 public:
     Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
@@ -330,7 +331,7 @@ PromiseOutcome Trial::testPrometheusRestart()
     return out;
 }
 
-/// Stops the Alertmanager that notifies first.
+/// Tests the cluster with one Alertmanager stopped: the one that would normally send the notification first.
 PromiseOutcome Trial::testAlertmanagerStop()
 {
     const Duration at = m_scenario->failuresAt + trialTimeStep, end = m_judges->baseline().end;

@@ -12,7 +12,8 @@ namespace halab::edit {
 /// Why a line was added or changed.
 struct EditReason {
     std::string_view text; ///< For example: "Without it, an alert may fire half a minute late."
-    /// True if it was measured with the real programs; false if it comes from documentation or source code.
+    /// True if the effect that `text` describes was measured with the real programs; false if it comes from
+    /// documentation or source code.
     bool isMeasured = false;
 };
 

@@ -62,11 +62,13 @@ public:
     Status removeItem(const YamlPath& item, const EditReason& reason);
     /// Removes a member of a block mapping, if it exists. Its key must be the first thing on its line.
     Status removeMember(const YamlPath& member);
-    /// Calls `edit` with each block mapping in a list, as a document of its own. Every edit parses its document again,
-    /// so this keeps edits to all items of a long list linear.
+    /// Calls `edit` for each block mapping in a list, with an editor that contains only that item. Every edit reparses
+    /// its editor's whole document, so separate editors keep the time to edit all items linear in the length of the
+    /// list.
     Status editItems(const YamlPath& list, const std::function<Status(YamlEditor& item)>& edit);
-    /// Replaces a scalar with the YAML text `source`, which is neither quoted nor reformatted. A missing last key
-    /// becomes the first member of its mapping. The path may lead through merge keys.
+    /// Replaces the scalar at a path with the YAML text `source`, which is neither quoted nor reformatted. If the last
+    /// key of the path is missing, it is added as the first member of its mapping. The path may lead through merge
+    /// keys.
     Status substitute(const YamlPath& scalar, std::string_view source);
     /// Replaces a scalar's value and preserves its quoting style. Does nothing if it already has that value.
     Status replace(const YamlPath& scalar, std::string_view value, const EditReason& reason);

@@ -87,8 +87,9 @@ std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
 
 bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
 
-/// Returns the labels or variables whose value is unique to the last sibling. If there is only one sibling, returns
-/// those whose value is its name or whose name suggests a replica.
+/// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one map for each
+/// existing node of a kind, and a key counts if its value in the last map is unique. With only one node, a key counts
+/// if its name suggests a replica or its value is the node's name, `sibling`.
 std::set<std::string> findReplicaKeys(
     const std::vector<std::map<std::string, std::string>>& siblingValues, const std::string& sibling)
 {
@@ -204,8 +205,8 @@ std::vector<TargetInsertion> findTargetInsertions(
     return insertions;
 }
 
-/// Adds a node that has no sibling in the file. An Alertmanager is added under `alerting`, and a target joins the first
-/// job. Other kinds are not added.
+/// Adds `node` to a prometheus.yml that lists no node of its kind yet. An Alertmanager is added under `alerting`, and a
+/// target joins the first job. Other kinds are not added.
 Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
 {
     const std::string item = "- " + node.name + ":" + std::to_string(node.webPort) + "\n";

@@ -17,8 +17,9 @@ namespace halab::lab {
 NodeSpec makeAdditionalNode(
     const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames);
 
-/// Returns `nodes` with `node` added. Nodes that scrape, send alerts to or peer with its siblings are configured for it
-/// too, and a receiver gets a route. Returns an error with the line if a file cannot be edited.
+/// Returns `nodes` with `node` added. Nodes that scrape, send alerts to or peer with other nodes of its kind are
+/// configured to do the same with the new node. A new receiver gets a route. Returns an error with the line if a file
+/// cannot be edited.
 Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpec node);
 
 /// Returns `nodes` without the named node, which is also removed from all scrape, Alertmanager and peer lists.

@@ -14,10 +14,11 @@ namespace halab::lab {
 /// The parts of a cluster's lab.yaml other than its nodes.
 struct ClusterMetadata {
     std::string title;
-    std::string timingsYaml; ///< the `timingsYaml` section, verbatim; may be empty
+    std::string timingsYaml; ///< The `timings` section of lab.yaml, verbatim. May be empty.
     std::vector<std::string> notes = {}; ///< comments for the top of the file, one sentence each
-    std::string setupYaml = {}; ///< the `setupYaml` section, verbatim; may be empty
-    /// The zones, and the machines that have a zone or no node. Other machines are inferred from the nodes.
+    std::string setupYaml = {}; ///< The `setup` section of lab.yaml, verbatim. May be empty.
+    /// The zones, and the machines that are in a zone or are empty. Other machines are inferred from the nodes that run
+    /// on them.
     Site site = {};
 };
 

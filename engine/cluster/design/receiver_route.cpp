@@ -13,8 +13,8 @@ namespace {
 
 using edit::YamlEditor;
 
-/// Once a child route matches, Alertmanager no longer uses the root's receiver. A final catch-all route takes its
-/// place.
+/// The start of a final catch-all route to the root's receiver. The route is needed because Alertmanager no longer uses
+/// the root's receiver once a child route matches.
 constexpr char fallbackRoutePrefix[] = "# All that the routes above do not take.\n- receiver: ";
 
 std::string scalarAtKey(const yaml::Node& map, std::string_view key)

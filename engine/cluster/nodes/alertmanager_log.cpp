@@ -21,7 +21,8 @@ namespace {
 using explain::HistoryEventKind;
 
 constexpr std::size_t trackedGroupsMax = 10'000; ///< per Alertmanager; further groups get no flush deadline
-/// Added to the peer wait. A send attempt, if there is one, follows the wait immediately.
+/// Extra time to wait for a logged send attempt after an Alertmanager's wait for its peers has ended. It can be short,
+/// because any attempt follows that wait immediately.
 constexpr Duration sendGracePeriod = std::chrono::seconds{1};
 
 /// Maps the reason text that notifications carry since 0.32 to our reason constant. Returns an empty string if it is
@@ -103,8 +104,8 @@ void AlertmanagerLogTranslator::processHistoryEvent(const explain::LogLine& line
         m_peerAddresses.clear();
 }
 
-/// A member waits for the peers before it. If it has logged no attempt after the longest possible wait, it sends
-/// nothing.
+/// Starts the timer after which the group's flush counts as having sent nothing. An Alertmanager first waits for the
+/// peers with lower positions. If it has logged no send attempt after the longest possible wait, it will not send.
 void AlertmanagerLogTranslator::startFlushDeadline(const std::string& group)
 {
     if (m_flushDeadlines.size() < trackedGroupsMax || m_flushDeadlines.contains(group))
@@ -140,7 +141,8 @@ void AlertmanagerLogTranslator::concludeFlush(const std::string& group)
     record(std::move(*event));
 }
 
-/// A send attempt means that the peer wait is over.
+/// Records a logged send attempt and cancels the group's flush deadline, because the attempt shows that the
+/// Alertmanager has finished waiting for its peers.
 void AlertmanagerLogTranslator::recordSendAttempt(const explain::LogLine& line)
 {
     const auto group = line.text("group_key");

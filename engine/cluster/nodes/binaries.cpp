@@ -15,7 +15,7 @@ namespace halab::lab {
 
 namespace {
 
-/// Flags that the real programs do not have. They always behave as with data.snapshots-only.
+/// Flags that only HA Lab's servers have. The real Alertmanager always behaves as if --data.snapshots-only were set.
 constexpr std::array<std::string_view, 4> halabOnlyFlags{
     "like", "data.snapshots-only", "cluster.forget-left-nodes", "cluster.thorough-gossip"};
 

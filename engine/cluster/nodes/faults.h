@@ -56,8 +56,8 @@ struct FaultDefinition {
     bool (*isPossibleIn)(NodeState state);
     Status (*apply)(Fleet& fleet, LinkFaultController& linkController, const LabCommand& command, Actor by);
     std::array<std::string_view, 2> eventKinds = {}; ///< the specific event kinds that applying the fault records
-    /// The message of the generic `fault` event, which follows "You": "switched off the machine {place}". Empty if
-    /// `eventKinds` describe the fault completely.
+    /// The message of the generic `fault` event, worded to follow "You", for example "switched off the machine
+    /// {place}". Empty if the events in `eventKinds` describe the fault completely.
     std::string_view pastTenseText = {};
     std::string_view undoKeyword = {}; ///< the keyword of the fault that reverts this one; empty if there is none
     Parameter parameter = {};

@@ -123,8 +123,8 @@ public:
         std::string error; ///< the reason for the state Failed
         AfterStopActions afterStop;
         bool startsWithMachine = false; ///< the machine is off, and the node starts when it is switched on
-        std::optional<Duration> responseDelay; ///< overrides a receiver's flag
-        std::optional<int> responseStatus; ///< overrides a receiver's flag
+        std::optional<Duration> responseDelay; ///< If set, overrides the response delay from a receiver's flags.
+        std::optional<int> responseStatus; ///< If set, overrides the HTTP status from a receiver's flags.
         /// True if the lab's setup caused the receiver's fault, so that the student must not see it.
         bool isResponseFaultHidden = false;
         bool hasData = false; ///< its program has run since its disk was last wiped

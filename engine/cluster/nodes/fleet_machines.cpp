@@ -145,7 +145,8 @@ void Fleet::syncSite()
     recordCutLinkChanges();
 }
 
-/// Records isolation as link.changed events, so that the code that explains duplicates need not know about machines.
+/// Records the isolation of machines and zones as link.changed events, so that the code that explains duplicate
+/// notifications need not know about machines.
 void Fleet::recordCutLinkChanges()
 {
     decltype(m_reportedCutLinks) cutLinks;

@@ -10,7 +10,9 @@ namespace halab::lab {
 
 namespace {
 
-constexpr Duration startInterval = std::chrono::milliseconds{2}; ///< cluster positions follow the order of start times
+/// The delay between starting two nodes. The order of start times determines the Alertmanagers' positions in their
+/// cluster.
+constexpr Duration startInterval = std::chrono::milliseconds{2};
 
 Exercise makeBareExercise(std::vector<NodeSpec> nodes, Site site)
 {

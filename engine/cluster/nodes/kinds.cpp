@@ -47,7 +47,7 @@ Status validateFlags(const std::vector<std::string>& arguments)
     return parseArguments<Options, bind>(arguments, options);
 }
 
-/// Also rejects flags that only a later release has.
+/// Validates Alertmanager's command-line arguments. Also rejects flags that are newer than the emulated release.
 Status validateAlertmanagerFlags(const std::vector<std::string>& arguments)
 {
     auto options = defaultOptions<alertmanager::Options>();

@@ -33,7 +33,8 @@ private:
     kernel::HostAliasTable m_aliases;
 };
 
-/// Returns all aliases of a node with their ports. A port that the node does not listen on maps to its web port.
+/// Returns all aliases of a node with their ports. By default, an alias with a port that the node does not listen on
+/// leads to the node's web port.
 std::vector<HostAlias> aliasesOf(const NodeSpec& node);
 
 } // namespace halab::lab

@@ -78,8 +78,8 @@ private:
         m_host.trace().log("error", "", text);
     }
 
-    /// Records config.reloaded for every load after the initial one. Newer Alertmanagers do not log the initial load,
-    /// but all of them listen only after it.
+    /// Records config.reloaded for every configuration load except the initial one. Newer Alertmanagers do not log the
+    /// initial load, so the "Listening on" line, which follows it in every release, also marks it as done.
     void detectReload(const std::string& message, const std::string& error)
     {
         if (m_alertmanagerTranslator && message.starts_with("Listening on"))

@@ -21,7 +21,8 @@ public:
     virtual const std::string& lastError() const = 0;
 };
 
-/// `trace` is that of the entire lab, because a receiver records more about a notification than its sender logs.
+/// Creates the ProgramLog that converts a real program's log into events. `trace` must be the trace of the entire lab,
+/// because a receiver records more about a notification than its sender logs.
 std::unique_ptr<ProgramLog> makeProgramLog(const NodeSpec& spec, Host& host, Trace& trace);
 
 } // namespace halab::lab

@@ -12,7 +12,7 @@ namespace halab::lab {
 
 namespace {
 
-/// Limits how long a change goes unnoticed.
+/// How often the state of each Prometheus is requested. This limits how long a change goes unnoticed.
 constexpr Duration refreshInterval = std::chrono::milliseconds{300};
 
 /// "http://alertmanager-1:9093/api/v2/alerts" → "alertmanager-1".
@@ -122,6 +122,7 @@ void PrometheusWatch::recordAlertChanges(Host& host, const json::Value& alerts, 
         recordAlertEvent(host, gone.state == "firing" ? kind::alertResolved : kind::alertDropped, gone.labels);
 }
 
+/// Records events for the alerts sent since the previous poll, based on the counters in `metrics`. Note that
 /// prometheus_notifications_sent_total includes failed sends.
 void PrometheusWatch::recordSentAlerts(Host& host, const std::string& metrics, ServerState& previous)
 {

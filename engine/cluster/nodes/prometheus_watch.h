@@ -38,7 +38,8 @@ private:
     };
     /// The last observed state of one Prometheus.
     struct ServerState {
-        EventId startedEvent = 0; ///< a different start resets the state
+        /// The event of the server's latest start. When it changes, the server has restarted and this state is reset.
+        EventId startedEvent = 0;
         std::map<std::string, Time> lastRequestTimes; ///< identifies the last processed response, by path
         std::map<std::string, TargetState> targets; ///< by job and instance
         std::map<std::string, AlertState> alerts; ///< by their labels as text

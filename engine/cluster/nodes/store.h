@@ -17,7 +17,8 @@ namespace halab::lab {
 struct StoreOptions {
     std::string listenAddress = ":9090";
     std::string replicaMode = "elect"; ///< "elect", "merge", "dedup" or "keep"
-    /// "corrected" hides a counter's drop when merging switches replicas; "raw" does not
+    /// How to treat a counter when merge mode switches to a replica with a lower value: "corrected" hides the drop, and
+    /// "raw" keeps it.
     std::string counterMode = "corrected";
     std::string replicaLabel; ///< if empty, "__replica__" in elect mode and "replica" otherwise
     prometheus::ReplicaOptions modeOptions; ///< mode-specific settings that flags set directly

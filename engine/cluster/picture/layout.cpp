@@ -10,9 +10,11 @@ namespace halab::lab::picture {
 namespace {
 
 constexpr double sideMargin = 14, topMargin = 12, roundTargetGap = 4;
-/// Nodes that are further apart than this are hard to take in at a glance.
+/// Upper limits for widening the space between columns, rows and frames. Nodes that are further apart are hard to take
+/// in at a glance.
 constexpr double columnGapMax = 260, rowGapMax = 110, frameGapMax = 36;
-/// The share of the spare width that goes before each column. Alerts fan out and need the most; notifications converge.
+/// The share of the spare width that goes before each column. Alert links fan out and need the most room, while
+/// notification links converge and need less.
 constexpr std::array<double, columnCount> columnGapWeights{0, 1.2, 1.0, 1.6, 1.0};
 // All in em.
 constexpr double machinePadding = 0.55, zonePadding = 0.65, titleHeight = 1.3, frameGap = 0.6, emptyFrameHeight = 1.6;

@@ -87,7 +87,8 @@ namespace {
 constexpr std::size_t separateTargetsMax = 5;
 /// If more machines than this run only targets, those machines get no frames.
 constexpr std::size_t targetMachinesMax = 6;
-/// Links between two columns are bundled if they exceed one of these limits: links, cards on one side, or gossip peers.
+/// Limits above which links are drawn as a bundle: the number of links between two columns, the number of cards on
+/// either side, and the number of gossip peers. Exceeding one limit is enough.
 constexpr std::size_t unbundledLinksMax = 8, unbundledCardsMax = 4, unbundledPeersMax = 3;
 
 /// Adds the frames of zones and machines, and returns the machines that have one.
@@ -228,7 +229,8 @@ bool needsBundling(const LinkBundle& bundle)
                                              : from * to > unbundledLinksMax || std::max(from, to) > unbundledCardsMax;
 }
 
-/// Bundles a component. If most of its possible links exist, the rest are shown as missing. Scrapes are exempt, because
+/// Adds the bundles for one connected component of links. If at least three quarters of its possible links exist, it
+/// becomes one bundle and the absent links are marked as missing. Scrape links are never marked as missing, because
 /// servers may divide the jobs among them.
 void addBundles(const LinkBundle& part, const SourcesByCard& sources, DiagramPlan& plan)
 {

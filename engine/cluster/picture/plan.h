@@ -20,8 +20,8 @@ Snapshot staticSnapshotOf(const Exercise& exercise);
 
 namespace picture {
 
-/// A card for the targets of one scrape job on one machine or in one zone. A stand-in has a dot for each address at
-/// which it is scraped.
+/// A card for the targets of one scrape job on one machine or in one zone. A node that stands in for real targets has a
+/// dot for each address at which it is scraped.
 struct JobCard {
     struct Dot {
         std::string node;
@@ -57,7 +57,8 @@ struct LinkBundle {
 };
 
 struct DiagramPlan {
-    /// One entry per card. A job card has the name of its node or, if it has several, a name that no node can have.
+    /// One entry per card. A job card with a single node has that node's name. A job card with several nodes has a name
+    /// that starts with "*", which no node's name can.
     std::vector<NodeView> nodes;
     /// Links between cards. A merged link is cut if all its links are cut, and degraded if only some are.
     std::vector<LinkView> links;

@@ -16,7 +16,7 @@ constexpr std::size_t roleBytesMax = 48, faultNotesMax = 12;
 
 bool isUtf8ContinuationByte(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80; }
 
-/// Estimates slightly more than the width in DejaVu Sans, the widest common font.
+/// Estimates the width of `text`. The result is slightly more than its width in DejaVu Sans, the widest common font.
 double estimatedWidth(const std::string& text, double fontSize, bool isBold)
 {
     const auto isOneOf = [](std::string_view characters, char c) {

@@ -338,9 +338,9 @@ private:
     bool m_usesExternalNetwork = false;
 };
 
-/// Names the servers of a multi-machine project and sets how they are reached: by the addresses of their machine's
-/// published ports, and by the names that `extraHosts` gives these. Returns false if `extraHosts` also points to other
-/// machines.
+/// Names the servers of a project that runs on several machines, and sets their host names. A server is reachable at
+/// the addresses on which its machine publishes ports, and by the names that `extraHosts` maps to those addresses.
+/// Returns false if `extraHosts` also points to machines outside the project.
 bool connectMachines(
     std::span<DeployedServer> servers, const std::vector<std::pair<std::string, std::string>>& extraHosts)
 {

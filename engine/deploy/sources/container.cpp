@@ -63,7 +63,8 @@ bool addMountedFolder(DeploymentInput& input, DeployedServer& server, const Cont
     const auto pathOf = [&](const std::string& name) {
         return resolvePath(volume.target, std::string_view(name).substr(folder.size()));
     };
-    /// Configurations are small, but users may mount a whole project.
+    /// Maximum total size of the files taken from one mounted folder. Configurations are small, but users may mount a
+    /// whole project.
     constexpr std::size_t bytesMax = 8 * 1024 * 1024;
     std::size_t bytes = 0;
     bool isFound = false;

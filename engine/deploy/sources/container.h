@@ -26,8 +26,8 @@ struct ContainerVolume {
     SourceLocation location;
 };
 
-/// The settings of one container, independent of the format they were read from. Fields that Server also has mean the
-/// same as there.
+/// The settings of one container, independent of the format they were read from. Fields that DeployedServer also has
+/// are documented there.
 struct DockerContainer {
     std::string name, site, machine;
     SourceLocation location;
@@ -62,8 +62,8 @@ ContainerVolume parseVolume(const SourceValue& spec);
 /// Returns true if the input contains a file or folder with this path.
 bool hasInputPath(const DeploymentInput& input, const std::string& name);
 
-/// Returns the published ports through which peers on other machines reach the server's gossip port, or one closed port
-/// if there are none.
+/// Returns the published ports through which peers on other machines reach the server's gossip port. If there are none,
+/// returns a single entry that allows neither TCP nor UDP.
 std::vector<PublishedPort> findGossipPorts(const DeployedServer& server);
 
 /// Returns a gap saying that `hostPath` on the server's machine is assumed to be a copy of the input file or folder

@@ -22,8 +22,8 @@ namespace {
 
 using namespace kubernetes;
 
-/// Marks the DNS names of a namespace as fully known if it is the only one with both Prometheus and Alertmanager. Any
-/// name that they use in it must then be defined in the input.
+/// If exactly one namespace has both a Prometheus and an Alertmanager, marks its DNS names as fully known. A name in
+/// that namespace then counts as nonexistent unless the input defines it.
 void addKnownDomains(ClusterContext& site)
 {
     site.deployment.sitesWithExternalNames.push_back(site.cluster.site);
@@ -48,8 +48,9 @@ void addKnownDomains(ClusterContext& site)
             site.deployment.knownDomains.push_back({.name = nameSpace + suffix, .site = site.cluster.site});
 }
 
-/// Assigns the cluster's gaps to its servers, which start at index `firstServer`, and registers it as a variant. If it
-/// has no servers, only gaps that mention Prometheus or Alertmanager are retained.
+/// Copies the cluster's gaps (unknown or assumed facts) to its servers, which start at index `firstServer`, and
+/// registers the cluster as a variant of the deployment. If the cluster has no servers, only gaps that mention
+/// Prometheus or Alertmanager are retained.
 void addClusterGaps(DeploymentInput& input, const ManifestCluster& cluster, std::size_t firstServer)
 {
     std::vector<DeployedServer*> servers;

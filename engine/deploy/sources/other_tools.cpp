@@ -131,7 +131,7 @@ std::vector<Gap> unsupportedToolGaps(const DeploymentInput& input)
     return out;
 }
 
-/// Returns the files that a source has used, or that already have a gap or an error.
+/// Returns the files that a deployment reader has used, or for which a Gap or an error was already reported.
 std::set<std::string> handledFiles(const DeploymentInput& input)
 {
     std::set<std::string> out = input.usedFiles;

@@ -13,8 +13,8 @@ namespace halab::deploy {
 /// Returns true if `text` contains "prometheus" or "alertmanager", ignoring case.
 bool mentionsServers(std::string_view text);
 
-/// Adds a gap for each unsupported tool, located at its most relevant file, and one for each other unread file that
-/// starts a server. Call it after all sources have run.
+/// Records a Gap for each unsupported deployment tool, located at its most relevant file, and one for each other unread
+/// file that starts a server. Call it after all deployment readers have run.
 void reportUnsupportedTools(DeploymentInput& input);
 
 /// Returns a message that explains why the input yielded no server.

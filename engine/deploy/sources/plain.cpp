@@ -49,9 +49,9 @@ std::string serverNameFromPath(const std::string& file, std::string_view program
     return folder == folderOf(file) ? folderName : std::string(program) + " on " + folderName;
 }
 
-/// Uses `file` as the content of same-named, unresolved mounts of servers defined in its folder. Returns true if there
-/// was one. Compose files often mount the host's "/etc/prometheus/prometheus.yml", and the file to copy there is stored
-/// next to them.
+/// Uses `file` as the content of mounted files that have the same name and unknown content, for the servers defined in
+/// the folder of `file`. Returns true if there was such a mount. Compose files often mount the host's
+/// "/etc/prometheus/prometheus.yml", and the file to copy there is stored next to them.
 bool attachToUnresolvedMounts(DeploymentInput& input, const std::string& file, ServerKind kind)
 {
     const std::string* site = nullptr;

@@ -18,9 +18,11 @@ namespace {
 struct ProxySyntax {
     /// Substring of the image name that identifies the proxy.
     std::string_view image;
-    /// Starts a group at the beginning of a line. If empty, the whole file is one group.
+    /// A line that begins with this keyword starts a group of backends. If it is empty, the whole file is one group.
     std::string_view groupKeyword;
-    char groupTerminator; ///< Ends a group: a line feed for one-line groups, or 0 if the next unindented line ends it.
+    /// The character that ends a group of backends. It is a line feed for one-line groups, or 0 if a group ends at the
+    /// next unindented line.
+    char groupTerminator;
 };
 
 constexpr std::array proxySyntaxes{ProxySyntax{"nginx", "upstream ", '}'}, ProxySyntax{"openresty", "upstream ", '}'},

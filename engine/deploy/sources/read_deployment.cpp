@@ -21,7 +21,7 @@ namespace {
 
 bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
 
-/// Returns true if the file name or the top-level keys suggest a format that one of the sources reads.
+/// Returns true if the file name or the top-level keys suggest a supported deployment format.
 bool looksLikeDeploymentFile(std::string_view name, std::string_view text)
 {
     const auto hasTopLevelKey = [&](const std::string& key) {
@@ -77,7 +77,8 @@ bool isNamedLikeServer(const DeployedServer& server)
     return name == "prometheus" || name == "alertmanager";
 }
 
-/// Adds the gaps that apply to all sources: unrecognized containers, and unknown releases and environments.
+/// Records the missing information that can occur with any deployment format: unrecognized containers, unknown releases
+/// and unknown environment variables.
 void addCommonGaps(Deployment& deployment)
 {
     for (DeployedServer& server : deployment.servers) {

@@ -12,6 +12,6 @@ void readKubernetes(DeploymentInput& input);
 void readCompose(DeploymentInput& input);
 void readDocker(DeploymentInput& input); ///< Reads scripts that call `docker run`, and Podman .container files.
 void readDebian(DeploymentInput& input); ///< Reads /etc/default files and systemd units.
-void readStandaloneConfigs(DeploymentInput& input); ///< Reads configuration files that no other source has used.
+void readStandaloneConfigs(DeploymentInput& input); ///< Reads configuration files that no other reader has used.
 
 } // namespace halab::deploy

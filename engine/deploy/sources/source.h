@@ -26,11 +26,11 @@ struct InputFiles {
     std::set<std::string> unread;
     /// Files given individually rather than by folder, so their sibling files are unknown.
     std::set<std::string> individualFiles;
-    std::vector<Gap> gaps = {}; ///< Limits that stopped the search for more files.
+    std::vector<Gap> gaps = {}; ///< Reports each limit that stopped the search for files, leaving the input incomplete.
 };
 
-/// Describes a site that may be an alternative way to deploy the servers of another site, such as a second compose
-/// file.
+/// Describes a site (a Compose project, a cluster or a set of machines) that may deploy the same servers as another
+/// site in a different way. An example is a second compose file.
 struct DeploymentVariant {
     /// Equal for sites that may be alternatives: the compose files of one folder, or all Kubernetes sites.
     std::string family;
@@ -40,8 +40,8 @@ struct DeploymentVariant {
 /// The state that all sources share: the input files and the deployment read from them so far.
 struct DeploymentInput {
     std::map<std::string, std::string> files; ///< File contents by path; see InputFiles.
-    /// See InputFiles. A rule file that is unread, or may be next to an individually given file, is not reported as
-    /// missing.
+    /// Copies of InputFiles::unread and InputFiles::individualFiles. A rule file is not reported as missing if it
+    /// exists but was not read, or if it may be next to a file that was given individually.
     std::set<std::string> unread, individualFiles;
     /// The user's environment variables, which override .env files. Empty by default.
     std::map<std::string, std::string> variables;
@@ -79,8 +79,8 @@ DeploymentInput readDeployment(std::map<std::string, std::string> texts);
 /// Fills in `Server::prometheus` and `Server::alertmanager` for servers whose configuration is available.
 void readSetups(Deployment& deployment);
 
-/// Adds gaps for files that are unread or invalid, or have placeholders. They apply to the servers defined next to
-/// these files.
+/// Records missing information (a Gap) for files that were not read, are invalid or contain placeholders. It is
+/// attached to the affected servers that are defined next to these files.
 void addUnreadFileGaps(DeploymentInput& input);
 
 /// Returns the document's YAML syntax error with its line, or std::nullopt if it is valid.

@@ -20,7 +20,8 @@ SourceValue interpolateVariables(std::string_view text, SourceLocation location,
     std::set<std::string>* referenced = nullptr);
 
 /// Parses a .env file: NAME=VALUE lines with comments, quotes and "export". Values may refer to earlier lines and to
-/// `inherited`. Adds a gap to `gaps`, if given, when the file has too many variables.
+/// `inherited`. If the file has too many variables and `gaps` is not nullptr, records there that it was only partly
+/// read.
 VariableMap readEnvironmentFile(std::string_view text, const std::string& file, const VariableMap& inherited = {},
     std::vector<Gap>* gaps = nullptr);
 

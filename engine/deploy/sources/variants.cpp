@@ -10,7 +10,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// A site that may be a variant, with its Prometheus and Alertmanager servers.
+/// The Prometheus servers and Alertmanagers of one site, such as a Compose project, that may be an alternative way to
+/// deploy another site's servers.
 struct VariantStack {
     std::string site;
     DeploymentVariant variant;
@@ -74,7 +75,8 @@ std::vector<VariantStack> findVariantStacks(const DeploymentInput& input)
     return out;
 }
 
-/// Removes `stack` from the deployment and records as a gap that `selected` was used instead.
+/// Removes `stack` from the deployment. Adds a note to `deployment.gaps` that it was skipped because it is a variant of
+/// `selected`.
 void removeVariant(Deployment& deployment, const VariantStack& stack, const VariantStack& selected)
 {
     const auto belongsToStack = [&](const auto& item) { return item.site == stack.site; };

@@ -7,8 +7,9 @@
 
 namespace halab::deploy {
 
-/// Returns the deployment with only the variant of each stack that has the most servers; the others are listed as gaps.
-/// Returns an error that explains why if there is no Prometheus or Alertmanager.
+/// Returns the deployment. If the input has several variants of the same servers, keeps the variant with the most
+/// servers and lists the others as skipped in Deployment::gaps. Returns an error that explains why if there is no
+/// Prometheus or Alertmanager.
 Result<Deployment> selectDeploymentVariant(const DeploymentInput& input);
 
 } // namespace halab::deploy

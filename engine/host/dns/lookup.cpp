@@ -200,7 +200,7 @@ std::vector<DnsRecord> labSrvRecords(Host& host, const std::string& name)
     return out;
 }
 
-/// Delivers records that are already known through the event loop.
+/// A lookup whose records are already known. It passes them to the callback asynchronously, from the event loop.
 class DeferredLookupResult final : public Pending {
 public:
     DeferredLookupResult(Host& host, std::vector<DnsRecord> records, LookupCallback done)

@@ -16,7 +16,8 @@ namespace {
 constexpr std::size_t dnsHeaderBytes = 12;
 constexpr std::size_t labelBytesMax = 63;
 constexpr std::size_t nameBytesMax = 255;
-constexpr std::size_t compressionPointersMax = 64; ///< Limit per name.
+/// Maximum number of DNS compression pointers followed in one domain name.
+constexpr std::size_t compressionPointersMax = 64;
 constexpr std::uint16_t datagramBytesMax = 4096;
 constexpr std::uint16_t internetClass = 1;
 constexpr std::uint16_t optRecordType = 41;

@@ -29,7 +29,8 @@ private:
 
     void onData(std::string_view bytes);
     void onClosed(const std::optional<Error>& error);
-    /// These consume one response from the buffer. They return false if it is still incomplete.
+    /// readMethod(), readLogin() and readReply() each consume one proxy response from the buffer. They return false if
+    /// the response is still incomplete.
     bool readMethod();
     bool readLogin();
     bool readReply();

@@ -15,11 +15,13 @@ namespace halab::kernel {
 
 class HostAliasTable {
 public:
-    /// Suffix of an alias that resolves only on its host's machine, like a container name. Machine names are then
-    /// compared up to their first newline; the rest only gives a host a separate localhost.
+    /// Suffix of an alias that resolves only on its host's machine, like a container name. For such an alias, machine
+    /// names are compared only up to their first newline. Text after the newline serves only to give a host its own
+    /// localhost.
     static constexpr std::string_view machineScopeSuffix = "@machine";
 
-    /// Each has a host's name, or an address that the host has released, and the host's own port.
+    /// The endpoints that an alias resolves to. In each, `host` is a host's name or an IP address that the host has
+    /// released, and `port` is the port on the host itself.
     using Endpoints = std::vector<Endpoint>;
 
     void add(const HostSpec& host);
@@ -36,8 +38,8 @@ public:
     bool expectsPlainText(std::string_view machine, const Endpoint& endpoint) const;
 
     static bool isLocalhost(std::string_view name);
-    /// Returns whether `endpoint` is a localhost address by which `host` reaches itself. It is not if the host shares
-    /// its machine's network under a different port, and another host has this port there.
+    /// Returns whether `endpoint` is a localhost address by which `host` reaches itself. Returns false if `host` has
+    /// this port mapped to a different one on its machine, and `endpoint` leads to another host there.
     bool refersToSelf(std::string_view host, std::string_view machine, const Endpoint& endpoint) const;
 
 private:

@@ -41,7 +41,8 @@ std::optional<QList<QSslCertificate>> readCertificateFile(const QString& path)
     return tls::parseAuthorities({pem.constData(), static_cast<std::size_t>(pem.size())});
 }
 
-/// Detects the hash-named links that certificate folders have for each certificate.
+/// Returns true for a symlink to a file in the same folder. Certificate folders have such a link, named by hash, for
+/// each certificate.
 bool isSameFolderSymlink(const QFileInfo& entry)
 {
     return entry.isSymLink() && QFileInfo(entry.symLinkTarget()).absolutePath() == entry.absolutePath();

@@ -10,7 +10,8 @@ namespace halab::loopback {
 
 namespace {
 
-/// Maps all addresses of this machine to loopback, because a program that listens on all of them may send from any.
+/// Replaces any IP address of this machine with the loopback address. A program that listens on all interfaces may send
+/// from any of their addresses.
 SocketAddress canonicalPeerAddress(const SocketAddress& address)
 {
     if (!isThisMachine(address.ip))

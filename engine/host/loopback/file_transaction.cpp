@@ -22,7 +22,8 @@ std::atomic<int> delayedSignal = 0;
 
 void delaySignal(int number) { delayedSignal = number; }
 
-/// While any instance exists, termination signals with the default action are delayed. The program's own handlers stay.
+/// Delays SIGINT, SIGTERM and SIGHUP while any instance exists. Affects only signals that have the default action;
+/// handlers that the program has installed are left in place.
 class SignalDelay {
 public:
     SignalDelay() { countInstances(+1); }
@@ -52,7 +53,8 @@ private:
     }
 };
 
-/// The destructor undoes everything unless commit() has succeeded.
+/// Writes and removes several files as one transaction. The destructor undoes all changes unless commit() has
+/// succeeded.
 class FileTransaction {
 public:
     explicit FileTransaction(bool syncs)

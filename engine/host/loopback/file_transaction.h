@@ -14,7 +14,7 @@ namespace halab::loopback {
 
 struct FileError {
     std::string_view operation; ///< "open", "write", "rename" or "remove"
-    std::string path; ///< As in the FileChanges.
+    std::string path; ///< The path as given in FileChanges, before it is mapped to the real file system.
     int errorNumber = 0; ///< The errno.
 };
 

@@ -7,9 +7,11 @@ namespace halab::loopback {
 
 namespace {
 
-/// The lab catches up at most this much lost real time. Longer delays slow it down.
+/// The longest delay, in real time, that the lab's clock makes up for after falling behind. The rest of a longer delay
+/// is never made up, so the lab runs slower.
 constexpr Duration catchUpMax = std::chrono::milliseconds{20};
-/// Maximum advance between two readings while the lab is busy. A longer gap counts as a stall.
+/// The most that lab time advances between two clock readings while the lab is busy, unless the speed factor is 1. Any
+/// time beyond this counts as a stall of the machine and is left out.
 constexpr Duration busyStepMax = std::chrono::milliseconds{20};
 constexpr Duration speedMeasurementWindow = std::chrono::milliseconds{500};
 /// Smaller differences between the real wall clock and the lab's are treated as zero.
@@ -36,8 +38,9 @@ LabTimeline::LabTimeline(double factor, MachineClocks clocks)
 
 LabTimeline::~LabTimeline() { clear(); }
 
-/// Returns the current time without skipping idle time. At factor 1, time is shared with external programs and must
-/// continue through a stall. At any other factor, it omits stalls and stops at the next timer.
+/// Returns the current time without skipping idle time. At speed factor 1, lab time keeps running while the machine
+/// stalls, because external programs share it. At any other factor, lab time omits stalls and never passes the next
+/// timer.
 LabTimeline::ClockReading LabTimeline::now() const
 {
     const auto machine = clocks().steady();
@@ -88,8 +91,9 @@ void LabTimeline::updateAchievedFactor(const ClockReading& now) const
 
 double LabTimeline::achievedFactor() const { return std::min(m_achievedFactor, m_factor); }
 
-/// Rounds the offset up, so that an external "now" never lies in the lab's future, where it would not be in effect yet.
-/// Keeps the offset stable, so that repeated requests see the same timestamps despite clock jitter.
+/// Returns how far the machine's wall clock is ahead of the lab's. The offset is rounded up, so that an external
+/// program's "now" never lies in the lab's future, where it would not be in effect yet. It is also kept stable, so that
+/// repeated requests see the same timestamps despite clock jitter.
 Duration LabTimeline::outsideAhead() const
 {
     const auto exact = lagBehindRealTime();

@@ -13,7 +13,8 @@ namespace halab::loopback {
 
 namespace {
 
-/// Must differ from the prefix of releases without locking, whose folders may be in use.
+/// Name prefix of the temporary folders. Unlocked folders with this prefix are removed as orphans, so it must differ
+/// from the prefix of older HA Lab releases, which do not lock the folders that they use.
 constexpr std::string_view labFolderPrefix = "halab-lab-";
 
 /// Returns a descriptor that holds the folder's lock, or -1 if it is already locked or is not a folder of this user.

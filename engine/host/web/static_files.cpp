@@ -121,7 +121,8 @@ StaticFiles::StaticFiles(const Disk& disk, std::string folder)
 {
 }
 
-/// Symbolic links are followed only if they stay inside the folder.
+/// Returns the best variant of the file, precompressed or plain, that the client accepts, or std::nullopt. Follows
+/// symbolic links only if they stay inside the served folder.
 std::optional<StaticFiles::FileVariant> StaticFiles::findVariant(
     const std::string& name, const std::string& acceptEncoding) const
 {

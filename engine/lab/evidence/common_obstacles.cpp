@@ -22,7 +22,8 @@ const Event* lastEventOfNode(const std::string& node, std::string_view kind, con
 
 EventId eventIdOrZero(const Event* event) { return event ? event->id : 0; }
 
-/// Only the student's changes are reported, because finding the lab's changes may be part of the exercise.
+/// Returns whether the student made this change. Only such changes are reported as obstacles, because finding the lab's
+/// own changes may be part of the exercise.
 bool isStudentChange(const Event* change) { return change && change->fieldText("by") == "student"; }
 
 /// Returns whether a step expects this failure, to demonstrate the effect of a broken file.

@@ -35,7 +35,8 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
 
 JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
 
-/// Records where the exercise step started. Adds the simulation step in progress, which the world has not counted yet.
+/// Records the journal position at which a step of the exercise started. If a simulation step is in progress, it is
+/// added to the position, because the world has not counted it yet.
 void JournaledSession::onStepStarted(const Event& event)
 {
     auto now = position();

@@ -49,7 +49,7 @@ public:
     Status solveStep() override;
     Status play() override;
     Status tryFork(std::size_t index) override;
-    /// Not recorded, because it results from play(), which is.
+    /// Forwards the call without a journal entry. Rounds result from play(), which is already recorded in the journal.
     void beginRound(const std::string& name, const std::string& title) override { m_session->beginRound(name, title); }
     bool isSolving() const override { return m_session->isSolving(); }
     bool isResuming() const override { return m_session->isResuming(); }

@@ -48,7 +48,7 @@ void redactInput(AnswerInput& input, redact::Redactor& redactor)
     input.value = redactor.redactValue(input.question, {}, input.value);
 }
 
-/// The other inputs hold only names and numbers.
+/// Does nothing. Input types without their own overload hold only names and numbers, so they have no secrets to redact.
 template <class Input> void redactInput(Input& /*input*/, redact::Redactor& /*redactor*/) { }
 
 } // namespace

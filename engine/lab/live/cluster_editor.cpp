@@ -29,8 +29,8 @@ bool areNodesUnchanged(const std::vector<NodeSpec>& current, const std::vector<N
     });
 }
 
-/// Picks the safest running machine for a new Prometheus or Alertmanager. Returns an empty string for other node kinds,
-/// or if the cluster has no machines.
+/// Picks a running machine for a new Prometheus or Alertmanager, preferring the one with the fewest nodes of that kind.
+/// Returns an empty string for other node kinds, or if the cluster has no running machine.
 std::string chooseMachineForNewNode(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
 {
     const bool isServer = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;

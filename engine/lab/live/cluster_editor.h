@@ -62,7 +62,8 @@ private:
     SessionView& m_view;
     std::vector<NodeSpec> m_baseline; ///< The node specs without the student's edits.
     std::map<std::string, MembershipChange> m_removals;
-    /// Lets removing a newly added receiver restore the other nodes' files exactly.
+    /// The node specs before and after each receiver was added, by receiver name. If the receiver is removed before
+    /// anything else changes, they restore the other nodes' files exactly.
     std::map<std::string, MembershipChange> m_receiverAdditions;
     std::vector<LayoutSnapshot> m_layoutUndoStack; ///< Newest last.
     std::map<std::string, NodeSpec> m_removedSpecs; ///< By node name. The fleet still refers to these specs.

@@ -48,8 +48,8 @@ const Event* findActivePeerWait(const explain::MemberDeliveryState& member, Time
     return out;
 }
 
-/// Returns a text such as "stopped by you, 01:48". Commands of a solution are attributed to the lab, because a node's
-/// card has no space for more.
+/// Returns a text such as "stopped by you, 01:48". Commands of a step's solution are shown as "by the lab", because a
+/// node's card has no space for a longer text.
 std::string nodeFaultText(NodeState state, const std::string& actor, Duration when)
 {
     if (actor == actorName(Actor::Kubernetes))

@@ -40,7 +40,8 @@ public:
     /// Returns the latest polled response of `node` for `path`, or nullptr. In a real-time world it also keeps the path
     /// polled.
     const ApiResponse* latestResponse(const std::string& node, const std::string& path) const;
-    /// Returns `command` with each default port that another program occupies replaced by the node's actual address.
+    /// Rewrites the node addresses in `command`. If another program occupies a node's default port, 127.0.0.1:PORT is
+    /// replaced by the address at which the node is actually reachable.
     std::string withPublishedAddresses(std::string command) const;
 
 private:

@@ -40,8 +40,8 @@ public:
     bool shouldPauseBeforeQuestion(const std::string& question);
     /// Tracks the user's actions. Call it for each event, also while the lab is paused.
     void onEvent(const Event& event);
-    /// Returns the latest pause. An exercise's pause gets a generic text once the student has made its `when` condition
-    /// false.
+    /// Returns the latest pause. If the exercise defines that pause and the student has since made its `when` condition
+    /// false, its text is replaced by a generic "still paused" message.
     PauseView lastPause() const;
 
 private:

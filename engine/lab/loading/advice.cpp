@@ -191,8 +191,8 @@ std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
     return std::nullopt;
 }
 
-/// Returns when `predicate` should hold if `step` takes down a scraped receiver, calculated as for a scraped
-/// Prometheus. Returns std::nullopt for other steps.
+/// Returns the time window in which `predicate` should become true if `step` takes down a receiver that is a scrape
+/// target. The window is calculated as if the target were a Prometheus. Returns std::nullopt for other steps.
 std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {

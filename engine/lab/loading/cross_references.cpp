@@ -15,7 +15,8 @@ namespace halab::lab::loading {
 
 namespace cross_references_detail {
 
-/// A node's name, a role or a {{variable}} that can be nothing else.
+/// Reports an error unless `name` is a node name, a role, or a {{variable}} whose possible values are all node names or
+/// roles.
 void reference(const std::string& name, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (isRole(name) || exercise.node(name))
@@ -41,7 +42,9 @@ void predicate(const PredicatePtr& predicate, const yaml::Node& where, const Exe
             reference(name, where, exercise, reading);
 }
 
-/// Not all of the window's range need be there for a check that only may come true.
+/// Reports an error if the time window of an Eventually or Count check ends before the latest time at which its event
+/// is expected. A Count window must also start by the earliest expected time. An Eventually window need not, because
+/// its condition only has to hold at some point.
 void window(const Step& step, const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     using T = Temporal::Kind;
@@ -62,7 +65,8 @@ void window(const Step& step, const Check& check, const yaml::Node& where, const
                 formatGoDuration(span->from));
 }
 
-/// {when: {VARIABLE: VALUE}}: of the first that can never be.
+/// Validates the action's {when: {VARIABLE: VALUE}}. Reports the first entry whose variable does not exist or can never
+/// have that value.
 void condition(const Action& action, const yaml::Node& where, Reading& reading)
 {
     for (const auto& [name, value] : action.when) {
@@ -74,7 +78,8 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
     }
 }
 
-/// The machine or zone is there, and the node is of the kind that can meet the fault.
+/// Reports an error if the command's fault targets a machine or zone that does not exist, or a kind of node to which
+/// the fault does not apply.
 void faultTarget(const LabCommand& command, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* fault = faultNamed(command.fault);
@@ -113,7 +118,8 @@ void action(const Action& action, const yaml::Node& where, const Exercise& exerc
     reading.complain(where, "“solve” answers the question “" + action.id + "”, which does not exist");
 }
 
-/// What tells the truth about a prediction comes after it.
+/// Validates the `truth` of a prediction question, which names the checks that measure the actual outcome. They must be
+/// in a later step, and must match events if the outcome is a count or an interval.
 void truth(const Check& check, std::size_t step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (!check.predicate->question())
@@ -137,7 +143,8 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
     }
 }
 
-/// A choice stands where it says it does.
+/// Reports each choice of the check's question whose `places` entry points to a path that does not exist in the node's
+/// file.
 void places(const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* question = check.predicate->question();
@@ -149,7 +156,7 @@ void places(const Check& check, const yaml::Node& where, const Exercise& exercis
     }
 }
 
-/// Each is asked of a node that answers queries.
+/// Reports each chart of the step whose node is not a Prometheus or a store, and so cannot answer its query.
 void charts(const Step& step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     for (std::size_t i = 0; i < step.charts.size(); ++i) {
@@ -160,7 +167,8 @@ void charts(const Step& step, const yaml::Node& where, const Exercise& exercise,
     }
 }
 
-/// Nobody looks at the window or answers questions yet, and no step's checks are judged.
+/// Validates the `setup` actions. Rejects `answer`, `ui.open`, `run_until` and `play`, because the setup runs before
+/// any step is shown or has its checks evaluated.
 void setup(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     using K = Action::Kind;
@@ -175,7 +183,8 @@ void setup(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
-/// What is tried in another run goes on from a step, and answers no questions.
+/// Validates a fork, which is a what-if alternative played in a separate run. It must start from an existing step, and
+/// its actions must be valid and not include `answer`, `ui.open` or `play`.
 void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     using K = Action::Kind;
@@ -191,7 +200,7 @@ void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, R
     }
 }
 
-/// It is the whole of its lab, and its rules name nodes that are there.
+/// Reports an error if the challenge is not the only step of its lab, or if its rules name a node that does not exist.
 void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (exercise.steps.size() > 1)
@@ -204,7 +213,8 @@ void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& 
         predicate(entry.when, *where.find("lost"), exercise, reading);
 }
 
-/// Only a solution presses the step's button.
+/// Reports a misplaced `play` action. That action presses the step's button, so it is allowed only in the `solve` list
+/// of a step that has a button.
 void presses(const Step& step, const yaml::Node& where, Reading& reading)
 {
     const auto isIn = [](const std::vector<Action>& actions) {
@@ -214,7 +224,8 @@ void presses(const Step& step, const yaml::Node& where, Reading& reading)
         reading.complain(where, "the action “play” belongs into the “solve” of a step that has a button");
 }
 
-/// Names and points. The steps may have parts that could not be read.
+/// Validates that step and check ids are unique, that the names to which the steps refer exist, and that the points add
+/// up to 100. Tolerates steps that were only partly parsed.
 void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     const auto lacksPoints = [](const Step& step) {
@@ -284,8 +295,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
-/// What a lab may have wrong on purpose, under the names that `halab check` has for it. These flaws break any lesson,
-/// so that the lab has to name them before it opens; of the others `halab lint` speaks.
+/// Validates `expect`, which lists the rules of `halab check` that the lab violates on purpose. A few violations would
+/// break any lesson, so the lab loads only if `expect` lists exactly those of them that occur. The other violations are
+/// left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};
@@ -306,7 +318,7 @@ void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exer
     }
 }
 
-/// No two listeners share a port of this machine.
+/// Reports an error if two node ports are published on the same port of this machine.
 void ports(const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     std::map<std::uint16_t, std::string> taken;

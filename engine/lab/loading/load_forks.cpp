@@ -48,7 +48,7 @@ std::vector<std::string> readSliderValueList(const yaml::Node& list, Reading& re
     return out;
 }
 
-/// Parses the slider's `readSliderValues`: a single list, or a map with one list for each timing.
+/// Parses the slider's `values`: a single list, or a map with one list for each of the lab's timing profiles.
 std::vector<std::string> readSliderValues(const yaml::Node& node, Reading& reading)
 {
     if (node.kind != yaml::Node::Kind::Map)

@@ -123,7 +123,7 @@ void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t numb
     }
 }
 
-/// Reports each name in a check's `in` that is not one of `rounds`.
+/// Reports an error for each round name that a check lists under its `in` key but that is not one of `rounds`.
 void validateRoundReferences(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
 {
     for (const auto& item : checkList.items) {

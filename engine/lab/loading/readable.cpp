@@ -138,8 +138,8 @@ void checkSentenceLength(const Sentence& sentence, std::vector<ReadabilityIssue>
             .offset = sentence.wordOffsets.front()});
 }
 
-/// Reports sentences such as "What was lost ends here." Accepts questions, titles ("What you can do") and emphasis
-/// ("What matters is the order.").
+/// Reports statements that start with "What" or "Who" in place of a noun, such as "What was lost ends here." Accepts
+/// questions, titles ("What you can do") and emphasis ("What matters is the order.").
 void checkMissingNoun(const Sentence& sentence, std::vector<ReadabilityIssue>& out)
 {
     const auto isOneOf = [](std::string_view words, std::string_view word) {

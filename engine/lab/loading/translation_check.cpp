@@ -142,8 +142,8 @@ void appendTranslatable(TranslatableTexts& out, const std::vector<SourceText>& m
     }
 }
 
-/// Returns true if `text` is the id of a question's choice that appears in a variable's pool. Such ids are never
-/// displayed.
+/// Returns true if `text` is both the id of a question's choice and a possible value of a lab variable. Such ids are
+/// never displayed.
 bool isChoiceId(const Exercise& exercise, const std::string& text)
 {
     const auto isInPool = [&](const Variable& variable) {

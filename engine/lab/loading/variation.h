@@ -7,7 +7,8 @@
 
 namespace halab::lab {
 
-/// Identifies a fork of a lab, or one value of a step's slider.
+/// Identifies a what-if run of a lab: either one of its forks (alternative actions from some step on), or one value of
+/// a step's slider.
 struct Variation {
     std::string labFolder = {}, timing = {};
     std::uint64_t seed = 0;
@@ -15,8 +16,9 @@ struct Variation {
     std::optional<std::size_t> sliderValueIndex = {}; ///< Index into the slider's values; std::nullopt for a fork.
 };
 
-/// Loads the exercise with the slider value applied to its nodes and only the selected fork left. The fork's actions
-/// replace the solution of the step where it starts. The exercise's diagram settings are the ones to display.
+/// Loads the exercise for a what-if run. Applies the slider value, if any, to the nodes, and keeps only the selected
+/// fork, whose actions replace the solution of the step where it starts. Sets Exercise::picture to the diagram settings
+/// with which to display the run.
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
 /// Applies `value` to those `nodes` that the slider controls. Returns an error if one is missing or rejects the value.

@@ -17,7 +17,8 @@ public:
     {
     }
 
-    /// Applies the leading file and flag changes of the list, so that the nodes have them at their first start.
+    /// Performs the file and flag changes at the beginning of the setup actions, so that the nodes have them at their
+    /// first start.
     Status applyInitialConfiguration();
     /// Starts the remaining actions on the first call, which must come once the lab is ready. Returns true when they
     /// have all succeeded.

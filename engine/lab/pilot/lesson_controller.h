@@ -71,7 +71,8 @@ public:
 
     /// Runs the solution until the current step passes, restarting the step if necessary.
     void solveStep();
-    /// Restarts the current step from a state in which it can be passed, as determined by a rehearsal.
+    /// Restarts the current step from a state in which it can be passed. That state is chosen by first trying the
+    /// step's solution in a hidden run.
     void retryStep();
     /// Restarts the current step after replaying the finished steps with the lab's own solutions.
     void replayFinishedSteps();

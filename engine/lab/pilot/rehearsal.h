@@ -8,8 +8,9 @@
 
 namespace halab::lab {
 
-/// Chooses the step's original start if it can be restored and the solution passes from there, and otherwise the state
-/// after the lab's own solutions. Does not change `run`.
+/// Chooses how to restart the current step. Returns ExactReplay if the state at the step's start can be restored and
+/// the step's solution passes from there. Otherwise returns FromSolutions, which redoes the finished steps with the
+/// lab's own solutions. Does not change `run`.
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress = {});
 

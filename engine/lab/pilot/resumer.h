@@ -25,8 +25,8 @@ public:
     bool isBusy() const { return remainingSteps() > 0; }
     /// Returns true once the student is back at the saved step and its hints are shown again.
     bool isFinished() const { return m_isFinished; }
-    /// Returns the speed to use if the user requests `requested`. During the replay that is at least replaySpeed,
-    /// unless it is a pause; the request applies afterwards.
+    /// Returns the speed to use when the user asks for `requested`. During the replay, the result is at least
+    /// replaySpeed, and the requested speed takes effect afterwards. A request to pause takes effect immediately.
     double speedFor(double requested);
 
 private:

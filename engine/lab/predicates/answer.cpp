@@ -26,7 +26,7 @@ void readAnswerRange(MapReader& fields, Question& question, Reading& reading)
         reading.complain(*range, "the range of an answer must go from a smaller to a larger number");
 }
 
-/// Parses `readPredictionTruth`, which defines the observed outcome that a prediction is later compared with.
+/// Parses a question's `truth`, which defines the observed outcome that a prediction is later compared with.
 void readPredictionTruth(const yaml::Node& node, PredictionOutcome& out, Reading& reading)
 {
     using K = PredictionOutcome::Kind;
@@ -73,7 +73,8 @@ void readChoiceLocations(const yaml::Node& map, Question& question, Reading& rea
     }
 }
 
-/// Returns the pool of a variable reference such as "{{cause}}", or just `text` if it is not one.
+/// Returns all values that the variable can take if `text` is a variable reference such as "{{cause}}". Otherwise
+/// returns only `text`.
 std::vector<std::string> possibleValuesOf(const std::string& text, const Reading& reading)
 {
     const bool isVariable = text.starts_with("{{") && text.ends_with("}}");
@@ -110,8 +111,8 @@ void readLegacyChoiceTexts(const yaml::Node& map, Question& question, Reading& r
     }
 }
 
-/// Checks that each wrong choice has feedback, and that the right answers, the true answer and all feedback refer to
-/// existing choices.
+/// Checks that each wrong choice has feedback. Also checks that the accepted answers, a prediction's actual outcome
+/// (`truth`) and all feedback refer to existing choices.
 void validateChoices(const yaml::Node& node, const Question& question, Reading& reading)
 {
     const auto isChoice = [&](const std::string& text) {

@@ -15,8 +15,8 @@ namespace halab::lab {
 class MapReader;
 struct Reading;
 
-/// Returns the latest response for `path` if it has status 200 and was not requested before the scope allows; otherwise
-/// nullptr.
+/// Returns the node's latest response for `path` if it has status 200 and was requested at or after `scope.notBefore`;
+/// otherwise nullptr.
 const ApiResponse* freshResponse(
     const std::string& node, const std::string& path, const EvidenceScope& scope, Evidence& evidence);
 

@@ -21,9 +21,11 @@ using NodeKinds = std::vector<NodeKind>;
 std::vector<std::string> resolveNodeNames(
     const std::vector<std::string>& at, const NodeKinds& kinds, const Evidence& evidence, bool& anyIsEnough);
 
-/// Combines results with a three-valued AND. A true result has the latest of their times. An empty list is unknown.
+/// Combines results with a three-valued AND. If all are true, the combined result has the latest of their times. An
+/// empty list gives an unknown result.
 PredicateResult allOf(const std::vector<PredicateResult>& findings);
-/// Combines results with a three-valued OR. A true result is the earliest true one. An empty list is unknown.
+/// Combines results with a three-valued OR. If several are true, returns the one with the earliest time. An empty list
+/// gives an unknown result.
 PredicateResult anyOf(const std::vector<PredicateResult>& findings);
 
 class PerNodePredicate : public Predicate {

@@ -11,7 +11,7 @@ ComparedCheck::Side sideOf(const CheckView& check)
     return {.verdict = check.verdict, .earnedPoints = check.earned, .elapsed = check.elapsed};
 }
 
-/// Returns the moments of all steps in chronological order.
+/// Returns the narrated events of all steps in chronological order.
 std::vector<NarratedMoment> momentsOf(const RecordingSummary& summary)
 {
     std::vector<NarratedMoment> out;

@@ -23,14 +23,16 @@ struct ComparedCheck {
     Side left, right;
 };
 
-/// The first pair of moments that differ between two runs. An empty text means that the run had no further moments.
+/// The first pair of narrated events whose texts differ between two runs. An empty text on one side means that this run
+/// had no further narrated events.
 struct FirstDifference {
     NarratedMoment left, right;
 };
 
 struct RunComparison {
     std::vector<ComparedCheck> checks;
-    std::optional<FirstDifference> firstDifference; ///< std::nullopt if both runs have the same moments.
+    /// std::nullopt if the narrated events of both runs have the same texts in the same order.
+    std::optional<FirstDifference> firstDifference;
 };
 
 /// Compares two runs. Returns an error if they are of different labs.

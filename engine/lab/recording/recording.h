@@ -31,7 +31,9 @@ struct RecordedLab {
     std::string runtime, timing;
     std::uint64_t seed = 0;
     bool isCluster = false; ///< True for a user's own cluster, which has no checks.
-    bool headless = false, solveCounts = false; ///< see SessionOptions
+    /// As in SessionOptions: `headless` skips the checks about the GUI, and `solveCounts` lets steps that the lab
+    /// solved keep their points.
+    bool headless = false, solveCounts = false;
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
         files; ///< Contents by path relative to the lab folder: "lab.yaml", "../../conf/…".

@@ -11,9 +11,11 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t momentsPerStepMax = 30; ///< Further moments are only counted.
+/// Maximum number of narrated events listed for one step. Further ones are only counted.
+constexpr std::size_t momentsPerStepMax = 30;
 
-/// Diagrams that are closer together than this would show the same state.
+/// A step's verdict gets its own diagram only if it comes at least this long after the last command. Otherwise both
+/// diagrams would show the same state.
 constexpr auto decisiveMomentGapMin = std::chrono::seconds{1};
 
 std::string capitalizeFirst(std::string text)
@@ -72,7 +74,7 @@ public:
     }
 
 private:
-    /// Adds `block` as a moment to the step in which it began.
+    /// Adds `block` as a narrated event to the step in which the block began.
     void addMoment(const StoryBlock& block, Time end)
     {
         const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
@@ -108,7 +110,8 @@ private:
         m_summary.steps[next].from = event.at;
     }
 
-    /// Selects the step's decisive moments: the last command before the verdict, and the verdict itself.
+    /// Selects the events of the step to illustrate with a diagram: the last command before the verdict, and the
+    /// verdict itself.
     static void chooseDecisiveMoments(RecordedStepSummary& step, const LastVerdict& verdict)
     {
         const NarratedMoment* command = nullptr; // earlier commands may have been mistakes

@@ -75,7 +75,8 @@ private:
     std::optional<redact::Redactor> m_redactor;
 };
 
-/// Returns the score and verdict of a recording, or std::nullopt if it does not open. A cluster has no score.
+/// Returns the score and verdict of a recording, or std::nullopt if it cannot be opened. A recording of a user's own
+/// cluster has no score.
 std::optional<std::pair<int, ExerciseVerdict>> gradeRecording(const std::string& bytes)
 {
     const auto recording = readRecording(bytes);

@@ -8,8 +8,9 @@
 
 namespace halab::lab {
 
-/// Returns a recording file without the secrets of its files, flags and actions, wherever they recur.
-/// Fails if a secret would remain, or if the result would no longer open or get the same grade.
+/// Returns a copy of a recording file without secrets. They are detected in the recorded files, flags and actions, and
+/// removed wherever they occur. Fails if a secret would remain, or if the copy could not be opened or would get a
+/// different grade.
 Result<std::string> redactRecording(const std::string& bytes);
 
 } // namespace halab::lab

@@ -100,7 +100,8 @@ void ChallengeTracker::onEvent(const Event& event)
         noteSilence(event);
 }
 
-/// Counts one move per click: an edit is counted with its reload or restart, and both directions of a link count once.
+/// Counts `command` as a move in the challenge, so that one click is one move. An edit and its reload or restart count
+/// as one move, as do the commands for both directions of a link.
 void ChallengeTracker::noteCommand(const LabCommand& command)
 {
     const auto* fault = faultNamed(command.fault);

@@ -13,7 +13,8 @@ namespace halab::lab {
 
 namespace {
 
-/// In lab time, so that a drill of the same nodes always takes equally long and a simulated run is reproducible.
+/// The delay between two slices of a drill's work. It is in lab time, so that a drill of the same nodes always takes
+/// equally long and a simulated run is reproducible.
 constexpr auto drillStepInterval = std::chrono::milliseconds{10};
 constexpr std::size_t listedFindingsMax = 3;
 

@@ -20,7 +20,8 @@ public:
     {
     }
 
-    /// Updates the anchors of the rounds that started at or after `since`. Returns true if a new trial has started.
+    /// Finds the event that starts the clock of each round in the latest trial, which is one pass through all rounds.
+    /// Ignores a trial that began before `since`. Returns true if a new trial has started.
     bool update(EventId since, const Evidence& evidence);
     const Judge::Anchor& anchor(const std::string& round) const;
 
@@ -30,7 +31,7 @@ public:
 
 private:
     const Step* m_step = nullptr;
-    EventId m_trialStart = 0; ///< First event of the latest trial, or 0.
+    EventId m_trialStart = 0; ///< The first event of the latest pass through the step's rounds, or 0.
     std::string m_currentRound; ///< Name of the round that started last.
     std::map<std::string, Judge::Anchor> m_anchors;
 };

@@ -32,8 +32,8 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
                                                            : StepAttempt::Outcome::Open;
 }
 
-/// Returns true if the step is retried automatically, because no anchor or trial can start a new attempt. Challenges
-/// are never retried.
+/// Returns true if the step is retried automatically. That applies if nothing else can begin a new attempt: the step
+/// has neither an anchor (an event that starts its clock) nor rounds. Challenges are never retried.
 bool retriesAutomatically(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
 } // namespace
@@ -86,9 +86,9 @@ void Runner::restartNow(Progress& progress, StepAttempt::RestartCause cause) con
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
-/// An action performed before the step asks for it counts if it succeeds. If it failed, or the started node is down
-/// again, this resets the step as if nothing had been done. That applies only to starts and reloads, which can simply
-/// be repeated; for other actions the student needs to read what went wrong.
+/// Resets the step if the student performed its action before the step asked for it, and the attempt failed or the
+/// started node is down again. An early action that succeeded still counts. Applies only to starts and reloads, which
+/// can simply be repeated; for other actions the student needs to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
     auto& attempt = progress.attempt;
@@ -101,8 +101,9 @@ void Runner::forgetEarlyFailure(Progress& progress) const
         attempt.restart(StepAttempt::RestartCause::EarlyFailure, progress.seenSince);
 }
 
-/// Discards a stop as the step's anchor if the node started again before the stop had any effect, as in a restart. The
-/// step then waits for the next stop. Does not apply to challenges, where the step's button stops and starts nodes.
+/// Resets the step if a node's stop started the step's clock, but the node started again before the stop had any
+/// effect, as in a restart. The step then waits for the next stop. Does not apply to challenges, where the step's
+/// button stops and starts nodes.
 void Runner::forgetStopTakenBack(std::size_t index)
 {
     const auto& progress = m_steps[index];
@@ -190,8 +191,8 @@ bool Runner::isUntouched(const Progress& progress) const
         m_diary.lastCommand() == 0;
 }
 
-/// Returns true if a step without an anchor should be evaluated again: immediately if this computer was too slow, or
-/// after a failure once the student has acted.
+/// Returns true if a step that retries automatically should be evaluated again now. That is the case if a check was
+/// inconclusive because this computer was too slow, or if the step failed and the student has acted since.
 bool Runner::wantsRetry(const Progress& progress) const
 {
     const auto& attempt = progress.attempt;

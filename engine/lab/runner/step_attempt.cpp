@@ -22,8 +22,10 @@ constexpr std::array<std::array<AttemptPhase, 4>, 5> nextPhase{{
 /// What a restart does to the attempt's clock.
 enum class ClockAction {
     Keep,
-    Start, ///< Start it at the event of the restart.
-    WaitForAnchor, ///< Stop it until an anchor occurs after that event.
+    Start, ///< Starts the clock at the event that is passed to restart().
+    /// Stops the clock until an event matches the step's `anchor` pattern. Only events after the one passed to
+    /// restart() count.
+    WaitForAnchor,
 };
 
 /// The checks whose verdicts a restart resets.

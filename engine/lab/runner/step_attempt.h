@@ -19,7 +19,7 @@ namespace halab::lab {
 class StepAttempt {
 public:
     enum class Phase {
-        Waiting, ///< The anchor event has not occurred yet.
+        Waiting, ///< The event that starts the step's clock (its anchor) has not occurred yet.
         Running,
         Doubtful, ///< A check is inconclusive because this computer was too slow.
         Failed,
@@ -29,15 +29,20 @@ public:
     /// The combined result of the step's checks.
     enum class Outcome { Open, Doubtful, Failed, Passed };
 
-    /// Why a new attempt begins. The event to pass to restart() is given in parentheses.
+    /// Why a new attempt begins. Each value says which event to pass to restart().
     enum class RestartCause {
-        Untouched, ///< A step without an anchor starts, or a window expired before the student acted (latest event).
-        Retry, ///< A step without an anchor did not pass, and the student has acted since (latest event).
-        Anchor, ///< An event matched the step's anchor pattern (that event).
-        NewTrial, ///< The step's rounds are played again (no event).
-        EarlierStep, ///< A step that this one builds on has restarted (no event).
-        EarlyFailure, ///< The step failed before the guide reached it (first event of the step).
-        StopUndone, ///< The node whose stop was the anchor is running again (its start event).
+        /// A step without an anchor (an event that starts its clock) begins, or a check's time window expired before
+        /// the student acted. Pass the latest event to restart().
+        Untouched,
+        /// A step without an anchor (an event that starts its clock) did not pass, and the student has acted since.
+        /// Pass the latest event to restart().
+        Retry,
+        Anchor, ///< An event matched the step's `anchor` pattern, which starts its clock. Pass that event to restart().
+        NewTrial, ///< The step's rounds are played again. restart() needs no event.
+        EarlierStep, ///< A step that this one builds on has restarted. restart() needs no event.
+        EarlyFailure, ///< The step failed before it became the current step. Pass the step's first event to restart().
+        /// The node whose stop started the step's clock is running again. Pass the node's start event to restart().
+        StopUndone,
     };
 
     /// Adds a check, which must outlive the attempt.
@@ -46,21 +51,22 @@ public:
     /// Moves to the phase that follows from `outcome`. `newest` is the last event of the trace.
     void applyOutcome(Outcome outcome, EventId newest);
     void restart(RestartCause cause, EventId event = 0, Time at = zeroTime, const std::string& node = {});
-    /// Records that the step's button was pressed after the event `newest`. The next anchor then begins a new attempt,
-    /// even if this one could still pass.
+    /// Records that the step's button was pressed after the event `newest`. The next event that matches the step's
+    /// `anchor` pattern then begins a new attempt, even if the current attempt could still pass.
     void markButtonPressed(EventId newest) { m_buttonPressEvent = newest + 1; }
     void clearButtonPressed() { m_buttonPressEvent = 0; }
 
     Phase phase() const { return m_phase; }
     /// Returns true if this attempt can no longer pass.
     bool isLost() const { return m_phase == Phase::Doubtful || m_phase == Phase::Failed; }
-    /// Returns true if the attempt is lost and the student has since acted or pressed the step's button.
+    /// Returns true if the attempt can no longer pass, and the student has since acted or pressed the step's button.
     bool isRetried(EventId lastAction) const;
     int failureCount() const { return m_failureCount; } ///< Returns the number of failed attempts, including this one.
     const Judge::Anchor& anchor() const { return m_anchor; }
-    const std::string& anchorNode() const { return m_anchorNode; } ///< Returns the node of the last anchor event.
-    /// Returns the event from which to search for the anchor of a new attempt, or std::nullopt if none is needed.
-    /// `earliest` is the first event after the previous step's anchor.
+    /// Returns the node of the event that last started the step's clock.
+    const std::string& anchorNode() const { return m_anchorNode; }
+    /// Returns where in the trace to start searching for a new attempt's anchor, the event that starts its clock.
+    /// Returns std::nullopt if no new anchor is needed. `earliest` is the first event after the previous step's anchor.
     std::optional<EventId> anchorSearchStart(EventId earliest) const;
     /// Returns true if the attempt is waiting because anchorNode() was started again at or after `event`.
     bool wasStopUndoneSince(EventId event) const
@@ -79,8 +85,8 @@ private:
     RestartCause m_cause = RestartCause::Untouched; ///< Cause of the last restart.
     Judge::Anchor m_anchor;
     std::string m_anchorNode;
-    EventId m_earliestAnchor = 0; ///< Earlier events cannot be the anchor.
-    EventId m_lostAt = 0; ///< The latest event when the attempt was lost.
+    EventId m_earliestAnchor = 0; ///< Events before this one cannot start the attempt's clock.
+    EventId m_lostAt = 0; ///< The newest trace event at the time when the attempt failed or became inconclusive.
     EventId m_buttonPressEvent = 0; ///< First event after the step's button was pressed, or 0.
     int m_failureCount = 0;
     std::vector<Judge> m_judges;

@@ -8,8 +8,9 @@ namespace halab::lab {
 
 class Evidence;
 
-/// Returns the suggestions for the step with index `step`, or for no current step if it is -1. Omits what the student
-/// has to find out: the settings of a "diagnose" step, and all actions that depend on a variable.
+/// Returns the values that the GUI's forms suggest during the step with index `step`; -1 means that no step is current.
+/// They are derived from the steps' solutions. Omits what the student has to find out: the settings of a "diagnose"
+/// step, and all actions that depend on a variable.
 FormDefaultsView formSuggestionsFor(int step, const Evidence& evidence);
 
 } // namespace halab::lab

@@ -45,7 +45,8 @@ public:
     /// Returns e.g. "What you had to find out: the lab had cut the link from a to b.", or an empty string if there were
     /// no hidden commands.
     std::string secretsText() const;
-    /// Reports the current message of the check or invariant `checkId`. An empty message clears its complaint.
+    /// Processes the current message of the check or invariant `checkId`, and logs it if it indicates a new mistake. An
+    /// empty message means that the check no longer reports a problem.
     void onFeedback(
         std::size_t step, const std::string& checkId, const std::string& message, FeedbackKind feedbackKind);
 
@@ -68,8 +69,10 @@ private:
     std::vector<std::string> m_secretCommands;
     std::string m_lastAnswer; ///< The student's last command as a sentence if it was an answer; otherwise empty.
     EventId m_lastCommandEvent = 0;
-    std::set<std::string> m_openComplaints; ///< Checks and invariants with an open complaint in this step.
-    bool m_isRepairing = false; ///< True if a complaint was open at the student's last command.
+    /// The ids of the checks and invariants that have reported a mistake in this step and still show a message.
+    std::set<std::string> m_openComplaints;
+    /// True if a check or invariant was reporting a mistake when the student gave their last command.
+    bool m_isRepairing = false;
     bool m_hasReloaded = false;
 };
 

@@ -43,8 +43,8 @@ const Event* matchedNotification(const Judge& judge, Evidence& evidence)
     return nullptr;
 }
 
-/// Returns the last event before `targetEvent` that took its scrape target down, or started it if `resolved` is set.
-/// Returns nullptr if there is none.
+/// Returns the last event before `targetEvent` that stopped, killed or paused the scrape target's node. If `resolved`
+/// is set, returns the last one that started the node instead. Returns nullptr if there is none.
 const Event* findTargetCommand(const Event& targetEvent, bool resolved, Evidence& evidence)
 {
     const auto node = hostOf(targetEvent.fieldText("instance"));

@@ -9,8 +9,9 @@
 
 namespace halab::lab {
 
-/// Splits the time from the step's anchor to the notification that `judge` found into stages (scrape, pending, group
-/// wait …), using the trace. Returns an empty list if fewer than two stages are known.
+/// Splits a notification's delay into stages (scrape, pending, group wait …), using the trace. The delay runs from the
+/// event that started the step's clock to the notification that `judge` found. Returns an empty list if fewer than two
+/// stages are known.
 std::vector<LatencyPart> timeBreakdown(const Judge& judge, Evidence& evidence);
 
 /// Rounds `time` to tenths of a second, as the breakdown shows it.

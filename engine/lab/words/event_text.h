@@ -26,9 +26,11 @@ struct EventTemplates {
     /// True if the event is shown live while a lab runs; others appear only in the event table.
     bool isNotable = false;
     EventSubject subject = EventSubject::Node;
-    /// Follows "You", e.g. "stopped {node}". Empty if the event is never a deliberate action.
+    /// The template that completes a sentence starting with "You", e.g. "stopped {node}". Empty if the event is never a
+    /// deliberate action.
     std::string_view command = {};
-    std::string_view brief = {}; ///< Short form for the node's row in the story, e.g. "stopped by you".
+    /// Short form for the node's row in the run's timeline (step_story.h), e.g. "stopped by you".
+    std::string_view brief = {};
 };
 
 const std::map<std::string_view, EventTemplates>& eventTemplates();

@@ -314,7 +314,7 @@ void StoryBuilder::onNodeUp(const Event& event)
 
 void StoryBuilder::onNodeReady(const Event& event) { m_readyNodes.insert(event.node); }
 
-/// Ignores the initial load during startup.
+/// Adds a configuration reload to the timeline. Ignores a node's initial load during startup.
 void StoryBuilder::onConfigReloaded(const Event& event)
 {
     const bool succeeded = event.fieldBool("ok");

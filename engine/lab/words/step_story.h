@@ -33,7 +33,8 @@ struct StoryPeriod {
 
 class StoryBuilder {
 public:
-    /// Applies separately to blocks, flush ticks and scrapes; the oldest are dropped.
+    /// Maximum number of stored timeline entries. It applies separately to ordinary blocks, routine flushes and
+    /// scrapes; the oldest are dropped.
     static constexpr std::size_t blocksMax = 5000;
 
     struct Step {
@@ -84,7 +85,8 @@ private:
     void onStepPassed(const Event& event);
     void onRoundStarted(const Event& event);
     void appendEvent(const Event& event); ///< Appends the default block for `event`.
-    void appendEventOnce(const Event& event); ///< Skips a repetition of the node's last block in this step.
+    /// Like appendEvent(), but does nothing if the node's last block is in the current step and has the same text.
+    void appendEventOnce(const Event& event);
     void onKubernetesEvent(const Event& event);
     /// Returns the node's last block if it is a Kubernetes decision from within the last second; otherwise nullptr.
     StoryBlock* recentKubernetesBlock(const Event& event);
@@ -137,7 +139,8 @@ private:
     std::deque<StoryBlock> m_ticks, m_scrapes;
     std::vector<Step> m_steps;
     explain::DeliveryTracker m_deliveries;
-    explain::DeliveryTracker::EventContext m_eventContext; ///< Where the current event belongs in m_deliveries.
+    /// The group, delivery and attempt in m_deliveries to which the current event belongs.
+    explain::DeliveryTracker::EventContext m_eventContext;
     std::set<std::string> m_readyNodes; ///< Nodes that have finished starting.
     std::set<std::string> m_downTargets; ///< Keyed by nodeKey() of Prometheus and instance.
     std::set<std::string> m_upTargets; ///< Keyed like m_downTargets.
@@ -150,7 +153,8 @@ private:
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
     /// Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
     std::set<std::string> m_receivedAlerts;
-    /// Local updates whose loss at a cut link has not been shown, keyed by nodeKey() of Alertmanager and "nflog" or
+    /// Marks the Alertmanagers that have a local update to gossip. An entry is removed when the update is shown as lost
+    /// at a cut link, so that the loss appears only once. Keyed by nodeKey() of the Alertmanager and "nflog" or
     /// "silence".
     std::set<std::string> m_pendingGossip;
     explain::NotificationClassifier m_judge;

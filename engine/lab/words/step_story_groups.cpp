@@ -42,7 +42,8 @@ bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush
 
 } // namespace
 
-/// Removes backslashes, because a notification has its receiver's name regex-escaped: web\.hook for web.hook.
+/// Returns a lookup key made of the event's group and receiver. Removes backslashes from the receiver's name, because
+/// notifications have it regex-escaped: web\.hook for web.hook.
 std::string StoryBuilder::groupReceiverKey(const Event& event)
 {
     auto receiver = event.fieldText("receiver");

@@ -18,14 +18,17 @@ namespace {
 using namespace std::chrono_literals;
 using BlockKind = StoryBlock::Kind;
 
-/// A command after this much idle time starts a new episode; only the last one is shown.
+/// If a command follows this much idle time, the timeline shows only the activity from that command on.
 constexpr auto episodeGap = 10s;
-/// How far the axis reaches back for a wait in progress, and for the original of a duplicate.
+/// How far the time axis is extended backwards to include the start of a wait in progress, and to include the
+/// notification that a duplicate repeats.
 constexpr auto waitLookback = 30s, originalLookback = 120s;
 /// Idle time to show after the last block, because the absence of events is informative too.
 constexpr auto trailingIdleTime = 20s;
-constexpr auto ticksOnlyPeriod = 60s; ///< The period shown if there are only ticks.
-constexpr std::size_t shownNotificationsMax = 16; ///< Leaves space for the marker of each.
+/// The length of time to show if there are only routine, timer-driven blocks, such as flushes and scrapes.
+constexpr auto ticksOnlyPeriod = 60s;
+/// Maximum number of notifications on the time axis, so that each has space for its marker.
+constexpr std::size_t shownNotificationsMax = 16;
 
 /// Strips the port (`app-1:8080` → `app-1`), unless `instances` has another port of the same host.
 std::string shortInstance(const std::string& instance, const std::set<std::string>& instances)

@@ -60,7 +60,8 @@ struct StoryBlock {
     std::string sentence = {}; ///< The full description, e.g. "alertmanager-2 does not send: …".
     /// Classification of a Received block.
     explain::NotificationKind notificationKind = explain::NotificationKind::Firing;
-    Time originalAt = zeroTime; ///< For a Received block: when the notification arrived that it repeats or contradicts.
+    /// For a Received block: the arrival time of the earlier notification that this one repeats or contradicts.
+    Time originalAt = zeroTime;
     bool showsDuration = false; ///< True if the block's duration is appended to its text.
     bool isFailed = false; ///< True for a failed notification or scrape, or for lost gossip.
     bool isResolved = false; ///< True for a resolved notification.

@@ -94,7 +94,7 @@ http::Response Api::quitPage(const http::Request&) const
     return managementTextResponse(200, "Requesting termination... Goodbye!");
 }
 
-/// This endpoint is also available while the WAL is being replayed.
+/// Responds with the progress of the WAL replay. This endpoint is already available during the replay.
 http::Response Api::walReplay(const http::Request& request) const
 {
     const auto status = m_sources.state.storage->replayStatus();

@@ -18,8 +18,8 @@ bool isNullOrEmptyCollection(const yaml::Node& node)
 
 namespace {
 
-/// Returns true if pass-over-unsupported skips this supported key when emulating 2.42. Existing programs rely on that.
-/// With a newer --like the key takes effect.
+/// Returns true if --enable-feature=pass-over-unsupported skips `key` when emulating 2.42, even though the key is
+/// supported. Existing programs rely on it being skipped. If --like selects a newer release, the key takes effect.
 bool isLegacySkippedKey(std::string_view key)
 {
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",

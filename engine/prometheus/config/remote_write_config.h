@@ -40,7 +40,8 @@ struct RemoteWriteConfig {
     RelabelConfigs writeRelabelConfigs;
     std::string name; ///< empty = use a hash of this configuration, as Prometheus does
     bool sendExemplars = false, sendNativeHistograms = false, roundRobinDns = false;
-    std::string protobufMessage = "prometheus.WriteRequest"; ///< or io.prometheus.write.v2.Request
+    /// The message type to send: prometheus.WriteRequest for protocol 1.0, or io.prometheus.write.v2.Request for 2.0.
+    std::string protobufMessage = "prometheus.WriteRequest";
     QueueConfig queue;
     MetadataConfig metadata;
     outbound::ClientConfig client;

@@ -46,7 +46,7 @@ struct RuleGroupConfig {
 
 /// Reads one file. All errors of a file come as lines of one message, each beginning with `FILE: `.
 /// `ignoresUnknownFields`: keys that no rule file has, which other programs read, are no errors.
-/// `unknownKeys` gets those that a later release has passed over (Traits::isLater).
+/// `unknownKeys` gets those that a later release has passed over (Traits::isFutureRelease).
 Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::string_view file, const Traits& traits,
     const promql::Semantics& semantics, bool ignoresUnknownFields = false,
     std::vector<UnknownKey>* unknownKeys = nullptr);

@@ -42,7 +42,9 @@ private:
     const Traits& m_traits;
     const promql::Semantics& m_semantics;
     std::vector<Error>& m_errors;
-    std::string m_errorPrefix; ///< `group "g", rule 1, "name": `, empty for a group
+    /// Identifies the current rule in error messages: `group "g", rule 1, "name": `. Empty while the group itself is
+    /// validated.
+    std::string m_errorPrefix;
 };
 
 } // namespace halab::prometheus

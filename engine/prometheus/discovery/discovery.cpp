@@ -86,7 +86,8 @@ void Discovery::start(Duration interval)
     forwardSoon();
 }
 
-/// The delay grows by 50% while changes keep arriving, and is reset after an interval without changes.
+/// Schedules changed Alertmanager targets to be forwarded after a short delay, if the emulated release does so. The
+/// delay grows by 50% while changes keep arriving, and is reset after an update interval without changes.
 void Discovery::forwardSoon()
 {
     const bool forwardsEarly = m_name == "notify" && m_services.options.traits().forwardsDiscoveryEarly;
@@ -113,7 +114,8 @@ void Discovery::forward()
     m_forward(groups);
 }
 
-/// Before 3.0, a job without static targets is omitted until one of its sources has reported.
+/// Returns the static and discovered target groups of all jobs. Before Prometheus 3.0, a job without static targets is
+/// omitted until one of its discovery sources has reported.
 TargetGroups Discovery::all() const
 {
     TargetGroups out = m_lists;

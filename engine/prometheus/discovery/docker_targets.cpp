@@ -89,7 +89,8 @@ private:
     /// Returns the container's networks, or those of the container whose network it shares.
     const json::Value& networksOf(const json::Value& container) const
     {
-        constexpr int hopsMax = 16; ///< the references may form a cycle
+        /// Limits how many "container:" network references are followed, because they may form a cycle.
+        constexpr int hopsMax = 16;
         constexpr std::string_view sharedModePrefix = "container:";
         const json::Value* owner = &container;
         for (int i = 0; m_options.followsSharedNetworks && i < hopsMax; ++i) {

@@ -90,7 +90,8 @@ Result<std::vector<TargetGroup>> FileSource::parseTargets(const std::string& fil
     return readYamlTargets(text, file, allowsUtf8);
 }
 
-/// Runs after every scan, because another source that read the same file removes the series when it is destroyed.
+/// Sets the modification time gauge of each file. Runs after every scan, because destroying another source that read
+/// the same file removes that file's series.
 void FileSource::updateMtimeMetrics() const
 {
     for (const auto& [file, state] : m_fileStates)

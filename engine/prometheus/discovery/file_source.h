@@ -41,7 +41,7 @@ private:
 
     FileDiscovery m_config;
     std::map<std::string, FileState> m_fileStates;
-    Duration m_lastFullScanAt{}; ///< in elapsed time
+    Duration m_lastFullScanAt{}; ///< When all files were last read, as a value of Clock::elapsed().
 };
 
 } // namespace halab::prometheus

@@ -90,7 +90,8 @@ void DiscoveryMetrics::setDiscoveredTargets(const std::string& config, std::size
         .set(static_cast<double>(targets));
 }
 
-/// Since 2.53, Prometheus tries to remove the series but fails to, so it keeps its last value.
+/// Removes the discovered-targets series of `config` when emulating a release before 2.53. Since 2.53, Prometheus' own
+/// attempt to remove the series fails, so the series keeps its last value.
 void DiscoveryMetrics::removeConfig(const std::string& config)
 {
     if (!m_keepsRemovedConfigs)

@@ -85,7 +85,7 @@ private:
     void refreshIfIdle();
 
     Duration m_interval;
-    Duration m_refreshStartedAt{}; ///< in elapsed time
+    Duration m_refreshStartedAt{}; ///< When the last refresh started, as a value of Clock::elapsed().
     bool m_isRefreshing = false;
     Ticker m_ticker;
 };

@@ -12,7 +12,7 @@
 namespace halab::prometheus {
 
 inline constexpr std::size_t targetListBytesMax = 16UL * 1024 * 1024;
-inline constexpr std::size_t sourceTargetsMax = 100'000; ///< per file or URL
+inline constexpr std::size_t sourceTargetsMax = 100'000; ///< Maximum number of targets from one file or URL.
 
 /// Both functions parse a target list and return Go's error messages. If `allowsUtf8` is true, label names may be any
 /// UTF-8, as in 3.0 and later.

@@ -71,7 +71,8 @@ constexpr auto flagRows = std::to_array<FlagRow>({
     {{"web.user-assets"}, ""},
 });
 
-/// Returns the flag's entry in flagRows, or nullptr if it has none because all releases or no release have the flag.
+/// Returns the flag's entry in flagRows, or nullptr if it is not listed. An unlisted flag exists either in all releases
+/// or in none.
 const FlagRow* findFlagRow(std::string_view flag)
 {
     const auto* found = std::ranges::find(flagRows, flag, &FlagRow::name);

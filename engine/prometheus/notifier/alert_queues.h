@@ -30,7 +30,8 @@ class AlertQueues {
 public:
     virtual ~AlertQueues() = default;
 
-    /// Called when the blocks or their targets have changed.
+    /// Called when the `alertmanagers` blocks of the configuration, or the Alertmanagers discovered for them, have
+    /// changed.
     virtual void update() = 0;
     /// Queues the alerts. Returns false if the caller must wait for the resume callback before it adds more. The alerts
     /// are retained in that case, too.

@@ -140,7 +140,8 @@ private:
     std::vector<Loops> m_loops; ///< indexed like m_blocks
     std::deque<std::unique_ptr<SendLoop>> m_loopsToDrain; ///< the first one is being drained
     Loops m_drainedLoops; ///< kept alive until their last request has ended
-    /// Alerts added during a drain. Each rule group contributes at most one evaluation, because it then waits.
+    /// Alerts that were added while a removed Alertmanager's queue is being drained. Each rule group adds the alerts of
+    /// at most one evaluation, because the group then waits for the drain to end.
     std::vector<OutgoingAlert> m_heldAlerts;
     bool m_isDraining = false;
     Timer m_drainTimer;

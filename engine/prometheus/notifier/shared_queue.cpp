@@ -158,8 +158,9 @@ void SharedQueue::onPostFinished(std::size_t blockIndex, const std::string& url,
         finishBatch();
 }
 
-/// Before 3.3, a batch counts as dropped if no Alertmanager accepted it. Since 3.3, it counts as dropped if any block
-/// failed to accept it, but not if it had no recipients.
+/// Completes the current batch of alerts. Before Prometheus 3.3, the batch counts as dropped if no Alertmanager
+/// accepted it. Since 3.3, it counts as dropped if all Alertmanagers of any one `alertmanagers` block failed to accept
+/// it, but not if there was no Alertmanager to send it to.
 void SharedQueue::finishBatch()
 {
     const std::vector<bool>& accepted = m_batch->acceptedByBlock;

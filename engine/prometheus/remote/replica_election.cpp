@@ -23,7 +23,8 @@ ReplicaElection::ReplicaElection(const ReplicaOptions& options, Disk& disk)
         loadState();
 }
 
-/// Unreadable state is ignored. The first replica that sends is then elected.
+/// Restores the elected replicas from the state file. If the file is unreadable, it is ignored, and the first replica
+/// of each cluster to send samples is elected.
 void ReplicaElection::loadState()
 {
     const auto text = m_disk.read(m_options.file);
@@ -37,7 +38,8 @@ void ReplicaElection::loadState()
                 replica, fromUnixMilliseconds(static_cast<std::int64_t>(elected["noted"].numberOr(0)))};
 }
 
-/// A write error is ignored, because it only means that the elections do not survive a restart.
+/// Writes the elected replicas to the state file. A write error is ignored, because it only means that the elections do
+/// not survive a restart.
 void ReplicaElection::saveState() const
 {
     if (m_options.file.empty())

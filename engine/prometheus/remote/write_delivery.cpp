@@ -50,7 +50,8 @@ Duration retryAfterDelay(const http::Response& response, Time now)
     return std::chrono::seconds{std::clamp(wait, 0LL, retryAfterSecondsMax)};
 }
 
-/// Returns the first line of the response body, or all lines as in 3.0 and later, up to errorBodyBytesMax.
+/// Returns the first line of the response body, or all lines if `allLines` is set, as in Prometheus 3.0 and later. The
+/// result is limited to errorBodyBytesMax.
 std::string errorBodyExcerpt(const http::Response& response, bool allLines)
 {
     const auto& body = response.body;

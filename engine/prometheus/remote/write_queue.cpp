@@ -82,7 +82,8 @@ void WriteQueue::cacheSeries(tsdb::SeriesRef ref, const model::Labels& labels)
     m_series[ref] = {isKept ? std::move(outgoingLabels) : model::Labels(), !isKept};
 }
 
-/// The queue starts after the WAL records of the existing series, so it takes them from the head.
+/// Caches the labels of all series in the TSDB head. The queue starts reading at the end of the WAL, so it never sees
+/// the records that defined these series.
 void WriteQueue::cacheHeadSeries()
 {
     using Times = std::numeric_limits<std::int64_t>;
@@ -91,7 +92,8 @@ void WriteQueue::cacheHeadSeries()
         cacheSeries(headSeries.ref(i), headSeries.labels(i));
 }
 
-/// Evicts only when the WAL is fully read, because unread records may still refer to the series.
+/// Removes cached series that have left the TSDB head, once enough have accumulated. Does nothing until the WAL is
+/// fully read, because unread records may still refer to them.
 void WriteQueue::evictDeadSeries()
 {
     if (m_tail.position() < m_source.walEnd() || m_series.size() < m_services.head.stats().series + deadSeriesMax)

@@ -24,7 +24,7 @@ struct WriteSource {
     std::function<tsdb::wal::WalPosition()> walEnd; ///< returns the current end of the WAL
     MetadataSender::MetadataProvider metadata; ///< provides the metadata of the scraped metrics
     EwmaRate samplesIn; ///< the rate of appended samples; ticked every shardUpdateInterval
-    double highestTimestamp = 0; ///< of the newest appended sample, in Unix seconds
+    double highestTimestamp = 0; ///< The timestamp of the newest appended sample, in Unix seconds.
     std::int64_t startedAt = 0; ///< The server's start time in Unix milliseconds. Older samples are not sent.
 };
 

@@ -40,7 +40,8 @@ void WriteShard::flush()
         startBatch();
 }
 
-/// Waits only until the next multiple of the deadline, because Prometheus' timer also runs while the shard is empty.
+/// Starts the timer that sends an incomplete batch. It fires at the next multiple of batch_send_deadline after
+/// m_deadlineOrigin, because Prometheus' timer keeps running while the shard is empty.
 void WriteShard::startDeadlineTimer()
 {
     auto& host = m_route.services.host;

@@ -69,7 +69,8 @@ std::string formatDiff(const RuleTestAlert& expected, const RuleTestAlert& actua
         "}");
 }
 
-/// Formats an alert that is in only one of the lists. Each line is coloured after its indentation.
+/// Formats an alert that is in only one of the expected and actual lists. The text of each line is coloured, but its
+/// indentation is not.
 std::string formatUnpairedAlert(std::string_view colour, const RuleTestAlert& alert)
 {
     std::string out;

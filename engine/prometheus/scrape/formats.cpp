@@ -14,7 +14,8 @@ struct ScrapeProtocol {
     std::string_view name;
     std::string_view mediaType;
     exposition::Format format;
-    bool hasEscaping; ///< whether the media type takes an `escaping` parameter; only 1.0.0 does
+    /// Whether the media type takes an `escaping` parameter. Only OpenMetricsText1.0.0 and PrometheusText1.0.0 do.
+    bool hasEscaping;
 };
 
 using exposition::Format;

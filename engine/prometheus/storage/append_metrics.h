@@ -19,7 +19,8 @@ private:
     exposition::Scalar& m_outOfOrder;
     exposition::Scalar& m_outOfBounds;
     exposition::Scalar& m_exemplarsAppended;
-    exposition::Scalar& m_exemplarsIn; ///< the same count under its remote storage name
+    /// prometheus_remote_storage_exemplars_in_total, which has the same value as m_exemplarsAppended.
+    exposition::Scalar& m_exemplarsIn;
     exposition::Scalar& m_exemplarsOutOfOrder;
 };
 

@@ -26,7 +26,7 @@ std::string instanceJobKey(const model::Labels& labels)
 
 class InfoLabelJoiner {
 public:
-    /// The values in `info` are the timestamps of its samples.
+    /// `info` holds the series of the info metrics, with each sample's timestamp in place of its value.
     InfoLabelJoiner(const std::vector<model::Matcher>& matchers, const Block& info)
         : m_matchers(matchers)
         , m_info(info)

@@ -14,7 +14,7 @@ namespace halab::promql::native {
 
 namespace {
 
-/// indexed by CounterResetHint
+/// The names of the counter reset hints, indexed by CounterResetHint.
 constexpr std::array<std::string_view, 4> hintNames{"unknown", "reset", "not_reset", "gauge"};
 
 std::string formatFloatList(const std::vector<double>& values)
@@ -25,8 +25,8 @@ std::string formatFloatList(const std::vector<double>& values)
     return out + "]";
 }
 
-/// Appends the offset and the counts from the first to the last non-empty bucket. As in Prometheus, all omitted buckets
-/// are printed in the first gap.
+/// Appends the offset and the counts from the first to the last non-empty bucket. Bucket indexes that are missing from
+/// `counts` are printed as zeros. As in Prometheus, all these zeros are placed where the first index is missing.
 void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& counts, const std::string& prefix)
 {
     const auto isNonEmpty = [](const auto& bucket) { return bucket.second != 0; };
@@ -37,7 +37,7 @@ void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& cou
     while (!isNonEmpty(*last))
         --last;
     std::vector<double> values;
-    std::size_t gap = 0; ///< the position of the first gap
+    std::size_t gap = 0; ///< The position in `values` at which a bucket index is first skipped, or 0 if none is.
     for (auto bucket = first; bucket <= last; ++bucket) {
         if (gap == 0 && bucket->first != first->first + static_cast<std::int32_t>(values.size()))
             gap = values.size();

@@ -22,7 +22,8 @@ void eraseHistograms(Block& block)
     block.tidy();
 }
 
-/// Stores the sum or mean of the histograms and returns it boxed. Returns an absent cell if they are incompatible.
+/// Adds the sum or mean of the histograms to `store`, and returns the NaN-boxed value that refers to it. Returns
+/// absentCell() if their buckets are incompatible.
 double storeCombined(HistogramStore& store, const std::vector<const FloatHistogram*>& histograms, bool isMean)
 {
     FloatHistogram out;
@@ -139,8 +140,8 @@ bool histogramInstantDelta(const HistogramStore& store, Points points, bool isRa
     return true;
 }
 
-/// Counts the pairs of adjacent samples for which the predicate of their type is true. A float next to a histogram
-/// always counts.
+/// Counts the pairs of adjacent samples that differ, using `numbersDiffer` for two floats and `histogramsDiffer` for
+/// two histograms. A float next to a histogram always counts.
 template <class Numbers, class Histograms>
 double countDifferingPairs(
     const HistogramStore& store, Points points, Numbers numbersDiffer, Histograms histogramsDiffer)

@@ -25,8 +25,9 @@ std::optional<Result<Block>> aggregate(const AggregationContext& context, Block&
 
 /// Evaluates a range function on a window that contains a histogram. Returns false if there is no result.
 bool callRangeFunction(const Function& function, const Window& window, double& result);
-/// Removes the histograms from a call's arguments, unless the function treats them like floats. Returns the results for
-/// them if it is a histogram_* function, otherwise an empty block.
+/// Removes the native histograms from a call's arguments, unless the function treats them like floats. For a
+/// histogram_* function, returns its results for the removed histograms. For any other function, returns an empty
+/// block.
 Block consumeHistogramArguments(const BlockCall& call);
 
 /// Formats a float or a boxed histogram for use as a label value.

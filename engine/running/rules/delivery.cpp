@@ -16,8 +16,8 @@ using deploy::lint::Severity;
 
 namespace {
 
-/// Returns whether at least 1% of the notifications failed. This tolerates a rare failure among many, but none among
-/// few.
+/// Returns whether at least 1% of the notifications failed. A single failure therefore counts if there were few
+/// notifications, but not if there were many.
 bool losesNotifications(const NotificationCounters& notifications)
 {
     constexpr double minRatio = 0.01;

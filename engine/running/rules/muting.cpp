@@ -26,7 +26,7 @@ namespace {
 using model::Labels, model::Matcher;
 using Matchers = std::vector<Matcher>;
 
-/// A silence that lasts longer was probably forgotten.
+/// A silence with more than this time remaining was probably forgotten.
 constexpr Duration maintenanceWindowMax = std::chrono::hours{24};
 /// Placeholder for a label that is present, but whose value the rule does not determine.
 constexpr char unknownLabelValue[] = "{{?}}";
@@ -70,8 +70,9 @@ PossibleAlerts predictAlerts(const LiveCluster& cluster)
     return out;
 }
 
-/// Returns whether `matcher` matches for all label values that the rule leaves open. A matcher for a specific alert
-/// name never counts, because it targets that alert even if there is no other.
+/// Returns whether `matcher` matches every alert of an alerting rule, whatever the values of the labels that the rule
+/// does not determine. `alert` holds the rule's predicted labels. Returns false for a matcher that selects a specific
+/// alert name, because it is meant for that alert alone, even if no other alert exists.
 bool alwaysMatches(const Matcher& matcher, const Labels& alert)
 {
     const auto value = alert.get(matcher.name());

@@ -29,8 +29,8 @@ bool isLoopbackTarget(const TargetFact& target)
     return url && (url->host == "localhost" || url->host == "127.0.0.1" || url->host == "::1");
 }
 
-/// Returns whether the job uses, or may use, service discovery. Static targets are left to the comparison of the
-/// configurations, in which each server may list itself.
+/// Returns whether the job uses, or may use, service discovery. Jobs with static targets are checked by comparing the
+/// configurations instead, which allows each server to list itself as a target.
 bool usesServiceDiscovery(const LiveServer& member, const std::string& job)
 {
     const auto& setup = member.server->prometheus;

@@ -55,7 +55,8 @@ public:
 private:
     std::size_t randomBelow(std::size_t n) { return m_random() % n; }
     std::string pick(const std::vector<std::string>& choices) { return choices[randomBelow(choices.size())]; }
-    /// Wraps `inner` in a call that starts with a random one of `heads`.
+    /// Wraps `inner` in a function call picked at random from `heads`. Each entry is the text before the argument, such
+    /// as a function name or "predict_linear(".
     std::string wrapInRandomCall(const std::vector<std::string>& heads, const std::string& inner)
     {
         const auto head = pick(heads);

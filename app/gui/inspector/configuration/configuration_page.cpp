@@ -55,7 +55,7 @@ QString enabledFeatures(const NodeConfigDraft& draft)
     return out.join(u',');
 }
 
-/// Returns nullptr if no step is running.
+/// Returns the current step of the exercise, or nullptr if no step is running.
 const lab::StepView* currentGuideStep(const lab::GuideView& guide)
 {
     const auto step = std::size_t(std::max(guide.currentStep, 0));
@@ -454,8 +454,8 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
 
 QString ConfigurationPage::statusText() const { return m_statusLabel->text().remove(QChar(0x200b)); }
 
-/// Redirects the focus before disabling a focused button. Qt would move it to the next control, which after the last
-/// button is the one that leaves the lab.
+/// Enables or disables `button`, first moving the focus away if it is about to be disabled. Otherwise Qt would focus
+/// the next control, and the control after the last button leaves the lab.
 void ConfigurationPage::setButtonEnabled(QPushButton* button, bool on)
 {
     if (!on && window()->focusWidget() == button)
@@ -515,7 +515,8 @@ void ConfigurationPage::addEvents(const lab::EventBatch& events)
         updateFooter();
 }
 
-/// Called after the lab has applied a step's solution, which the student's drafts would overwrite at the next start.
+/// Discards the student's unsent edits for all nodes. Called after the lab has applied a step's solution, because the
+/// edits would overwrite that solution when a node next starts.
 void ConfigurationPage::discardDrafts()
 {
     for (auto& nodeState : m_nodeStates)

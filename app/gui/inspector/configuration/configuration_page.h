@@ -61,8 +61,9 @@ public:
     void performWithEdits(const lab::LabCommand& command);
     /// Returns a message about the first node that would not start with its edited flags, or an empty string.
     QString firstFlagsError() const;
-    /// Serializes the student's edits by node, for restoreEdits(). Given the `current` settings of all nodes, it
-    /// includes every file, whoever changed it, but flags only if they are unsent.
+    /// Serializes the student's edits by node, for restoreEdits(). If `current` holds the settings of all nodes, the
+    /// result includes every file, no matter who changed it. In that case, flags are included only if they have unsent
+    /// edits.
     QCborMap saveEdits(const QMap<QString, lab::NodeSettings>& current = {}) const;
     /// The names of the nodes that restoreEdits() has changed.
     struct RestoreResult {
@@ -166,7 +167,8 @@ private:
     std::optional<std::vector<lab::LintFinding>> m_publishedFindings; ///< Last emitted by draftFindingsChanged().
     /// True while the lab has steps and is not finished.
     bool m_isExercise = true;
-    /// Whether lint findings say how to fix them. In a step with hints, only after the last hint.
+    /// Whether lint findings include advice on fixing them. In a step with hints, this is true only once all hints have
+    /// been revealed.
     bool m_showsFixAdvice = false;
     std::vector<lab::LintFilter> m_lintFilters; ///< The lint findings that the current step checks for.
     /// Students must find an exercise's mistakes themselves, so linting is off unless the step has a lint check.

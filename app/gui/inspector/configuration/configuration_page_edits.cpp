@@ -85,7 +85,8 @@ void ConfigurationPage::restoreEdits(const QCborMap& savedEdits, const std::func
     }
 }
 
-/// Never restarts the node to apply flags: exercises check when and in which order the student does that.
+/// Restores the saved edits of one node and records the outcome in `result`. Never restarts the node to apply flags,
+/// because exercises check when and in which order the student restarts nodes.
 void ConfigurationPage::restoreNodeEdits(
     const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& savedEdits, RestoreResult& result)
 {

@@ -129,7 +129,8 @@ void ConfigurationPage::buildHeader(QVBoxLayout* column)
     column->addWidget(makeHairline(this));
 }
 
-/// The status is above the buttons, so that they don't move when it grows.
+/// Builds the page's footer. The status message goes above the buttons, so that the buttons don't move when the message
+/// grows.
 void ConfigurationPage::buildFooter(QVBoxLayout* column)
 {
     auto* footer = new QVBoxLayout;

@@ -43,7 +43,7 @@ public:
     /// Returns the folded blocks. A block unfolds when the cursor enters it.
     LineFolds folds() const { return foldsOf(*document()); }
     void setFolds(const LineFolds& folds);
-    /// Folds or unfolds the block that starts at or contains `line`.
+    /// Folds or unfolds the block that starts at or contains the given 0-based line.
     void toggleFold(int lineHeight);
     void applyFix(const EditorFinding& finding);
     /// Refreshes the PromQL completions after more series names have arrived.

@@ -24,7 +24,8 @@ namespace halab::app {
 namespace {
 
 constexpr int indentWidth = 2;
-/// Long enough to read the help. The next keystroke hides it.
+/// How long the help for a YAML key stays visible, which is long enough to read it. The next keystroke hides it
+/// earlier.
 constexpr int keyHelpDurationMs = 20'000;
 
 int countLeadingSpaces(const QString& line)
@@ -213,8 +214,9 @@ bool FileEditor::handleLineShortcut(const QKeyEvent& event)
     return true;
 }
 
-/// Enter does not accept a completion with a modifier (Ctrl+Enter reloads). After a fully typed PromQL word, it starts
-/// a new line instead.
+/// Returns true if this Enter press should accept the selected completion. Returns false if a modifier is held, since
+/// Ctrl+Enter reloads. After a fully typed PromQL word, Enter starts a new line instead, unless the user requested the
+/// popup or navigated in it.
 bool FileEditor::enterAcceptsCompletion(const QKeyEvent& event) const
 {
     if (event.modifiers() != Qt::NoModifier)
@@ -234,7 +236,8 @@ void FileEditor::onSeriesNamesLoaded()
         offerCompletions();
 }
 
-/// Before a word is started, completions open only on request or if the syntax requires a token.
+/// Shows the completions at the cursor, or closes the popup. If no word has been started, the popup opens only on
+/// request or if the syntax requires a token.
 void FileEditor::offerCompletions()
 {
     const auto cursor = textCursor();

@@ -118,8 +118,8 @@ void suggestKey(EditorFinding& finding, const ConfigFileInput& file, const QStri
     finding.replacement = closestWord(lines[finding.line].mid(finding.column, finding.length), keys);
 }
 
-/// Returns true if `address` is already listed under `alertmanagers`. A second entry with that host and another port
-/// then probably means another node.
+/// Returns true if `address` is already listed under `alertmanagers`. If so, an entry with the same host and a wrong
+/// port was probably meant for a different node, so `address` is not suggested as its fix.
 bool isAlertmanagerTarget(const QStringList& lines, const QString& address)
 {
     for (int line = 0; line < lines.size(); ++line)

@@ -113,7 +113,8 @@ FlagText FlagRow::flag() const
     return parseFields().value_or(FlagText{m_nameField ? QString() : m_initialFlag.name, {}});
 }
 
-/// Rewrites the fields as they were parsed: the name in one, the value in the other. Never changes their meaning.
+/// Rewrites the input so that the name field holds only the flag's name and the value field only its value. Does
+/// nothing if that would change the flag's meaning.
 void FlagRow::normalizeFields()
 {
     const auto flag = parseFields();

@@ -12,7 +12,8 @@ struct DiffHunk {
     int from = 0, to = 0, originalFrom = 0, originalTo = 0;
 };
 
-/// Limits the quadratic diff. Beyond it, everything between the common prefix and suffix counts as one hunk.
+/// The maximum number of line comparisons in a diff, whose cost is quadratic. Beyond this limit, everything between the
+/// common prefix and suffix counts as one hunk.
 constexpr qsizetype comparisonsMax = 4'000'000;
 
 QList<DiffHunk> findHunks(const QStringList& lines, const QStringList& originalLines)

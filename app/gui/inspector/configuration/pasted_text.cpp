@@ -17,8 +17,8 @@ int pastedLineIndent(const QString& line)
     return spaces;
 }
 
-/// Estimates the first line's original indentation from the following lines. It is lost when a selection starts
-/// mid-line.
+/// Estimates the original indentation of the first pasted line from the lines after it. That indentation is lost if the
+/// copied selection started in the middle of the line.
 int guessFirstLineIndent(const QStringList& lines, int followingIndent)
 {
     constexpr int step = 2;

@@ -6,8 +6,9 @@
 
 namespace halab::app {
 
-/// Returns the text to insert for pasting `text` after `linePrefix`, the part of the line before the cursor. If that is
-/// only indentation, it replaces the text's own, and the following lines shift to match.
+/// Returns `text` reindented for pasting. `linePrefix` is the part of the line before the cursor. If the prefix
+/// consists of indentation, the first pasted line takes that indentation and the other lines shift to match. Otherwise
+/// `text` is returned unchanged.
 QString reindentPastedYaml(const QString& text, const QString& linePrefix);
 
 } // namespace halab::app

@@ -29,14 +29,16 @@ namespace {
 /// Compares only the card's status chip.
 CardState chipState(const Card& card) { return {.state = card.chip}; }
 
-/// Includes the end time, which differs if one member has missed an update.
+/// Returns the values of a silence to compare between two Alertmanagers. They include the end time, which differs if
+/// one of the two has missed an update.
 CardState silenceState(const Card& card)
 {
     const auto until = card.rows.isEmpty() ? CardRow() : card.rows.last();
     return {.state = card.chip, .details = card.chip + QStringLiteral(", ") + until.text + u' ' + until.right};
 }
 
-/// Compares only the alert counts, since an entry's origin always differs between members.
+/// Returns the values of a notification log entry to compare between two Alertmanagers. Only the alert counts are used,
+/// since the entry's origin always differs between members.
 CardState logEntryState(const Card& card)
 {
     QStringList numbers;
@@ -126,8 +128,8 @@ void ComparePage::clear()
 
 QString ComparePage::summary() const { return m_summary->text(); }
 
-/// Fills the first selector with all nodes that have another of their kind, and the second with the others of the
-/// selected kind.
+/// Fills the two node selectors. The first lists each Alertmanager or Prometheus that is not the only node of its kind.
+/// The second lists the other nodes of the kind selected in the first.
 void ComparePage::populateSelectors(const lab::Snapshot& snapshot)
 {
     const auto countSameKind = [&](const lab::NodeView& node) {

@@ -35,7 +35,8 @@ private:
     static QList<Aspect> aspects();
 
     void populateSelectors(const lab::Snapshot& snapshot);
-    /// Returns the node's response body for an API path at the inspected moment, or std::nullopt if there is none.
+    /// Returns the node's response body for an API path at the time that the inspector shows, or std::nullopt if none
+    /// was recorded.
     static std::optional<QByteArray> recordedResponse(
         const InspectionTarget& inspected, const QString& node, const QByteArray& path);
     static NodeItems collectItems(const Aspect& aspect, const InspectionTarget& inspected, const QString& node);

@@ -87,7 +87,8 @@ void CostChart::draw(ChartContents& chart)
         labelTicks(moments, [this](double at) { return momentText(barStartTime(at + 0.5), m_labStart); });
 }
 
-/// Labels each run of equal bars with its load as a multiple of one server's, such as "2×".
+/// Labels each group of adjacent, equally tall bars with a factor such as "2×": the total scrape load divided by one
+/// server's load. Only whole factors of 2 or more are shown.
 void CostChart::paintLoadFactors(QPainter& painter) const
 {
     const double singleServerRate = m_cost.single.samples;

@@ -11,7 +11,7 @@ namespace halab::app {
 struct FigureRow {
     QStringList cells;
     QString toolTip{}; ///< The row in full, if its cells are abbreviated.
-    bool isDimmed = false; ///< The row lies after the moment being shown.
+    bool isDimmed = false; ///< The row describes something that happens after the point in time being shown.
     bool isHighlighted = false; ///< The row shows a difference. Its first cell must also say so in text.
 
     bool operator==(const FigureRow&) const = default;

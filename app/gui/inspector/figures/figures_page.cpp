@@ -24,8 +24,9 @@ namespace halab::app {
 
 namespace {
 
-constexpr int listedSpreadsMax = 25; ///< The number of recent spreads that the selector lists.
-/// Special selector values, used instead of a spread ID.
+constexpr int listedSpreadsMax = 25; ///< The number of recent gossip updates that the selector lists.
+/// Selector values for "Latest silence" and "Latest log entry". The other entries use a GossipSpread::id as their
+/// value.
 constexpr qulonglong latestSilence = 0;
 constexpr qulonglong latestLogEntry = ~0ULL;
 
@@ -132,7 +133,8 @@ void FiguresPage::addEvents(const lab::EventBatch& events)
     }
 }
 
-/// Called when a node starts, since it runs with the flags of its last start.
+/// Fetches the node's flags and stores the gossip settings that they define. Called whenever the node starts, because
+/// flags take effect only then.
 void FiguresPage::requestGossipSettings(const std::string& node)
 {
     m_controller.settings(QString::fromStdString(node), this, [this, node](const lab::NodeSettings& settings) {
@@ -215,7 +217,8 @@ void FiguresPage::populateSelector(const std::vector<const GossipSpread*>& sprea
     m_spreadSelector->setCurrentIndex(std::max(0, m_spreadSelector->findData(m_selection)));
 }
 
-/// Needed because the other kind is shown while nothing of the selected kind has spread.
+/// Switches the selector between "Latest silence" and "Latest log entry" to match `shown`. They can differ, because the
+/// page shows the other kind of update if none of the selected kind has been gossiped yet.
 void FiguresPage::syncSelector(const GossipSpread& shown)
 {
     if ((m_selection != latestSilence && m_selection != latestLogEntry) || m_spreadSelector->view()->isVisible())

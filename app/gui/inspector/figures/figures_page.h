@@ -47,16 +47,18 @@ private:
     void makeCostCard();
     void showSpread(const InspectionTarget& inspected);
     void showCost(const InspectionTarget& inspected);
-    /// Returns the spreads of updates created up to `moment`, newest first.
+    /// Returns the gossip updates that were created at or before `moment`, newest first.
     std::vector<const GossipSpread*> spreadsUntil(Time moment) const;
     void populateSelector(const std::vector<const GossipSpread*>& spreads, Time start);
-    /// Returns the spread that matches the selection, or else the newest one. nullptr if there are none.
+    /// Returns the gossip update chosen in the selector, or the newest one if none matches. Returns nullptr if
+    /// `spreads` is empty.
     const GossipSpread* selectedSpread(const std::vector<const GossipSpread*>& spreads) const;
     /// Switches the selector between "Latest silence" and "Latest log entry" to match what is shown.
     void syncSelector(const GossipSpread& shown);
-    /// Selects a step in the chart, the table and the topology view. -1 clears the selection.
+    /// Selects a step of the gossip chart (the nodes that received the update at about the same time) in the chart, the
+    /// table and the topology view. -1 clears the selection.
     void selectStep(int step);
-    /// Moves all views to the moment at which the step's nodes received the update.
+    /// Moves all views to the time at which the nodes of this chart step received the gossip update.
     void jumpToStep(int step);
     void requestGossipSettings(const std::string& node);
     void openSilenceDialog();
@@ -68,13 +70,15 @@ private:
     SpreadEstimateCache m_estimates;
     SpreadFigure m_figure; ///< The figure currently shown.
     std::uint64_t m_shownSpreadId = 0;
-    qulonglong m_selection = 0; ///< A spread ID, or the special value for the latest silence or log entry.
+    /// The GossipSpread::id of the selected gossip update, or the special value for "Latest silence" or "Latest log
+    /// entry".
+    qulonglong m_selection = 0;
     ScrapeCost m_cost;
     Time m_costComputedAt = zeroTime;
     Time m_labStartedAt = zeroTime;
     bool m_isPast = false; ///< A past moment is being shown.
     QString m_alertmanager; ///< A running Alertmanager on which to create silences; may be empty.
-    /// The newest spread ID and the spread count when the selector was last filled.
+    /// The ID of the newest gossip update and the number of updates when the selector was last filled.
     std::pair<std::uint64_t, std::size_t> m_selectorContents;
 
     FigureCard* m_spreadCard = nullptr;

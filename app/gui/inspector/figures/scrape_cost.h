@@ -15,17 +15,19 @@ namespace halab::app {
 struct ScrapeCost {
     QStringList servers; ///< Server names, sorted.
     Time from = zeroTime; ///< The start of the first bar.
-    Duration barDuration{}; ///< At least the typical scrape interval.
+    Duration barDuration{}; ///< The time span of one bar. It is at least the typical scrape interval.
     QList<QList<double>> rates; ///< Samples per second, indexed by server and then by bar.
     int targetCount = 0;
     double interval = 0; ///< The median scrape interval, in seconds.
 
     struct Load {
-        double samples = 0, bytes = 0; ///< Per second, while scraping.
+        /// The samples and bytes scraped per second, not counting periods without scraping.
+        double samples = 0, bytes = 0;
         double series = 0; ///< The number of distinct series.
         double gap = 0; ///< The longest gap between samples, in seconds; 0 if there was no unusual gap.
     };
-    /// The load of a single server (the highest values of any), and that of all servers together.
+    /// `single` is the scrape load of one server, taking the highest value of any server for each field. `combined` is
+    /// the load of all servers together.
     Load single, combined;
 
     /// A period in which one server scraped nothing.

@@ -26,8 +26,8 @@ public:
     /// Returns the number of stored scrapes.
     std::size_t size() const { return m_scrapes.size(); }
 
-    /// The number of scrapes retained is three per server and target, since measuring an interval takes at least two,
-    /// clamped to the range from capacityMin to capacityMax.
+    /// The tracker retains three scrapes for each pair of server and target, since measuring an interval takes at least
+    /// two. The total capacity is clamped between capacityMin and capacityMax.
     static constexpr std::size_t capacityMin = 4'000;
     static constexpr std::size_t capacityMax = 40'000;
     static constexpr int barsMax = 24;
@@ -43,7 +43,7 @@ private:
     /// The scrapes of one target by one server.
     struct TargetScrapes {
         std::vector<const Scrape*> scrapes;
-        double interval = 0; ///< The median, in seconds.
+        double interval = 0; ///< The median time between these scrapes, in seconds.
     };
     /// Keyed by the server's index in name order and the target ID.
     using ScrapeGroups = std::map<std::pair<int, int>, TargetScrapes>;

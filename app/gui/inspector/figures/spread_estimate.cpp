@@ -18,14 +18,16 @@ namespace halab::app {
 namespace {
 
 constexpr int simulationRuns = 4000;
-constexpr double outlierFraction = 0.05; ///< The fraction of simulated spreads outside the expected range.
+/// The fraction of gossip simulation runs whose arrival times fall outside the expected range.
+constexpr double outlierFraction = 0.05;
 constexpr int meanCurvePoints = 80;
-/// An update's origin contacts all peers within this many intervals (see memberlist/gossip.cpp).
+/// The member that creates an update contacts all its peers within this many gossip intervals (see
+/// memberlist/gossip.cpp).
 constexpr int roundTicksMax = 8;
 
-/// The state of one member during one simulated spread.
+/// The state of one cluster member while the gossiping of one update is simulated.
 struct SimulatedMember {
-    double nextTick = 0; ///< seconds
+    double nextTick = 0; ///< The time of this member's next gossip tick, in seconds.
     /// How often this member has transmitted the update.
     int sent = 0;
     /// The retransmit limit.

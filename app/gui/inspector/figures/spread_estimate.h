@@ -30,8 +30,8 @@ MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& fla
 
 /// The expected times for an update to reach the members of a cluster.
 struct SpreadEstimate {
-    /// Element k bounds the time, in seconds, at which 95 % of simulated spreads reach k + 1 members. Infinite if too
-    /// many never do, since random selection can miss a member.
+    /// In 95 % of the simulation runs, the update reaches k + 1 members between earliest[k] and latest[k] seconds. A
+    /// bound is infinite if too many runs never reach that many members, since random peer selection can miss a member.
     std::vector<double> earliest, latest;
     QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
 };

@@ -16,7 +16,7 @@ struct SpreadText {
     Q_DECLARE_TR_FUNCTIONS(SpreadFigure)
 };
 
-/// Receipts within this fraction of a gossip interval are merged into one step.
+/// Nodes that receive an update within this fraction of a gossip interval are shown as one step of the chart.
 constexpr double sameStepFraction = 0.02;
 /// The chart omits steps later than this multiple of the longest expected time.
 constexpr double lateFactor = 3;

@@ -22,12 +22,12 @@ struct SpreadStep {
     EventId event = 0;
     QStringList nodes;
     bool joinedLater = false; ///< These nodes started after the update was created.
-    bool isInFuture = false; ///< Later than the inspected moment.
+    bool isInFuture = false; ///< True if these nodes received the update after the time that the inspector shows.
 
     bool operator==(const SpreadStep&) const = default;
 };
 
-/// Everything that the Figures page shows about the spread of one update.
+/// Everything that the Figures page shows about how one gossip update propagated through the cluster.
 struct SpreadFigure {
     QList<SpreadStep> steps;
     int memberCount = 0; ///< The members that have received the update or should receive it.

@@ -57,7 +57,8 @@ void SpreadTracker::startSpread(
     }
 }
 
-/// Attributes a merged record to the newest spread with its key, unless the node has already received that one.
+/// Records that the event's node has received the newest gossip update for `key`, which identifies a silence or a
+/// notification log entry. Does nothing if the node already has that update.
 void SpreadTracker::recordReceipt(const Event& event, const std::string& key)
 {
     for (std::size_t i = m_spreads.size(); i-- > 0;) {

@@ -40,7 +40,7 @@ public:
     void add(const Event& event);
     void clear() { *this = {}; }
 
-    /// Returns the latest spreads, at most spreadsMax, oldest first.
+    /// Returns the most recent gossip updates, oldest first. There are at most spreadsMax.
     const std::deque<GossipSpread>& spreads() const { return m_spreads; }
 
     static constexpr std::size_t spreadsMax = 200;

@@ -74,7 +74,8 @@ private:
     ResponseToCards m_toCards;
     QString m_emptyText;
     QString m_node;
-    quint64 m_generation = 0; ///< Incremented when the node or moment changes, so that stale responses are dropped.
+    /// Incremented when the inspected node or point in time changes, so that stale responses are dropped.
+    quint64 m_generation = 0;
 };
 
 /// A page whose cards are built from the trace.

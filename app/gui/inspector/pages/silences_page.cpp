@@ -32,7 +32,8 @@ void SilencesPage::show(const InspectionTarget& inspected)
     ApiCardPage::show(inspected);
 }
 
-/// Resets the node, so that its status does not carry over to a node with the same name in the next lab.
+/// Clears the node selected in the silence tools, so that their status message does not carry over to a node with the
+/// same name in the next lab.
 void SilencesPage::clear() { m_tools->setNode({}); }
 
 void SilencesPage::onCardAction(const QString& card, const QString& action)

@@ -28,8 +28,8 @@ namespace {
 constexpr int refreshIntervalMs = 800;
 /// The refresh delay after an event of the inspected node. It is short, so that a new silence appears at once.
 constexpr int refreshSoonMs = 120;
-/// The pane height, in character sizes, below which an editor page hides the node's state and actions. That page has
-/// its own Restart button.
+/// If the pane is shorter than this multiple of the font size, the header hides the node's state and actions while an
+/// editor page is open. The editor page has its own Restart button.
 constexpr int fullHeaderHeightMin = 40;
 
 /// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
@@ -114,7 +114,7 @@ void InspectorPanel::setOnlyPane(bool isOnlyPane) { m_header->setOnlyPane(isOnly
 
 void InspectorPanel::setClosable(bool isClosable) { m_header->setClosable(isClosable); }
 
-/// Catches up, since a hidden panel is not refreshed and its page does not count as opened.
+/// Refreshes the panel and reports its current page to the lab as opened. Neither happens while the panel is hidden.
 void InspectorPanel::showEvent(QShowEvent* event)
 {
     QFrame::showEvent(event);

@@ -98,8 +98,8 @@ void NodeActionBar::setPast(bool isPast)
         updateButtons();
 }
 
-/// Moves the focus to the menu button if the focused button changes its action, so that a second key press cannot
-/// trigger that by accident.
+/// Updates each button's action for the node's state. If the focused button changes its action or is disabled, the
+/// focus moves to the menu button, so that a second key press cannot trigger another action by accident.
 void NodeActionBar::updateButtons()
 {
     for (auto& slot : m_slots) {

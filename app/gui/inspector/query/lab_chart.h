@@ -54,7 +54,7 @@ protected:
 
 private:
     std::unique_ptr<ChartRenderer> m_renderer;
-    ChartAxis m_xAxis, m_yAxis; ///< As of the last rebuild.
+    ChartAxis m_xAxis, m_yAxis; ///< The axes as of the chart's last rebuild.
     QPixmap m_cachedPixmap; ///< The chart without the overlay.
     bool m_isStale = false;
 };

@@ -26,8 +26,9 @@ public:
     virtual void replace(const Entry& entry) = 0;
     /// Adds an entry after the current one. Requires canPush(). Returns false if the browser rejects it.
     virtual bool push(const Entry& entry) = 0;
-    /// Returns false in a frame, whose history belongs to the outer page, and after the browser has rejected an entry.
-    /// Also false until the user interacts with the page, so that a mere visitor can leave with one Back.
+    /// Returns true if a history entry may be added. Returns false in a frame, whose history belongs to the outer page,
+    /// and after the browser has rejected an entry. Also returns false until the user interacts with the page, so that
+    /// a visitor who only looks can leave by pressing Back once.
     virtual bool canPush() const = 0;
     /// Returns true inside another page's frame, where the URL and the history are left unchanged.
     virtual bool isFramed() const = 0;

@@ -15,7 +15,8 @@ struct ShortcutMapping {
     std::string_view desktop, browser;
 };
 
-/// The first five never reach a page. The others do, but users expect the browser to handle them.
+/// The desktop shortcuts that conflict with a browser's, and their replacements. Browsers never pass the first five to
+/// a web page. They do pass the others, but users expect the browser to handle those.
 constexpr std::array<ShortcutMapping, 11> shortcutMappings{{
     {.desktop = "Ctrl+N", .browser = "Ctrl+Alt+C"},
     {.desktop = "Ctrl+T", .browser = "F2"},

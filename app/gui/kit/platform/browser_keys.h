@@ -10,7 +10,8 @@ namespace halab::app {
 /// Returns the replacement for a shortcut that the browser uses, such as Ctrl+N or Ctrl+R; it is empty if the shortcut
 /// is dropped. Returns other shortcuts unchanged.
 QKeySequence mapKeysForBrowser(const QKeySequence& desktopKeys);
-/// Replaces such shortcuts wherever `text` names them, in any of the UI languages.
+/// Replaces each shortcut named in `text` that conflicts with a browser's own, such as Ctrl+N. Recognizes the key names
+/// of all UI languages.
 QString mapKeysForBrowser(const QString& text);
 
 } // namespace halab::app

@@ -33,8 +33,8 @@ void setDropHandler(QWidget* window, const PathListCallback& onDropped);
 
 /// Asks where to save a new file. A name without a suffix gets that of its filter.
 void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
-/// Like chooseNewFile(), for a folder that need not exist yet. `initialPath` suggests its name. If that is absolute,
-/// the browser build retains the folder there in addition to the download.
+/// Like chooseNewFile(), but for a folder, which need not exist yet. `options.initialPath` suggests its name. If that
+/// path is absolute, the browser build stores the folder at that path in addition to downloading it.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 /// Call this after writing `path`. In a browser, it downloads the file, or a folder as one zip.
 void deliverSavedFile(const QString& path);

@@ -8,7 +8,8 @@
 
 namespace halab::app {
 
-/// In characters. Browsers allow about five times as much in total.
+/// The maximum length of one value in the tab's storage, in characters. Browsers allow about five times as much for all
+/// values together.
 inline constexpr qsizetype tabValueLengthMax = 1024 * 1024;
 
 /// Returns the stored text, or an empty string.

@@ -14,7 +14,7 @@ namespace {
 /// Returns the replacement for `word`, an occurrence of the glossary term with index `term`.
 using TermReplacer = std::function<QString(const QString& word, int term, bool isCode)>;
 
-/// `text` must not contain tags.
+/// Applies `replacer` to each glossary term in `text`, which must not contain HTML tags.
 QString replaceTermsInText(const QString& text, const TermReplacer& replacer)
 {
     QString out;

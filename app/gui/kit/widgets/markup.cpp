@@ -48,8 +48,8 @@ QString listItemMarker(const QTextList& list, const QTextBlock& item)
                                                                 : list.itemText(item).toHtmlEscaped();
 }
 
-/// Replaces a code block while Qt parses the surrounding Markdown. Qt would otherwise restart list numbering after the
-/// block.
+/// The character that stands in for a code block while Qt parses the surrounding Markdown. Qt would otherwise restart
+/// list numbering after the block.
 constexpr QChar codeBlockPlaceholder(0xE000);
 
 QString paragraphHtml(const QString& line, bool isFirst)

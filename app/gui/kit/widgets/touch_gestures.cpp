@@ -163,7 +163,8 @@ void TouchGestures::scrollTo(const QPointF& globalPos)
     m_lastScrollPos += delta;
 }
 
-/// Queues the tooltip after a long press. If it were shown now, this release event would hide it again.
+/// Ends the touch gesture. After a long press, shows the tooltip through a queued call, because this release event
+/// would hide a tooltip that was shown immediately.
 bool TouchGestures::handleRelease(const QPointF& globalPos)
 {
     m_longPressTimer.stop();

@@ -34,7 +34,7 @@ private:
     explicit TouchGestures(QObject* parent);
 
     void handlePress(const QPointF& globalPos);
-    /// This and the next two handlers return true if they consumed the event.
+    /// handleDoubleTap(), handleMove() and handleRelease() return true if they consumed the event.
     bool handleDoubleTap(QObject& window, const QMouseEvent& doubleClick) const;
     bool handleMove(const QPointF& globalPos);
     bool handleRelease(const QPointF& globalPos);
@@ -48,7 +48,8 @@ private:
     enum class Phase { Idle, Pressed, Scrolling, LongPressed };
 
     Phase m_phase = Phase::Idle;
-    QPointF m_pressPos; ///< all positions are in screen coordinates
+    /// Where the current touch began. This and the other stored positions are in screen coordinates.
+    QPointF m_pressPos;
     QPointF m_previousPressPos;
     QPointF m_lastScrollPos;
     qreal m_pinchDistance = 0; ///< 0 unless exactly two fingers are down

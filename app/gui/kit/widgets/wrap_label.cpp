@@ -6,8 +6,8 @@ namespace halab::app {
 
 namespace {
 
-/// The width until a layout assigns one. A dialog derives its initial size from it. With the small default width of a
-/// new widget, the text would wrap after every word and the dialog would be far too tall.
+/// The width of a WrapLabel until a layout assigns one. A dialog derives its initial size from this width. With the
+/// small default width of a new widget, the text would wrap after every word and the dialog would be far too tall.
 constexpr int wrapLabelInitialWidth = 440;
 
 } // namespace

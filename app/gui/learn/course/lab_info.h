@@ -49,7 +49,8 @@ struct LabInfo {
     static constexpr int defaultPassPoints = 70;
 };
 
-/// Returns the display name of a level: beginner, operator or expert.
+/// Returns the translated display name of a level from lab.yaml. The levels beginner, intermediate and advanced are
+/// shown as "beginner", "operator" and "expert".
 QString levelName(const QString& level);
 
 /// A chapter of the course.

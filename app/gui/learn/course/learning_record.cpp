@@ -26,7 +26,8 @@ struct StartedLab {
     std::optional<lab::SavedRun> run = {};
 };
 
-/// Returns an empty string if the result would exceed the size limits.
+/// Encodes the progress of the started labs for LearningRecord::data. Returns an empty string if the result would
+/// exceed the size limits.
 QString encodeRecordData(const std::vector<StartedLab>& started)
 {
     json::Writer out;

@@ -122,8 +122,8 @@ void NextExerciseCard::updateLayout()
         width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
-/// Avoids setMinimumHeight(), which would override the larger height that the texts need on a phone. Requests no width,
-/// or the card could never get narrow enough to hide its thumbnail.
+/// Returns the card's minimum size. The height is set here because setMinimumHeight() would override the larger height
+/// that the texts need on a phone. The width is 1 pixel, so that the card can get narrow enough to hide its thumbnail.
 QSize NextExerciseCard::minimumSizeHint() const
 {
     constexpr int heightMin = 136;

@@ -28,7 +28,7 @@ public:
 
 Q_SIGNALS:
     void openRequested();
-    void resumeRequested(); ///< at the step where the student stopped
+    void resumeRequested(); ///< Asks to resume the exercise at the step where the student stopped.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

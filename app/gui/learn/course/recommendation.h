@@ -31,7 +31,8 @@ LabRecommendation recommendLab(const QList<LabInfo>& labs, const QList<LabProgre
     const QString& interruptedLabId, const QStringList& trackLabIds = {});
 
 /// Returns the index of the next unfinished exercise after `labIndex`, preferring the given level and track and
-/// wrapping around. Returns -1 if all are finished. A lab outside the course only follows a lab of the same origin.
+/// wrapping around. Returns -1 if all are finished. A lab outside the course is returned only if the lab at `labIndex`
+/// has the same LabInfo::Origin.
 int nextLabAfter(int labIndex, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& trackLabIds = {});
 

@@ -27,7 +27,8 @@ protected:
 private:
     void applyTheme();
     QRect clearButtonRect() const; ///< a null rectangle while the field is empty
-    QRect hintWidth() const; ///< the hint is only painted while the field is empty
+    /// Returns the rectangle of the shortcut hint, which is painted only while the field is empty.
+    QRect hintWidth() const;
 };
 
 } // namespace halab::app

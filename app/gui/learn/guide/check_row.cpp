@@ -20,7 +20,8 @@ namespace halab::app {
 
 namespace {
 
-/// A check window of at least this length is a time limit for the student, not an expected duration.
+/// If a check allows at least this much time, that time is treated as a limit for the student, not as the expected
+/// duration.
 constexpr auto studentTimeLimitMin = std::chrono::minutes{10};
 
 QString checkWindowText(const lab::CheckView& check)
@@ -85,8 +86,8 @@ bool mentionsDuration(const QString& text)
     return text.contains(time);
 }
 
-/// Returns the text below the check's title in the calm view. A duration that the check's own text mentions is repeated
-/// only to show its breakdown.
+/// Returns the text below the check's title in the calm (one step at a time) view. If the text of a passed check
+/// already mentions a duration, the elapsed time is added only if it has a breakdown into parts.
 QString calmViewDetailText(const lab::CheckView& check)
 {
     const auto text = sanitizeText(check.text);

@@ -210,7 +210,7 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
     m_predictionsSection->setVisible(!questions.empty());
 }
 
-/// Shows a button for each fork, with its description below.
+/// Shows a button for each "what if" variant of the exercise, with its description below.
 void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
 {
     std::vector<std::string> titles;

@@ -55,13 +55,15 @@ private:
     WrapLabel* m_nextTitle = nullptr;
     QPushButton* m_nextButton = nullptr;
     QPushButton* m_homeButton = nullptr;
-    QPushButton* m_exportButton = nullptr; ///< only shown if the cluster was tested with failure rounds
+    /// Shown only if a step of the exercise tested the cluster against a series of failures (StepView::rounds).
+    QPushButton* m_exportButton = nullptr;
     QElapsedTimer m_sinceShown;
     QPoint m_cursorPosWhenShown;
     QWidget* m_predictionsSection = nullptr; ///< the student's predictions next to the outcomes
     QString m_predictionsKey; ///< identifies the displayed predictions, to avoid rebuilding them
     QWidget* m_forksSection = nullptr; ///< the "What if" buttons
-    std::vector<std::string> m_forkTitles; ///< of the displayed buttons, to avoid rebuilding them
+    /// The titles of the displayed "What if" buttons, stored to avoid rebuilding unchanged buttons.
+    std::vector<std::string> m_forkTitles;
 };
 
 } // namespace halab::app

@@ -45,8 +45,8 @@ private:
     QString m_repairButtonsKey; ///< identifies the displayed buttons, to avoid rebuilding them
 };
 
-/// Shown after the last step. Counts down the check windows that are still open, during which one extra event would
-/// fail a check.
+/// A card shown after the last step while some checks are still observing the cluster. It counts down their remaining
+/// time, during which one extra event would fail a check.
 class FinalCountdownCard : public QFrame {
     Q_OBJECT
 

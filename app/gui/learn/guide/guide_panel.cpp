@@ -32,7 +32,7 @@ namespace halab::app {
 
 namespace {
 
-/// Below this panel height in pixels, the production card uses less space.
+/// Below this panel height in pixels, the "In production" card uses its compact layout.
 constexpr int shortPanelHeight = 600;
 
 /// Returns true if the student has started working on the step, or the lab is playing it.
@@ -355,8 +355,8 @@ void GuidePanel::onCurrentStepChanged(int previousStep)
         keepInView(card);
 }
 
-/// Collapses the held steps once the student starts the current one. The calm view does so only after a mistake, whose
-/// feedback a held step would hide.
+/// Collapses the finished steps that were left open for reading, once the student starts the current step. The calm
+/// (one step at a time) view collapses them only after a mistake, because they would hide the feedback on it.
 void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
 {
     const auto& step = guide.steps[std::size_t(guide.currentStep)];
@@ -366,8 +366,8 @@ void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
     m_heldStep = -1;
 }
 
-/// Collapses the steps from m_heldStep up to, but excluding, `end`. There are several if they completed at the same
-/// time.
+/// Collapses the finished steps that were left open for reading, from m_heldStep up to but excluding `end`. Several
+/// steps are open if they completed at the same time.
 void GuidePanel::collapseHeldSteps(int end)
 {
     for (int i = m_heldStep; i >= 0 && i < end; ++i)

@@ -48,7 +48,7 @@ public:
     void setCompact(bool isCompact);
     /// Switches the calm view on or off. It shows a single step: the current one, or a finished one that is being read.
     void setCalm(bool isCalm);
-    /// Returns the step bar of the calm view. The caller places it in a layout.
+    /// Returns the progress bar of the calm (one step at a time) view. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
     StepCard* currentCard() const;
     /// Focuses the first control of the current step. Returns false if there is none.
@@ -73,10 +73,14 @@ Q_SIGNALS:
     void exportRequested();
     void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void sliderMoved(int step, int value);
-    void stepShown(int step); ///< calm view only; zero-based, and the result page counts as an extra step
+    /// Emitted when the calm (one step at a time) view displays `step`. The index is zero-based, and the result page
+    /// counts as an extra step.
+    void stepShown(int step);
     void rebuilt(); ///< the step cards and their controls were recreated
-    void finishedStepShown(int step); ///< zero-based, or -1 when the current step is shown
-    void topologyFocusRequested(); ///< the new step is done in the topology view
+    /// Reports the zero-based index of the finished step being shown, or -1 when the current step is shown.
+    void finishedStepShown(int step);
+    /// Asks to focus the topology view, because the student carries out the new step there.
+    void topologyFocusRequested();
     void answered(const QString& questionId, const QString& value);
     void chartRequested(const QString& node, const QString& expression);
     /// Requests that a location in a node's files or flags be shown.
@@ -120,7 +124,8 @@ private:
     int m_currentStep = -2;
     int m_heldStep = -1; ///< a just-finished step that stays open until the student moves on, or -1
     int m_resumeTargetStep = -1; ///< the step at which the replay of a saved run will stop
-    int m_reviewedStep = -1; ///< calm view: a finished step that the student reopened, or -1
+    /// The finished step that the student reopened in the calm (one step at a time) view, or -1.
+    int m_reviewedStep = -1;
     bool m_isCompact = false, m_isCalm = false;
     bool m_isResuming = false, m_isFinished = false; ///< copied from the last GuideView
     QList<StepCard*> m_cards;
@@ -136,13 +141,14 @@ private:
     ProductionCard* m_productionCard = nullptr;
     QPointer<QWidget> m_scrollTarget; ///< kept in view until the user scrolls
     bool m_isScrollScheduled = false;
-    QWidget* m_header = nullptr; ///< hidden in the calm view
+    QWidget* m_header = nullptr; ///< Hidden in the calm (one step at a time) view.
     QLabel* m_heading = nullptr;
     QLabel* m_headerScore = nullptr; ///< only shown in the compact layout
     QWidget* m_scoreRow = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
-    QPushButton* m_nextStepButton = nullptr; ///< calm view: leads from a finished step towards the current one
+    /// Advances from a finished step towards the current one in the calm (one step at a time) view.
+    QPushButton* m_nextStepButton = nullptr;
     WrapLabel* m_pausedNote = nullptr; ///< "The lab waits until you go on."
     bool m_wasNextPressedByMouse = false;
     QWidget* m_footer = nullptr;

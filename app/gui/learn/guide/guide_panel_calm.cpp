@@ -97,7 +97,8 @@ void GuidePanel::updateCalmView()
     updateNextStepButton();
 }
 
-/// Also suspends the help buttons while a finished step is shown, because they apply to the current step.
+/// Updates the text and visibility of the "Next step" button. Also disables the help buttons while a finished step is
+/// shown, because they apply to the current step.
 void GuidePanel::updateNextStepButton()
 {
     const bool isReviewing = m_reviewedStep >= 0;

@@ -103,7 +103,8 @@ void HelpButtons::updateButtons()
     updateCostVisibility();
 }
 
-/// Returns the width of the hint button when it shows a cost. Reserving it stops the neighbours from moving.
+/// Returns the width that the hint button needs when it shows the hint's cost in points. Reserving this width stops the
+/// neighbouring buttons from moving.
 int HelpButtons::hintWidthWithCost()
 {
     constexpr int padding = 24;
@@ -114,7 +115,7 @@ int HelpButtons::hintWidthWithCost()
     return m_cachedHintWidth;
 }
 
-/// Shows the cost only if there is space. The confirmation prompt repeats it anyway.
+/// Shows how many points "Solve it" costs, but only if there is space. The confirmation prompt states the cost anyway.
 void HelpButtons::updateCostVisibility()
 {
     constexpr int widthMinChars = 66;

@@ -27,7 +27,7 @@ public:
     void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
 
 Q_SIGNALS:
-    /// an empty `file` means the flags
+    /// Asks to show a line of one of the node's files, or the node's flags if `file` is empty.
     void configLocationRequested(const QString& node, const QString& file, int line);
 
 private:

@@ -11,7 +11,7 @@ namespace halab::app {
 class WrapLabel;
 
 /// The "In production" card, which shows the current step as a command for a real cluster. It is collapsible in the
-/// calm view.
+/// calm (one step at a time) view.
 class ProductionCard : public QFrame {
     Q_OBJECT
 
@@ -31,7 +31,7 @@ private:
     void updateCommandLabel();
 
     bool m_isCompact = false, m_isCollapsible = false;
-    QString m_command; ///< without elision or break hints, for the clipboard
+    QString m_command; ///< The full command for copying to the clipboard, without elision or line break hints.
     QToolButton* m_expandButton = nullptr;
     WrapLabel* m_title = nullptr;
     QToolButton* m_copyButton = nullptr;

@@ -45,7 +45,8 @@ protected:
     }
 
 private:
-    /// Adds a pixel, because rounding down would cause the text to be elided.
+    /// Returns the width of `text` plus one pixel, because a width that was rounded down would cause the text to be
+    /// elided.
     int widthOf(const QString& text) const { return fontMetrics().horizontalAdvance(text) + 1; }
     int frameWidth() const { return QToolButton::sizeHint().width() - widthOf(text()); }
 
@@ -168,7 +169,8 @@ void QuestionBox::addMessage()
     m_entries.back().message = message;
 }
 
-/// Reserves space for the feedback that follows each choice immediately, so that the questions below don't move.
+/// Marks the questions as predictions. Feedback appears as soon as a choice is selected, so space is reserved for it to
+/// keep the questions below from moving.
 void QuestionBox::setPrediction()
 {
     m_isPrediction = true;

@@ -78,7 +78,8 @@ void RoundRow::resizeEvent(QResizeEvent* event)
     updateColumnVisibility();
 }
 
-/// In a narrow guide, the count and delay move below the title. In a very narrow one, the points are hidden too.
+/// Adapts the row to its width. In a narrow row, the notification count and the delay move below the title. In a very
+/// narrow row, the points are also hidden.
 void RoundRow::updateColumnVisibility()
 {
     constexpr int columnsWidthMin = 22;

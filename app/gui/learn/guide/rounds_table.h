@@ -17,7 +17,8 @@ namespace halab::app {
 class RowMark;
 class WrapLabel;
 
-/// One row of a RoundsTable: a round, or the column headers.
+/// One row of a RoundsTable. It shows either the column headers or one round, which is a repetition of the step's
+/// experiment with a particular failure.
 class RoundRow : public QWidget {
     Q_OBJECT
 
@@ -39,7 +40,8 @@ private:
     QLabel* m_sentCountLabel = nullptr;
     QLabel* m_delayLabel = nullptr;
     QLabel* m_points = nullptr;
-    WrapLabel* m_compactSummary = nullptr; ///< count and delay in one line, when the row is too narrow for columns
+    /// Shows the notification count and the delay in one line when the row is too narrow for columns.
+    WrapLabel* m_compactSummary = nullptr;
     WrapLabel* m_failureLabel = nullptr;
 };
 

@@ -72,7 +72,8 @@ void SliderBox::showOutcome(const QString& text)
     m_slider->setAccessibleDescription(m_outcome->text());
 }
 
-/// Enter and Space simulate the current value. The wheel scrolls the guide instead of moving the slider.
+/// Makes Enter and Space request a simulation with the slider's current value. Makes the mouse wheel scroll the guide
+/// instead of moving the slider.
 bool SliderBox::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Wheel) {

@@ -146,7 +146,8 @@ void StepBar::show(const lab::GuideView& guide)
     updateProgressLabel();
 }
 
-/// Excludes the points of unread steps, because the lab may be ahead of the student.
+/// Updates the "Step 3 of 5 · 35 points" label. The score excludes steps that the student hasn't viewed yet, because
+/// the lab may be ahead of the student.
 void StepBar::updateProgressLabel()
 {
     if (m_pointsByStep.isEmpty())

@@ -41,8 +41,9 @@ bool isAwaitingEvent(const lab::CheckView& check)
 /// Returns true if the check observes the cluster instead of grading an answer.
 bool isObservationCheck(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// Removes check texts and duration breakdowns that the prediction feedback already shows. The calm view also drops the
-/// elapsed time, which would be left without context.
+/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. If
+/// `isCalm` is true (one step is shown at a time), also removes a check's elapsed time if it would be left without
+/// context.
 lab::StepView withoutDuplicateExplanations(lab::StepView step, bool isCalm)
 {
     for (const auto& prediction : step.predictions) {

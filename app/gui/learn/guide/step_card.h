@@ -62,7 +62,8 @@ Q_SIGNALS:
     void showEventRequested(quint64 event);
     void expandedChanged(bool expanded);
     void scrollIntoViewRequested(QWidget* widget); ///< `widget` has just appeared
-    /// calm view only: the focused control is about to be hidden, so the owner must move the focus
+    /// Asks the owner to move the focus, because the focused control is about to be hidden. Emitted only in the calm
+    /// (one step at a time) view.
     void focusMoveRequested();
 
 private:
@@ -80,12 +81,13 @@ private:
     int m_number;
     bool m_isExpanded = false, m_isCalm = false;
     StepTitle* m_title = nullptr;
-    QWidget* m_heading = nullptr; ///< replaces m_title in the calm view
+    QWidget* m_heading = nullptr; ///< Replaces m_title in the calm (one step at a time) view.
     QLabel* m_headingNumber = nullptr;
     WrapLabel* m_headingTitle = nullptr;
     QWidget* m_predictionSection = nullptr; ///< contains m_predictionFeedback
     PredictionFeedback* m_predictionFeedback = nullptr;
-    QWidget* m_expectedHeading = nullptr; ///< "What you should see"; calm view only
+    /// The "What you should see" heading, shown only in the calm (one step at a time) view.
+    QWidget* m_expectedHeading = nullptr;
     QWidget* m_inputSection = nullptr; ///< action button and questions; current step only
     QWidget* m_checksSection = nullptr; ///< checks, rounds and help; current step only
     TermLabel* m_text = nullptr;
@@ -96,8 +98,11 @@ private:
     QWidget* m_checksHeader = nullptr; ///< "What happens next … within"
     QMap<QString, CheckRow*> m_checkRows;
     QMap<QString, LintList*> m_lintLists; ///< by check id
-    RoundsTable* m_rounds = nullptr; ///< replaces the checks that belong to rounds; nullptr without rounds
-    WrapLabel* m_movesLabel = nullptr; ///< the moves made in a challenge
+    /// The results of a step that repeats an experiment with different failures, shown instead of the rows of those
+    /// checks. nullptr for other steps.
+    RoundsTable* m_rounds = nullptr;
+    /// Shows how many actions the student has taken in a challenge, and names the latest ones.
+    WrapLabel* m_movesLabel = nullptr;
     WrapLabel* m_retryMessage = nullptr;
     StepHelp* m_help = nullptr;
     StepSummaryView* m_summary = nullptr; ///< shown once the step is done

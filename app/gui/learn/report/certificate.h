@@ -13,7 +13,7 @@ struct Certificate {
     struct Exercise {
         QString title;
         int points = 0;
-        bool isPassed = false; ///< outcomes are only listed if passed
+        bool isPassed = false; ///< The certificate lists the exercise's learning outcomes only if this is true.
         QStringList outcomes = {};
     };
 
@@ -23,7 +23,9 @@ struct Certificate {
     QDate from, to; ///< first and last day of the course; equal for a one-day course
     QList<Exercise> exercises;
     bool hasSignatureLine = false; ///< for the teacher to sign
-    int seat = 0; ///< the student's seat in the class, or 0; identifies the student even if the name can't be rendered
+    /// The student's seat number in the class, or 0 if there is none. It identifies the student even if the name can't
+    /// be rendered.
+    int seat = 0;
 
     int passedCount() const;
 };

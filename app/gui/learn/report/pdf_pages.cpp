@@ -84,7 +84,8 @@ private:
     qreal scale() const { return m_writer.logicalDpiX() / 96.0; }
     qreal pageHeight() const { return m_pageRect.height() - m_footerHeight; }
 
-    /// Also makes the alignment absolute, so that right-to-left text stays aligned with its column.
+    /// Enables text shaping for the paragraphs that need it. Also makes their alignment absolute, so that right-to-left
+    /// text stays aligned with its column.
     void enableShapingWhereNeeded()
     {
         for (auto block = m_document.begin(); block.isValid(); block = block.next()) {

@@ -18,8 +18,8 @@ struct ReportPicture {
     QSize size; ///< display size; the images have a higher resolution
 };
 
-/// Renders one picture per key moment, in step order. Changes the application's theme and leaves it light, so a caller
-/// with an open window must restore it.
+/// Renders a picture of the cluster for each decisive event in `report`, in step order. Leaves the application in the
+/// light theme, so a caller with an open window must restore the previous theme.
 std::vector<ReportPicture> renderReportPictures(
     const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark);
 

@@ -55,7 +55,8 @@ private:
         return QStringLiteral("<%1%2>%3</%1>\n").arg(element, classAttribute, html);
     }
     static QString cell(const QString& text, const char* cssClass = "") { return textElement("td", text, cssClass); }
-    /// Uses the width attribute, because QTextDocument has no other way to size a column.
+    /// Returns a table cell that takes `percent` of the table's width. It uses the HTML width attribute, because
+    /// QTextDocument has no other way to size a column.
     static QString fixedWidthCell(const QString& text, const char* cssClass, int percent)
     {
         return QStringLiteral("<td class=\"%1\" width=\"%2%\">%3</td>\n")

@@ -266,8 +266,8 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
         scheduleLint();
 }
 
-/// Lints the running cluster again after a short delay. A cluster from the user's files is only linted again after a
-/// redesign, for its placement findings.
+/// Lints the running cluster again after a short delay. A cluster opened from the user's files is linted again only if
+/// its machines or zones have changed, to update the findings about node placement.
 void ClusterPanel::scheduleLint()
 {
     if (!m_isFromFiles || m_isRedesigned)

@@ -80,9 +80,10 @@ private:
     ClusterStart m_original, m_current; ///< the cluster as it was started, and with later changes
     lab::SnapshotPtr m_snapshot;
     bool m_isFromFiles = false; ///< findings refer to the user's files; otherwise the running nodes are linted
-    bool m_isRedesigned = false; ///< the design has changed since the cluster started
-    std::optional<std::vector<deploy::lint::CheckFinding>>
-        m_placementFindings; ///< about machines and zones; replace those from the files
+    bool m_isRedesigned = false; ///< True if the machines or zones have been edited since the cluster started.
+    /// The running cluster's findings about machines and zones. If set, they replace the placement findings from the
+    /// user's files.
+    std::optional<std::vector<deploy::lint::CheckFinding>> m_placementFindings;
     QTimer m_lintTimer;
     QList<QToolButton*> m_tiles;
     QWidget* m_tileBox = nullptr;

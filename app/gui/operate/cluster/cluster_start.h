@@ -23,7 +23,7 @@ struct ClusterStart {
     deploy::ClusterFiles lab;
     QString title; ///< "compose.yaml", "Built here"
     QString summary; ///< "2 Prometheus, 2 Alertmanagers"
-    /// fired as soon as the Alertmanagers are ready; may be empty
+    /// The labels of an alert to fire as soon as the Alertmanagers are ready. Empty if there is no such alert.
     std::map<std::string, std::string> initialAlertLabels = {};
     bool isCopy = false; ///< copied from files or running servers into a folder that HA Lab wrote
 };

@@ -55,7 +55,8 @@ void addMachineMenu(
     connectRedesignAction(removal, {.verb = SiteEdit::remove, .name = machine.name}, redesign);
 }
 
-/// Counts the scrape targets. A stand-in counts as all the targets that it represents.
+/// Counts the scrape targets. A node that simulates several targets counts once for each address at which it is
+/// scraped.
 int countTargets(const lab::Snapshot& snapshot)
 {
     std::map<std::string_view, int> counts;

@@ -269,7 +269,8 @@ void FirePanel::fire()
     });
 }
 
-/// Computes the alert's group keys lazily, because they depend on a configuration that may not have been fetched yet.
+/// Returns a text such as "2 notifications" for the alert. The alert's group keys are computed lazily, because they
+/// depend on a configuration that may not have been fetched yet.
 QString FirePanel::notificationCountText(const lab::FiredAlert& alert)
 {
     auto& groups = m_groupKeysByAlert[alert.id];

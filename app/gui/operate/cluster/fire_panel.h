@@ -78,7 +78,7 @@ private:
     QString m_nodesKey, m_firedKey;
     bool m_isFirePending = false; ///< set by fireWhenReady()
     SentCounts m_sentCounts;
-    /// by the id of the fired alert; empty until known
+    /// The aggregation group keys of each fired alert, by alert ID. A list is empty until its keys are known.
     std::map<std::uint64_t, std::vector<std::string>> m_groupKeysByAlert;
     QTimer m_forecastTimer;
 

@@ -7,8 +7,8 @@
 namespace halab::app {
 
 /// Returns the sorted names of configuration, rule and template files that are referenced but weren't provided. Only
-/// considers files that were opened individually, without their folder. A mounted folder is only assumed to contain the
-/// server's main configuration.
+/// checks servers defined in files that were opened individually, without their folder. For a mounted folder, the only
+/// file assumed to be inside is the server's main configuration.
 QStringList missingFiles(const deploy::DeploymentInput& input);
 
 } // namespace halab::app

@@ -57,7 +57,8 @@ private:
     QString m_folder, m_title;
     bool m_isLab = false;
     std::map<std::string, std::string> m_texts;
-    /// files that weren't read, and files opened without their folder; see deploy::Files
+    /// m_unread lists the files that exist but weren't read. m_alone lists the files that were opened individually,
+    /// without their folder. See deploy::InputFiles.
     std::set<std::string> m_unread, m_alone;
     deploy::DeploymentInput m_input;
     std::vector<deploy::lint::CheckFinding> m_findings;

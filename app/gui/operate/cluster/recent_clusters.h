@@ -17,7 +17,7 @@ struct RecentCluster {
     deploy::ClusterCounts counts = {}; ///< only used if `paths` is empty
     QString title, summary;
     int errors = 0, warnings = 0, hints = 0;
-    bool isLinted = false; ///< the three finding counts are valid
+    bool isLinted = false; ///< True if `errors`, `warnings` and `hints` hold the results of a lint run.
     QDateTime lastUsedAt;
 
     /// Returns true if any of `paths` no longer exists.

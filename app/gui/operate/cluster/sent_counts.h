@@ -16,8 +16,8 @@ public:
     void addEvents(const std::vector<Event>& events);
     void clear() { m_sent.clear(); }
 
-    /// Counts the firing notifications for `groups` between `since` and `until`. If there are several groups or
-    /// integrations, returns the highest count of any one pair.
+    /// Counts the firing notifications for `groups` between `since` and `until`. Each combination of group and
+    /// integration is counted separately, and the highest count is returned.
     int count(const std::vector<std::string>& groups, Time since, Time until) const;
 
 private:

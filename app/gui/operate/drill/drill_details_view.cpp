@@ -106,7 +106,7 @@ void DrillDetailsView::showLimits(const lab::drill::DrillReport& report)
     showBlocks(std::move(blocks));
 }
 
-/// Also sets the complete text as this widget's accessible description.
+/// Shows `blocks` as the pane's paragraphs, and sets their combined text as this widget's accessible description.
 void DrillDetailsView::showBlocks(QList<Block> blocks)
 {
     blocks.removeIf([](const Block& block) { return block.text.isEmpty(); });

@@ -16,9 +16,11 @@ class DrillDetailsView : public QScrollArea {
 public:
     explicit DrillDetailsView(QWidget* parent);
 
-    /// Shows the finding at `index`. `isDrillFinished` means that a missing cause will no longer be found.
+    /// Shows the finding at `index`. If `isDrillFinished` is true, the search for causes is over, so a finding without
+    /// a cause will not get one.
     void showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
-    /// Shows a row's verdict for each promise, or only explains the promises if `row` is nullptr.
+    /// Shows the row's verdict for each promise (a guarantee that the drill tests). If `row` is nullptr, only explains
+    /// the promises.
     void showRow(const lab::drill::DrillRow* row);
     void showLimits(const lab::drill::DrillReport& report);
 

@@ -90,8 +90,10 @@ private:
     std::vector<AppliedRepair> m_repairs; ///< undo stack, newest last
     ClusterUpdater m_updateCluster;
     DrillUpdate m_lastUpdate;
-    std::string m_shownFindingId; ///< an id, because indexes change while the drill runs
-    bool m_hasUserSelection = false; ///< until then, the first finding is shown
+    /// Identifies the finding being shown. An ID is used because the indexes of findings change while the drill runs.
+    std::string m_shownFindingId;
+    /// True once the user has made a selection. Until then, the first finding is shown.
+    bool m_hasUserSelection = false;
     bool m_isStopped = false;
     std::optional<lab::drill::DrillFinding> m_findingBeingRecorded;
 

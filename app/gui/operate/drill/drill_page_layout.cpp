@@ -22,8 +22,8 @@ namespace halab::app {
 
 namespace {
 
-/// In multiples of the font size. A narrower window shows one tab at a time, and a shorter one hides the summary and
-/// the legend.
+/// Size thresholds of the drill page, in multiples of the font size. Below the width, the page shows one tab at a time.
+/// Below the height, it hides the summary and the legend.
 constexpr int drillWideWidthMin = 76, drillTallHeightMin = 44;
 
 template <class Widget> Widget* withObjectName(Widget* widget, const char* name)
@@ -230,7 +230,8 @@ void DrillPage::connectSignals()
     connect(&Theme::instance(), &Theme::changed, this, &DrillPage::updateLayout);
 }
 
-/// Recomputes the tab order first, because the tab strip moves with the window's width.
+/// Moves the keyboard focus after recomputing the tab order, because the position of the tab strip depends on the
+/// window's width.
 bool DrillPage::focusNextPrevChild(bool next)
 {
     const auto order = focusOrder(this);

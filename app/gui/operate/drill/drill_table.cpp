@@ -134,8 +134,8 @@ private:
 
 namespace {
 
-/// Paints a broken promise filled and an unavoidable violation outlined, with a text or symbol, so that colour is never
-/// the only cue.
+/// Paints one verdict of the drill table. A broken guarantee gets a filled box, and an unavoidable violation gets an
+/// outlined box. Both contain a text or symbol, so that colour is never the only cue.
 void paintCell(QPainter& painter, const QRectF& box, const DrillCell& cell, const QString& text)
 {
     const auto& theme = Theme::instance();

@@ -20,7 +20,8 @@
 
 namespace halab::app {
 
-/// A margin next to the viewport that a callback paints. Used for the line numbers and the reasons.
+/// A margin next to the viewport, painted by a callback. Used for the line numbers and for the explanations of added or
+/// changed lines.
 class TextMargin : public QWidget {
 public:
     TextMargin(AnnotatedFileView* text, std::function<void(QPainter&, int)> paint)
@@ -42,10 +43,10 @@ private:
 
 namespace {
 
-/// Marks a text block as an inline reason rather than a line of the file.
+/// Marks a text block as an inline explanation of a change, rather than a line of the file.
 constexpr int isReasonProperty = QTextFormat::UserProperty;
 
-/// Highlights YAML, skipping the inline reasons.
+/// Highlights YAML, skipping the explanations that are inserted between the file's lines.
 class FileHighlighter : public YamlHighlighter {
 public:
     using YamlHighlighter::YamlHighlighter;
@@ -62,7 +63,8 @@ protected:
 
 constexpr int annotationBarWidth = 3, lineNumberPadding = 6, reasonRightMargin = 12, connectorWidth = 10;
 constexpr int hangingIndentSpaces = 2;
-/// In multiples of the font size: the view width from which reasons get their own column, and that column's width.
+/// The minimum view width at which the explanations of changes get their own column, and the width of that column. Both
+/// are in multiples of the font size.
 constexpr int reasonColumnThreshold = 62, reasonColumnWidth = 25;
 constexpr qreal reasonFontScale = 0.95;
 
@@ -154,7 +156,8 @@ bool AnnotatedFileView::hasReasonColumn() const
     return m_showsAnnotations && !m_annotations.isEmpty() && width() >= reasonColumnThreshold * Theme::letter();
 }
 
-/// Creates one text block per line. Without a reason column, each reason becomes an extra block.
+/// Rebuilds the document with one text block per line of the file. If the explanations of changes have no column of
+/// their own, each is inserted as an extra block.
 void AnnotatedFileView::rebuildDocument()
 {
     m_hadReasonColumn = hasReasonColumn();
@@ -250,7 +253,7 @@ int AnnotatedFileView::annotationAt(int line) const
     return -1;
 }
 
-/// Returns a full-width rectangle in viewport coordinates.
+/// Returns the full-width rectangle that covers the file lines `first` to `last`, in viewport coordinates.
 QRect AnnotatedFileView::rectOfLines(int first, int last) const
 {
     const auto lineRect = [&](int line) {
@@ -303,7 +306,8 @@ void AnnotatedFileView::paintLineNumbers(QPainter& painter, int width) const
     }
 }
 
-/// A reason that is taller than its lines pushes the next reason down.
+/// Paints the explanation of each change next to the lines that it refers to. An explanation that is taller than those
+/// lines pushes the next one down.
 void AnnotatedFileView::paintReasons(QPainter& painter, int width) const
 {
     const auto& theme = Theme::instance();
@@ -373,7 +377,7 @@ void AnnotatedFileView::mouseMoveEvent(QMouseEvent* event)
         highlightAnnotation(annotationAt(m_lineOfBlock.value(cursorForPosition(event->pos()).blockNumber(), -1)));
 }
 
-/// Omits the inline reasons from copied text.
+/// Returns the selected text for copying, without the explanations that are inserted between the file's lines.
 QMimeData* AnnotatedFileView::createMimeDataFromSelection() const
 {
     const auto selection = textCursor();

@@ -37,7 +37,7 @@ public:
     void focusFirst();
     /// Asks for a folder and saves the export into it.
     void chooseFolder();
-    /// Writes the files to `folder`, after waiting for the trial if it hasn't finished.
+    /// Writes the exported files to `folder`. If the simulated test of the export hasn't finished, waits for it first.
     void save(const QString& folder);
     bool isTrialFinished() const { return !m_export.outcomes.empty(); }
 
@@ -68,7 +68,7 @@ private:
 
     deploy::Deployment m_deployment;
     deploy::ExportResult m_export;
-    QString m_pendingSaveFolder; ///< saved to when the trial finishes
+    QString m_pendingSaveFolder; ///< The folder to save to once the simulated test of the export finishes.
 
     QToolButton* m_backButton = nullptr;
     ElidedLabel* m_subtitle = nullptr;

@@ -28,8 +28,9 @@ namespace halab::app {
 
 namespace {
 
-/// Sizes in multiples of the font size. Below the width threshold the settings get their own tab, and below either
-/// threshold the verification commands do.
+/// Sizes of the export page, in multiples of the font size. If the page is narrower than exportWideWidthMin, the
+/// settings get their own tab. If it is narrower than that or shorter than exportTallHeightMin, the verification
+/// commands get their own tab.
 constexpr int exportWideWidthMin = 76, exportTallHeightMin = 50, settingsPaneWidth = 27, verificationListHeight = 15,
               trialBarWidth = 8;
 

@@ -20,8 +20,8 @@ public:
     explicit ExportTrial(QWidget* parent);
     ~ExportTrial() override;
 
-    /// Cancels the previous trial and schedules a new one after a short delay, in case the settings change again. If
-    /// `waitsForStart` is true, the trial only runs when start() is called.
+    /// Cancels the previous simulated test and schedules a test of `exported` after a short delay, in case the settings
+    /// change again. If `waitsForStart` is true, the test runs only when start() is called.
     void prepare(deploy::ExportResult exported, bool waitsForStart);
     /// Starts the trial now, unless it is already running.
     void start();

@@ -12,8 +12,8 @@ namespace halab::app {
 
 /// Returns a teacher-signed certificate for each student who has worked on an exercise.
 QList<Certificate> certificatesOf(const classroom::Roster& roster, const LessonCache& lessons);
-/// Returns certificate data for every seat, including students who get no certificate but are named in the report. Used
-/// to check that the font covers all texts.
+/// Returns certificate data for every student, including those who get no certificate but are named in the report. Used
+/// to check that the font has all the characters needed.
 QList<Certificate> certificatesForAllSeats(const classroom::Roster& roster, const LessonCache& lessons);
 ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& lessons);
 

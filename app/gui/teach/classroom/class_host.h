@@ -89,7 +89,8 @@ private:
     QTimer m_pollTimer;
     QElapsedTimer m_sinceBackup;
     bool m_lastBackupSucceeded = true;
-    /// The roster's change counters at the last changed() signal, export of the results and backup.
+    /// The values of the roster's change counters when changed() was last emitted (the first two), when the results
+    /// were last exported, and when the last backup was written.
     std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_backedUpChanges = 0;
     int m_idlePolls = 0; ///< Consecutive polls without a change.
     bool m_hasLabChanged = false;

@@ -164,7 +164,7 @@ void ClassPage::showSeats(const QList<SeatView>& seats)
     m_emptyLabel->setText(m_seatCount == 0 ? tr("Nobody has joined yet") : tr("No students match this filter"));
 }
 
-/// Also moves the keyboard focus to the new view.
+/// Switches between the students' cards and the table. If the old view had the keyboard focus, the new one gets it.
 void ClassPage::toggleTable()
 {
     const bool hadFocus = m_stack->isAncestorOf(focusWidget());

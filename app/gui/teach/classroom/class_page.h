@@ -45,9 +45,11 @@ public:
     SeatTable* table() const { return m_table; }
     SeatPanel* panel() const { return m_panel; }
     SeatWatch* watch() const { return m_watch; }
-    /// Switches between cards and a table. Also switches the view of a watched student's lab.
+    /// Shows the students as cards or as a table. Also switches a watched student's lab between the topology view and
+    /// its table.
     void toggleTable();
-    /// Shows the lab of `seat` instead of the list of seats. 0 returns to the list.
+    /// Shows the lab of the student with the number `seat` instead of the list of students. Pass 0 to return to the
+    /// list.
     void watchSeat(int seat);
     QString status() const; ///< Returns a summary such as "23 of 24 students connected · 5 done · 3 stuck".
     void focusFirst();

@@ -14,8 +14,8 @@ class StudentSession;
 class ElidedLabel;
 class WrapLabel;
 
-/// The student's status bar at the top of the window, with the seat and the teacher's messages. After a restart or
-/// crash it offers to rejoin the class. It never takes the focus.
+/// The student's status bar at the top of the window, with their seat number and name and the teacher's messages. After
+/// a restart or crash it offers to rejoin the class. It never takes the focus.
 class ClassStrip : public QFrame {
     Q_OBJECT
 

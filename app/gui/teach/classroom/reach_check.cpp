@@ -78,7 +78,8 @@ void ReachCheck::onRequestReceived(const IpAddress& from, bool isOtherDevice)
             .arg(sanitizeLine(from.toString())));
 }
 
-/// The test keeps running, so that the teacher can fix the problem and try again.
+/// Shows troubleshooting advice when no other device has connected. The reachability test keeps running, so that the
+/// teacher can fix the problem and try again.
 void ReachCheck::showAdvice()
 {
     showStatus("",

@@ -25,7 +25,9 @@ struct SavedSeat {
     QString ticket = {}; ///< Token that identifies this seat to the server.
     QString name = {}; ///< The name that the student entered.
     QString course = {}; ///< Course title chosen by the teacher.
-    QMap<QString, Work> labs = {}; ///< The labs opened in this class, keyed by the class's name for them.
+    /// The student's work on each lab opened in this class, keyed by the name that identifies the lab to the class
+    /// server.
+    QMap<QString, Work> labs = {};
     QDateTime joinedAt = {}; ///< When the student first joined.
     /// Identifies the seat in this machine's settings. Empty for the single seat that older versions stored.
     QString key = {};

@@ -52,7 +52,8 @@ QString SeatModel::text(const SeatView& seat, int column)
     }
 }
 
-/// The State column puts students who need help first, longest wait first.
+/// Returns the value by which a student's row is sorted in `column`. The State column puts students who need help
+/// first, starting with the one who has waited longest.
 QVariant SeatModel::sortKey(const SeatView& seat, int column)
 {
     using enum SeatView::State;

@@ -13,7 +13,7 @@ class QSortFilterProxyModel;
 
 namespace halab::app {
 
-/// Table model with one row per seat.
+/// Table model with one row per student in the class.
 class SeatModel : public QAbstractTableModel {
     Q_OBJECT
 

@@ -78,7 +78,8 @@ void StudentSession::rejoin(bool keepsOpenLab)
     m_keepsOpenLab = keepsOpenLab;
 }
 
-/// Deferring lets the connection finish handling the current message first.
+/// Runs `action` from the event loop, so that the connection can first finish handling the current message. Skips it if
+/// the student has left or joined again by then.
 void StudentSession::postIfStillJoined(std::function<void()> action)
 {
     const auto runIfStillJoined = [this, generation = m_joinGeneration, action = std::move(action)] {

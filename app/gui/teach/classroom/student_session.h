@@ -27,8 +27,8 @@ class StudentSession : public QObject {
 
 public:
     StudentSession(LabController& controller, LabList& labs, QObject* parent = nullptr);
-    /// Joins the class at `server`. A name used before gets its old seat, and a new name a new one. If the student is
-    /// already in this class, only changes the name.
+    /// Joins the class at `server`. A student who has joined under this name before gets their old seat (their entry in
+    /// the class roster); a new name gets a new seat. If the student is already in this class, only changes the name.
     void join(const Endpoint& server, const QString& name);
     /// Rejoins with the saved address and name. With `keepsOpenLab`, stays in the exercise that is open, as after a
     /// reload.
@@ -41,12 +41,13 @@ public:
     /// Returns true if the teacher has paused this student's lab.
     bool isFrozen() const { return m_isFrozen; }
     bool isWatched() const { return m_isWatched; } ///< Returns true if the teacher is viewing this student's lab.
-    /// Returns true if another window has the seat that this one had or requested.
+    /// Returns true if another window holds the seat (the student's entry in the class roster) that this window had or
+    /// requested.
     bool isDisplaced() const { return m_isDisplaced; }
     bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
     /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
     SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
-    /// Returns the class's name for the exercise that is open or about to be opened.
+    /// Returns the name by which the class server knows the exercise that is open or about to be opened.
     const std::string& exercise() const;
     QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
     /// Returns the status to show to the student, such as being watched, paused or disconnected. May be empty.
@@ -56,7 +57,8 @@ Q_SIGNALS:
     void changed();
     /// Emitted when the teacher sends a hint or an explanation.
     void teacherMessageReceived(const QString& text);
-    /// Asks the window to open a listed lab at `step` or, if `run` has finished steps, after those.
+    /// Asks the window to open a lab from the lab list. If `run` has finished steps, the lab resumes after them;
+    /// otherwise it starts at `step`.
     void openTaskRequested(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
     /// The files of the open lab are about to be replaced by another version.
     void aboutToReplaceLab();

@@ -115,7 +115,8 @@ const std::string& StudentSession::exercise() const
     return m_blocker == classroom::TaskBlocker::None && !m_openLabName.empty() ? m_openLabName : m_task.lab;
 }
 
-/// This can happen because the start page resumes the run of whoever used this machine last.
+/// Returns true if the open run has points that another student earned on this machine. That can happen because the
+/// start page resumes the run of whoever used the machine last.
 bool StudentSession::isOtherStudentsRun(const lab::GuideView& guide) const
 {
     const auto ownWork = m_savedSeat.labs.value(sanitizeLine(m_openLabName));
@@ -142,7 +143,8 @@ void StudentSession::onLabChanged(const lab::GuideView& guide)
     Q_EMIT changed();
 }
 
-/// While finished steps are being replayed, the previous progress is reported.
+/// Reports the student's progress to the class. While finished steps are being replayed to resume a run, keeps
+/// reporting the previous progress.
 void StudentSession::reportProgress(const lab::GuideView& guide)
 {
     if (links::isFromLink(m_controller.options())) { // a linked lab is never the class's exercise, whatever its name

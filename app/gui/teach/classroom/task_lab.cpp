@@ -7,8 +7,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the own-lab ID of a teacher's lab that was not sent, or an empty string for any other task. Such a lab is
-/// handed out as a folder and matched by name.
+/// Returns the ID that the task's lab has among the student's own labs, if it is a teacher's lab that the class server
+/// does not send. Such a lab is handed out as a folder and matched by name. Returns an empty string for any other task.
 QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
     const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();

@@ -15,7 +15,7 @@ class LabList;
 /// Returns the name under which a teacher's lab is assigned to the class.
 QString taskNameOf(const LabInfo& lab);
 
-/// Returns the student's installed lab for `task`, or std::nullopt if it has to come from the class.
+/// Returns the student's installed lab for `task`, or std::nullopt if the lab must be downloaded from the class server.
 std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::ClassTask& task);
 
 /// Returns the name under which the student's lab in `folder` is reported to the class. `id` is the ID in the lab's own

@@ -56,8 +56,8 @@ struct LessonMoment {
     std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
 
-/// The moments of a presentation so far, with a cursor at the one being shown. Adding a moment does not move the
-/// cursor, except for the first one and after expectMore().
+/// The moments (pause points) of a presentation so far, with a cursor at the one being shown. The cursor moves to a
+/// newly added moment only if it is the first one or expectMore() was called.
 class LessonMomentList {
 public:
     void clear();
@@ -74,8 +74,8 @@ public:
     const LessonMoment* shown() const { return m_shownIndex < 0 ? nullptr : &m_moments[m_shownIndex]; }
     int shownIndex() const { return m_shownIndex; }
     const QList<LessonMoment>& all() const { return m_moments; }
-    /// Stores the lab state in all moments added during the current pause. Messages can still move a little after time
-    /// has stopped.
+    /// Stores the lab state in every LessonMoment added during the current pause. The update is needed because animated
+    /// messages can still move a little after lab time has stopped.
     void updateLabState(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
 
     /// Returns the one-based position of the shown moment within its step.

@@ -71,7 +71,8 @@ LessonNotes LessonNotes::load(const QString& labFolder, const QString& labId)
     return notes;
 }
 
-/// Collapses whitespace in the key, because a heading is one line and an exercise's sentence may span several.
+/// Returns the speaker note with the key `moment`, preferring the user's note to the lab's. Collapses whitespace in the
+/// key, because it is stored as a one-line heading, while an exercise's sentence may span several lines.
 QString LessonNotes::noteFor(const QString& moment) const
 {
     const auto title = moment.simplified();

@@ -7,9 +7,9 @@
 
 namespace halab::app {
 
-/// A teacher's speaker notes for an exercise, stored as Markdown with one heading per presentation moment. The heading
-/// is the moment's text in the exercise. A lab can ship notes in `notes.md` next to lab.yaml. The user's edits are
-/// saved in their data folder and take precedence.
+/// A teacher's speaker notes for an exercise, stored as Markdown with one section for each point at which the
+/// presentation pauses. A section's heading is the exercise's text for that point. A lab can ship notes in `notes.md`
+/// next to lab.yaml. The user's edits are saved in their data folder and take precedence.
 class LessonNotes {
 public:
     static LessonNotes load(const QString& labFolder, const QString& labId);

@@ -35,7 +35,8 @@ class NotesView : public QWidget {
 public:
     explicit NotesView(Presenter& presenter, QWidget* parent = nullptr);
 
-    /// Updates the selector to what the projector shows. std::nullopt stands for the moment's own content.
+    /// Updates the selector to match what the projector shows. std::nullopt means that the projector shows the default
+    /// content of the current LessonMoment.
     void setProjectorContent(const std::optional<ProjectorContent>& content);
     /// Sets whether this window covers the projector view because there is only one screen.
     void setCovering(bool isCovering);

@@ -66,7 +66,7 @@ void PresentationWindows::raise()
         m_projector->setFocus(); // otherwise the first key press is lost
 }
 
-/// With two screens the notes are always visible, so they are only raised.
+/// Shows or hides the notes window. With two screens it is always visible, so it is only raised.
 void PresentationWindows::toggleNotes()
 {
     if (m_hasTwoScreens)
@@ -94,7 +94,8 @@ void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
     m_notes->setProjectorContent(pair);
 }
 
-/// Closes the view that the teacher selected when a new question comes up, so that the question is visible.
+/// When a new question comes up, closes any alternative view that the teacher has put on the projector, so that the
+/// question is visible.
 void PresentationWindows::revealNewQuestion()
 {
     const auto* shown = m_presenter->moments().shown();
@@ -103,7 +104,8 @@ void PresentationWindows::revealNewQuestion()
         setPair(std::nullopt);
 }
 
-/// Cycles from the current moment's own content through all alternative views and back.
+/// Shows the next alternative view on the projector: an overview or a comparison of two nodes. After the last one,
+/// returns to the default content of the current LessonMoment.
 void PresentationWindows::showNextPair()
 {
     const auto live = m_presenter->liveSnapshot();
@@ -126,8 +128,8 @@ void PresentationWindows::applyTemporaryTheme(Theme::Mode mode)
     Theme::instance().apply(mode);
 }
 
-/// Records a theme chosen by the user. Ignores changes of the text size, which emit the same signal, and the projector
-/// theme, which must not persist after the lesson.
+/// Records a theme chosen by the user. Ignores changes of the text size, which emit the same signal. Also ignores the
+/// projector theme, which must not persist after the lesson.
 void PresentationWindows::onThemeChanged()
 {
     const auto mode = Theme::instance().mode();

@@ -63,7 +63,8 @@ lab::SnapshotPtr Presenter::snapshot() const
     return shown && !m_moments.isAtEnd() && shown->snapshot ? shown->snapshot : m_liveSnapshot;
 }
 
-/// Hides the constant scrape traffic in labs that send alerts, because the alerts are what matters there.
+/// Returns the in-flight messages to draw. Omits the constant scrape traffic in labs that send alerts, because the
+/// alerts are what matters there.
 std::vector<MovingGlyph> Presenter::messages() const
 {
     const auto* shown = m_moments.shown();
@@ -97,7 +98,8 @@ void Presenter::next()
     runToNextMoment();
 }
 
-/// The class's answers are shown before the correct one.
+/// Shows how the class answered the displayed question, before the correct answer is revealed. Returns false if there
+/// are no answers to show.
 bool Presenter::revealVotes()
 {
     const auto* shown = m_moments.shown();
@@ -156,8 +158,8 @@ void Presenter::runToNextMoment()
     Q_EMIT momentChanged();
 }
 
-/// Handles "next" while time is running. The lab finishes a step that was started manually; otherwise time speeds up
-/// until the next moment.
+/// Handles the "next" key while lab time is running. If the step was started manually, makes the lab play the rest of
+/// its solution. Otherwise speeds up a real-time lab until the presentation's next pause.
 void Presenter::fastForward()
 {
     const bool shouldSolve = !m_liveSnapshot->guide.isCluster && !m_isRestarting && !isSolvedByLab();

@@ -36,7 +36,8 @@ public:
     using VoteProvider = std::function<QMap<QString, int>(const QString& lab, const QString& question)>;
     void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
 
-    /// Advances to the next moment, releasing frozen messages. If the screen is black, only turns it back on.
+    /// Advances the presentation to its next pause point, letting messages that were frozen in flight move on. If the
+    /// screen is black, only turns it back on.
     void next();
     void back();
     void goTo(int moment);
@@ -56,8 +57,8 @@ public:
     /// Returns the in-flight messages to draw with snapshot().
     std::vector<MovingGlyph> messages() const;
     lab::SnapshotPtr liveSnapshot() const { return m_liveSnapshot; }
-    /// While a real-time lab runs to the next moment, returns a text that says what it is doing and what Space will do.
-    /// Otherwise returns an empty string.
+    /// Returns a text that says what the lab is doing and what the Space key will do, while a real-time lab runs to the
+    /// presentation's next pause point. Otherwise returns an empty string.
     QString waitingText() const;
     /// Returns the texts of the moments that are certain to follow the shown one, in order.
     QStringList upcomingTexts() const;
@@ -111,7 +112,8 @@ private:
     void emitAllChanged();
 
     LabController& m_controller;
-    bool m_waitedForReader; ///< The controller's setting before the presentation, restored by finish().
+    /// The value of LabController::waitsForReader() before the presentation, restored by finish().
+    bool m_waitedForReader;
     VoteProvider m_voteProvider;
     Lesson m_lesson;
     LessonMomentList m_moments;
@@ -122,14 +124,15 @@ private:
     QSet<int> m_solvedSteps; ///< Steps whose solution the lab is playing or has played.
     int m_step = -1;
     NextAction m_nextAction = NextAction::Continue;
-    lab::PauseView m_pendingPause; ///< The reason for the current pause, held until its moment has been created.
+    /// The reason for the current pause, held until a LessonMoment has been created for it.
+    lab::PauseView m_pendingPause;
     quint64 m_lastPauseNumber = 0; ///< Number of the last pause that was handled.
     double m_normalSpeed = 0; ///< The speed to restore after fast-forwarding; 0 if not fast-forwarding.
     /// The exercise has reached its end.
     bool m_hasEnded = false;
     /// finish() has been called.
     bool m_isFinished = false;
-    bool m_isAdvancing = false; ///< The lab is running to the next moment.
+    bool m_isAdvancing = false; ///< The lab is running to the presentation's next pause point.
     bool m_isRestarting = false; ///< The lab is restarting its current step.
     bool m_hasActed = false; ///< The teacher has acted manually in this step.
     bool m_isBlack = false;

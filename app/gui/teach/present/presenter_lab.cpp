@@ -78,7 +78,8 @@ void Presenter::add(LessonMoment moment)
     Q_EMIT momentChanged();
 }
 
-/// A moment stores the last state that was displayed for it, including the positions of the messages in flight.
+/// Stores the displayed lab state, including the positions of the messages in flight, in each LessonMoment of the
+/// current pause. Going back to one then shows it as it last appeared.
 void Presenter::storeLabStateInMoments()
 {
     if (m_controller.isPaused())
@@ -100,8 +101,8 @@ void Presenter::onEvents(const lab::EventBatch& events)
     });
 }
 
-/// Only records the pause. Its moment is added with the next snapshot, after the moments for everything that happened
-/// earlier.
+/// Called when the lab pauses or resumes. A new pause is only recorded here. Its LessonMoment is added with the next
+/// snapshot, so that it follows those of all earlier events.
 void Presenter::onPauseChanged()
 {
     if (!m_controller.isPaused()) {

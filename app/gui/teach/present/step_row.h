@@ -5,8 +5,8 @@
 
 namespace halab::app {
 
-/// Progress indicator on the projector: shows the completed, current and upcoming steps of a lesson in a row, with a
-/// dot for each moment of the current step.
+/// Progress indicator on the projector. Shows the completed, current and upcoming steps of a lesson in a row, with a
+/// dot for each pause point in the current step.
 class StepRow : public QWidget {
     Q_OBJECT
 
@@ -14,7 +14,7 @@ public:
     struct Progress {
         QStringList stepTitles;
         int currentStep = -1; ///< Index into stepTitles; past the end if all steps are done.
-        /// The displayed moment (1-based) and the number of moments so far in the current step.
+        /// The 1-based number of the displayed pause point, and how many pause points the current step has had so far.
         int momentNumber = 0, momentCount = 0;
         bool expectsMoreMoments = false;
 

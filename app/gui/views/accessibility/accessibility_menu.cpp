@@ -22,7 +22,7 @@ struct AccessibilityToggle {
     bool& (*flagIn)(Theme::Accessibility&);
 };
 
-/// The settings keys must stay compatible with earlier releases.
+/// The on/off options of the accessibility menu. Their settings keys must stay compatible with earlier releases.
 constexpr std::array<AccessibilityToggle, 3> accessibilityToggles{{
     {"ease/contrast", QT_TRANSLATE_NOOP("Accessibility", "&Strong contrast"),
         QT_TRANSLATE_NOOP("Accessibility", "Use black, white and a few strong colours"),

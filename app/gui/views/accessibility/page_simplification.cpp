@@ -32,8 +32,8 @@ PageElement wrapInGroup(SiblingElements members, const SiblingElements& precedin
     return group;
 }
 
-/// Removes text that both `group` and its children would announce. A group name that contains the first child text is
-/// treated as a summary, and replaces the texts it contains.
+/// Removes text that a screen reader would announce for both `group` and its children. If the group's name contains the
+/// text of its first text child, the name is treated as a summary and replaces all the child texts that it contains.
 void removeRepeatedText(PageElement& group, SiblingElements& children, bool isFocusable)
 {
     const auto description = group.aria.value("description");
@@ -51,8 +51,8 @@ void removeRepeatedText(PageElement& group, SiblingElements& children, bool isFo
     group.name.clear();
 }
 
-/// Returns the ARIA role of a custom-painted widget. One that is navigated by keyboard reports the current position in
-/// its description.
+/// Returns the ARIA role of a custom-painted widget. A focusable widget gets "application": it is navigated by keyboard
+/// and reports the current position in its accessible description.
 QString roleOfCustomWidget(const PageElement& element, bool isFocusable)
 {
     if (isFocusable)

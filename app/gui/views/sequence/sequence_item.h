@@ -30,7 +30,7 @@ struct SequenceItem {
     std::string node, peer; ///< The node whose lane holds the item, and the other end of a message or link.
     RunMark::Icon icon;
     QString colorName; ///< Name of a semantic theme colour, such as "alert".
-    QString text; ///< may be empty
+    QString text; ///< The item's label; may be empty.
     QString shortText; ///< One-word form of a wait's `text`.
     bool isLost = false; ///< The message never arrived or was rejected.
     bool isEmphasized = false; ///< Set for a peer wait and for a decision to send.

@@ -293,7 +293,8 @@ void SequenceView::paintDecision(QPainter& painter, const PlacedSequenceItem& pl
     painter.drawText(box, Qt::AlignCenter, placedItem.text);
 }
 
-/// Called before the items are painted, so that the line doesn't cross the newest labels.
+/// Paints the playhead's vertical line. Called before the items are painted, so that the line doesn't cover the newest
+/// labels.
 void SequenceView::paintPlayheadLine(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();

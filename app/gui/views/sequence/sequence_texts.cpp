@@ -23,8 +23,8 @@ struct Extent {
     qreal left = 0, right = 0;
 };
 
-/// Returns the key of an item's row: {true, y} between two lanes, or {false, lane} on a lane. Cuts and messages lie
-/// between lanes, except that a failed scrape ends on one.
+/// Returns the key of an item's row: {true, y} between two lanes, or {false, lane} on a lane. Link cuts and messages
+/// lie between lanes. A failed scrape is the exception: it belongs to the lane on which its arrow ends.
 std::pair<bool, int> rowKeyOf(const PlacedSequenceItem& placedItem)
 {
     const bool isMessage = placedItem.item->kind == Kind::Message;
@@ -34,8 +34,8 @@ std::pair<bool, int> rowKeyOf(const PlacedSequenceItem& placedItem)
     return {isBetweenLanes, isBetweenLanes ? int(placedItem.box.center().y()) : placedItem.lane};
 }
 
-/// Returns the x coordinate of a label beside the icon `own`, or std::nullopt if it doesn't fit. With `mayBeLeft` the
-/// left side is tried too, which suits outages because other items tend to follow them.
+/// Returns the x coordinate of a label beside the icon `own`, or std::nullopt if it doesn't fit. If `mayBeLeft` is
+/// true, also tries the left side. That helps with outages, which tend to have other items directly to their right.
 std::optional<qreal> placeText(const std::vector<Extent>& row, std::vector<Extent>::const_iterator own, qreal width,
     qreal gap, const TimeScale& scale, bool mayBeLeft)
 {

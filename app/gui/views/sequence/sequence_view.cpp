@@ -21,7 +21,7 @@ namespace halab::app {
 
 namespace {
 
-/// At this scale, a two-second wait has space for its label.
+/// The time span that the diagram shows at first. At this scale, a two-second wait has space for its label.
 constexpr auto initialVisibleDuration = std::chrono::seconds{20};
 constexpr auto visibleDurationMin = std::chrono::milliseconds{2};
 /// Ten updates per second are enough for a live run, because messages are animated in the topology view instead.

@@ -112,8 +112,8 @@ private:
         line = std::move(out);
     }
 
-    /// Labels marks first, because a bar has more possible positions for its label. Only one tick of each kind is
-    /// labelled.
+    /// Labels the blocks of `line`. Marks (event icons) are labelled before bars, because a bar has more possible
+    /// positions for its label. Of the ticks that have the same text, only one is labelled.
     void assignLabels(BlockLine& line, std::set<std::string>& labelledTicks) const
     {
         for (auto& placed : line)
@@ -130,8 +130,8 @@ private:
         }
     }
 
-    /// Places a label between a block and the next one. A mark's label may overlap a bar that shows its node's state,
-    /// or the stem of a flush tick.
+    /// Places a label between a block and the next one. The label of a mark (an event icon) may overlap a bar that
+    /// shows the node's state, or the vertical line that indicates a flush.
     void labelBeside(PlacedBlock& placed, const BlockLine& line) const
     {
         const qreal left = placed.box.right() + 3;
@@ -208,8 +208,8 @@ bool isUnchangedRow(const lab::StoryRow& row, const TimeScale& scale)
         row.blocks, [&](const auto& block) { return block.from < scale.from && block.isOpen(); });
 }
 
-/// Sets the y position and height of each block in `line`. A scrape is a dot level with the marks, but moves to the
-/// tick strip if a mark or bar would cover it.
+/// Sets the y position and height of each block in `line`. A scrape's dot is placed at the same height as the event
+/// icons and bars. If one of those would cover it, it moves to the strip below the bars.
 void placeLineVertically(BlockLine& line, qreal top, qreal height, const StepStorySizes& sizes)
 {
     const qreal bar = std::min(height - sizes.tickStripHeight, sizes.barHeightMax);

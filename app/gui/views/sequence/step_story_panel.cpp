@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-/// Ten updates per second are enough for text.
+/// Time between updates of the panel. Ten updates per second are enough for text.
 constexpr int storyRefreshIntervalMs = 100;
 
 const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::string& id)

@@ -62,8 +62,9 @@ private:
     Time m_shownTime = zeroTime;
 };
 
-/// Returns the time range of a step's story as of `now`. An empty `stepId` selects the current step. A step that only
-/// asks questions continues the previous step's story, as does a finished step in which nothing began.
+/// Returns the time range of the events to show for a step, as of `now`. An empty `stepId` selects the current step.
+/// The range starts with the previous step if this step only asks questions, or if it is finished and nothing new
+/// happened during it.
 StoryPart findStoryPart(
     const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId = {});
 

@@ -83,7 +83,8 @@ void StepStoryView::setCustomFont(const QFont& font)
     applyTheme();
 }
 
-/// If the user has scrolled back, the position is preserved until a different step is shown.
+/// Displays the time range `part`. If the user has scrolled back in time, keeps that scroll position until a different
+/// step is shown.
 void StepStoryView::showPart(const StoryPart& part, const lab::Snapshot& snapshot)
 {
     auto* timeScrollBar = horizontalScrollBar();
@@ -157,7 +158,7 @@ void StepStoryView::updateLayout()
     viewport()->update();
 }
 
-/// If the user has scrolled, the position is preserved until the next event.
+/// Scrolls vertically to the newest block. If the user has scrolled, keeps their position until the next event.
 void StepStoryView::scrollToNewestBlock()
 {
     const PlacedBlock* newest = nullptr;
@@ -192,7 +193,8 @@ bool StepStoryView::isLineVisible(int line) const
 
 QRectF StepStoryView::boxOf(const PlacedBlock& placed) const { return placed.box.translated(0, linesTop()); }
 
-/// The name is placed on the row's first visible line. Returns an empty rectangle if no line is visible.
+/// Returns the rectangle for the row's name, on the row's first visible line. Returns an empty rectangle if none of its
+/// lines is visible.
 QRectF StepStoryView::nameBoxOf(const PlacedStoryRow& row) const
 {
     const int line = std::clamp(verticalScrollBar()->value(), row.firstLine, row.firstLine + row.lineCount - 1);
@@ -231,7 +233,8 @@ QString StepStoryView::toolTipOf(const PlacedBlock& placed) const
     return describeMergedBlocks(placed, format).join(u'\n');
 }
 
-/// Tests the shapes in stacking order: marks cover bars, and bars cover the stems of ticks.
+/// Returns the topmost block at `position`, or nullptr. Marks (event icons) lie above bars, and bars lie above the
+/// vertical lines of ticks.
 const PlacedBlock* StepStoryView::blockAt(const QPointF& position) const
 {
     const auto point = position - QPointF(0, linesTop());

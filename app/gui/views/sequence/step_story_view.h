@@ -92,7 +92,8 @@ private:
 
     const lab::StoryBuilder& m_reader;
     StoryPart m_part;
-    lab::StoryPeriod m_period; ///< The time range that shows m_part best.
+    /// The time range to display for m_part. It covers the step's effects and their causes, but not idle time.
+    lab::StoryPeriod m_period;
     Time m_labStartTime = zeroTime;
     std::vector<std::string> m_nodes;
     std::vector<lab::StoryRow> m_rows;

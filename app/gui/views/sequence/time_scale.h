@@ -22,7 +22,7 @@ struct TimeScale {
 /// A labelled tick on a time axis.
 struct RulerMark {
     qreal x = 0;
-    QString text; ///< "01:45"
+    QString text; ///< The tick's label, such as "01:45".
 };
 
 /// Returns ticks at round times since `start`, at least `distance` pixels apart.

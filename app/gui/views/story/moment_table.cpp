@@ -18,7 +18,7 @@ namespace halab::app {
 
 namespace {
 
-/// Returns a filled dot for an observed moment, or a dashed ring for a concluded one.
+/// Returns a filled dot for a directly observed event, or a dashed ring for an inferred one.
 QIcon evidenceIcon(bool isObserved)
 {
     constexpr int side = 16, pixelRatio = 2;

@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-/// Table model with one row for each moment of a story.
+/// Table model with one row for each event in the timeline of a NotificationStory.
 class MomentModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -45,7 +45,7 @@ public:
     void setMoments(const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder);
     /// Selects the row with this index; -1 clears the selection.
     void selectMoment(int moment);
-    /// Shows or hides the directly observed moments and the concluded (inferred) ones.
+    /// Shows or hides the rows of directly observed events and those of concluded (inferred) events.
     void setVisibleKinds(bool observed, bool concluded);
     void copyCurrentRow() const;
 

@@ -10,7 +10,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal anchorSpacing = 30; ///< Preferred pixels between two anchors in a lane.
+/// Preferred distance in pixels between two consecutive points in time (StoryAxis::Anchor) in a lane.
+constexpr qreal anchorSpacing = 30;
 constexpr qreal foldedPeriodWidth = 92; ///< Pixels for an idle period whose middle is cut out.
 constexpr qreal foldEdgeFraction = 0.36; ///< Fraction of that width that stays visible on each side of the cut.
 constexpr qreal outOfRangeOffset = 12; ///< Pixels beyond the edge at which out-of-range times are placed.

@@ -33,7 +33,7 @@ public:
     Time timeAt(qreal x) const;
     const std::vector<Fold>& folds() const { return m_folds; }
 
-    /// Longer periods without an anchor are folded.
+    /// If the time between two anchors is longer than this, its middle is cut out of the axis.
     static constexpr Duration idleDurationMax = std::chrono::seconds{3};
 
 private:

@@ -28,7 +28,7 @@ struct MarkCaption {
     bool prefersBelow = false;
 };
 
-/// Returns the caption beside a moment's mark. It is empty for moments that their bar already explains.
+/// Returns the caption beside an event's mark. The caption is empty if an activity bar already explains the event.
 MarkCaption markCaptionOf(const StoryTimelineEntry& moment)
 {
     switch (moment.kind) {
@@ -165,7 +165,8 @@ void StoryDiagram::placeRuler(const StoryDiagramSizes& sizes)
     }
 }
 
-/// Fold labels are vertical and centred on the receiver's lane, or moved up as needed to fit.
+/// Places the labels of the folds, the idle periods that are cut out of the time axis. Each label is vertical and
+/// centred on the receiver's lane, or moved up as needed to fit.
 void StoryDiagram::placeFolds(const StoryDiagramSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
@@ -208,7 +209,7 @@ void StoryDiagram::placeBars(const StoryDiagramSizes& sizes)
     }
 }
 
-/// Returns the part of `box` that is clear of folds and of the member's marks.
+/// Returns a part of `box` that is covered neither by a cut in the time axis nor by one of the member's event marks.
 QRectF StoryDiagram::unobstructedPart(
     const QRectF& box, const std::string& member, const StoryDiagramSizes& sizes) const
 {
@@ -229,7 +230,8 @@ QRectF StoryDiagram::unobstructedPart(
     return out;
 }
 
-/// Places the arrow that shows how late the log entry arrived that would have prevented a duplicate.
+/// Places the arrow that shows how late a notification log entry arrived. Had it arrived in time, the entry would have
+/// prevented a duplicate notification.
 void StoryDiagram::placeLateEntryArrow(const StoryDiagramSizes& sizes)
 {
     const auto logCheck =

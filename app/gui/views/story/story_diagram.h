@@ -15,7 +15,7 @@
 
 namespace halab::app {
 
-/// What a cluster member was doing between two moments.
+/// What a cluster member was doing between two events of a NotificationStory.
 struct MemberActivity {
     enum class Kind { GroupWait, PeerWait, Retrying, Notifying, Suspended };
 
@@ -48,9 +48,9 @@ struct StoryLabel {
     bool isObserved = true; ///< Whether the labelled element was observed rather than concluded.
 };
 
-/// The position of one moment's mark.
+/// The position of the mark that represents one event in the diagram.
 struct PlacedStoryMark {
-    int momentIndex = 0; ///< Index into the story's moments.
+    int momentIndex = 0; ///< Index into NotificationStory::timeline.
     int lane = 0;
     QPointF at;
 };
@@ -92,7 +92,7 @@ public:
     const std::vector<StoryMessagePath>& messagePaths() const { return m_messagePaths; }
     const std::vector<StoryLabel>& labels() const { return m_labels; }
     const std::vector<StoryLabel>& ruler() const { return m_ruler; }
-    /// Returns labels that state how much time each fold omits.
+    /// Returns one label for each idle period that is cut out of the time axis, stating how much time is omitted.
     const std::vector<StoryLabel>& folds() const { return m_folds; }
     const StoryAxis& axis() const { return m_axis; }
     /// Returns the arrow from a member's notification log check to the entry that arrived too late, or a null line if

@@ -28,7 +28,8 @@ public:
     int selectedMoment() const { return m_selectedMoment; }
     /// Shows or hides the directly observed elements and the concluded (inferred) ones.
     void setVisibleKinds(bool observed, bool concluded);
-    /// Zooms to a time range. Does nothing if it contains fewer than two anchors.
+    /// Zooms to a time range. Does nothing if the range contains fewer than two of the diagram's points in time
+    /// (StoryAxis::Anchor), which is too few to span an axis.
     void zoomTo(Time from, Time until);
     void resetZoom();
     bool isZoomed() const { return m_visibleFrom > m_storyStart || m_visibleUntil < m_storyEnd; }

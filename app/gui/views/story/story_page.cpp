@@ -40,7 +40,8 @@ using explain::DiagnosisReport;
 using explain::NotificationExplanation;
 using explain::NotificationStory;
 
-constexpr std::size_t groupsMax = 500; ///< Limit of the group selector. Stories that need an explanation come first.
+/// Maximum number of entries in the alert group selector. Groups whose notifications need an explanation come first.
+constexpr std::size_t groupsMax = 500;
 constexpr std::size_t problemsShownMax = 20;
 
 QString asQString(const std::string& text) { return QString::fromStdString(text); }
@@ -168,7 +169,7 @@ void StoryPage::readFiles(const QStringList& paths)
     });
 }
 
-/// Any previously loaded report stays visible.
+/// Shows why the files could not be read. Any previously loaded report stays visible.
 void StoryPage::showReadError(const QString& error)
 {
     if (m_report.stories.empty()) {

@@ -17,7 +17,7 @@ using explain::HistoryEventKind;
 
 constexpr qreal storyCornerRadius = 5;
 
-/// Fills `box` with diagonal lines, which mark it as concluded without needing a label.
+/// Fills `box` with diagonal lines. They show, without a label, that the element was inferred rather than observed.
 void drawHatching(QPainter& painter, const QRectF& box, const QColor& color)
 {
     constexpr qreal step = 6;

@@ -16,8 +16,8 @@ namespace halab::app {
 
 namespace {
 
-/// Width threshold for the compact layout: in characters for the short button labels, and in font heights for moving
-/// the buttons to the front.
+/// Width below which the timeline uses its compact layout. The number is used with two units: the buttons get short
+/// labels below this many characters, and move to the front below this many font heights.
 constexpr int compactTimeLineWidth = 60;
 
 QToolButton* makeMarkButton(QWidget* parent, const char* name, const QString& text)

@@ -31,7 +31,7 @@ public:
     /// Sets whether the run can branch from a past moment. If not, the button is dimmed but can still be pressed for an
     /// explanation.
     void setBranchable(bool branchable);
-    /// Sets whether a finished run, such as a recording, still offers to branch from its moments.
+    /// Sets whether a finished run, such as a recording, still offers to start a new branch at the displayed time.
     void setOffersBranchAfterEnd(bool offers);
     /// Hides the branch button permanently. Used for external servers that are only watched.
     void disableBranching();

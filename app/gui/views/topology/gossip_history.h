@@ -23,7 +23,8 @@ public:
     void add(const Event& event);
 
     StoredRecords notificationLog(const std::string& node, Time moment) const;
-    /// Returns a node's silences at `moment`. The node's own count accounts for silences that the trace doesn't show.
+    /// Returns a node's silences at `moment`. Also uses the number of active silences that the node reports, to include
+    /// those that the trace doesn't show.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
     /// Returns the gossip that was lost on links that are still cut at `moment`.
     std::vector<LostGossip> lostGossip(Time moment) const;
@@ -47,7 +48,8 @@ private:
     };
     /// A state change in one direction of a link.
     struct LinkChange {
-        /// EntryLost and SilenceLost mean that the link is cut and last dropped a log entry or a silence.
+        /// EntryLost and SilenceLost both mean that the link is cut. They tell whether the last gossip that it dropped
+        /// was a notification log entry or a silence.
         enum class State { Open, Cut, EntryLost, SilenceLost };
 
         Time at = zeroTime;

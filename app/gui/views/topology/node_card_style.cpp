@@ -23,7 +23,7 @@ constexpr std::array<CardDensity, 8> screenDensities{
     {{1.12, 90}, {1.05, 74}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
 constexpr std::array<CardDensity, 9> projectorDensities{
     {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
-/// Smaller fonts are illegible.
+/// Minimum font size of a card, in pixels. Smaller fonts are illegible.
 constexpr qreal cardFontPixelsMin = 10.5;
 constexpr qreal cardWidthMax = 17.5, largeCardWidthMax = 13.5; ///< In em.
 

@@ -47,7 +47,8 @@ QString nodeRoleText(const lab::NodeView& node)
                                                   : state.section(u',', 0, 0);
 }
 
-/// Returns "sent N" for a notification pill, whose colour already conveys the noun, or an empty string for other pills.
+/// Returns the short text "sent N" for a status badge that counts sent notifications, or an empty string for any other
+/// badge. The badge's colour already shows that it is about notifications.
 QString shortPillText(const lab::NodeView& node, const QString& pill)
 {
     static const QRegularExpression number(QStringLiteral("[0-9]+"));

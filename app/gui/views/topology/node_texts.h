@@ -28,7 +28,7 @@ struct FittedText {
 };
 /// Fits `fullText` on one line: shrinks the font slightly, then drops trailing clauses, and finally elides.
 FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
-/// Fits the pill's text, or its short form if the full text would be truncated.
+/// Fits the text of a card's status badge into `width`. Uses the short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
 /// Like fittedText(), but wraps onto up to `linesMax` lines and drops clauses before it shrinks the font.
 FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax);

@@ -14,13 +14,13 @@ namespace halab::app {
 
 class PhoneHistory {
 public:
-    /// Limit per receiver. The oldest are dropped, but the total stays correct.
+    /// Maximum number of notifications stored per receiver. The oldest are dropped, but still count towards the total.
     static constexpr std::size_t notificationsMax = 2000;
     static constexpr std::size_t notificationsShownMax = 5;
 
     void add(const Event& event);
 
-    /// Returns the state of the receiver's phone at `moment`.
+    /// Returns the state at `moment` of a receiver, which the topology view draws as a phone.
     PhoneState at(const std::string& receiver, Time moment, bool expectsHeartbeat) const;
 
 private:

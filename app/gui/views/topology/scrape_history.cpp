@@ -15,7 +15,8 @@ constexpr int stripAxisLength = 22, recentLengthMin = 4;
 constexpr double foldLength = 1.6, marginAroundChange = 1.3;
 constexpr std::size_t shownChangesMax = 6;
 
-/// A visible range of the strip's axis. The time between two segments is folded.
+/// A visible range on the time axis of a scrape chart (SampleStrip). The time between two segments is cut out of the
+/// axis.
 struct AxisSegment {
     double from = 0, to = 0;
 };

@@ -15,7 +15,8 @@ namespace halab::app {
 class ScrapeHistory {
 public:
     static constexpr std::size_t seriesMax = 64; ///< Limit on server and target pairs. Further pairs are ignored.
-    /// Limit per pair. The oldest are dropped, but the total stays correct.
+    /// Maximum number of scrapes stored per pair of server and target. The oldest are dropped, but still count towards
+    /// the total.
     static constexpr std::size_t scrapesMax = 4096;
 
     void add(const Event& event);
@@ -24,7 +25,8 @@ public:
     int successCount(const std::string& server, const std::string& target, Time moment) const;
     /// Returns the target that went down most recently, or an empty string if none did.
     std::string lastTargetDown(const std::vector<std::string>& targets, Time moment) const;
-    /// Returns one strip per server, with the latest scrapes and those around the latest gaps and failures.
+    /// Returns one miniature chart per server of its scrapes of `target`. Each shows the latest scrapes, and those
+    /// around the latest failures and interruptions in scraping.
     std::vector<SampleStrip> strips(
         const std::vector<std::string>& servers, const std::string& target, Time moment) const;
 
@@ -34,7 +36,9 @@ private:
         Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
         int successCount = 0; ///< Running total, including this scrape.
         bool isUp = true;
-        bool isChange = false; ///< The result differs from the previous one, or the scrape borders a gap.
+        /// The result differs from that of the previous scrape, or this scrape comes directly before or after an
+        /// interruption in scraping.
+        bool isChange = false;
     };
     /// The scrapes of one target by one server.
     struct Series {

@@ -109,7 +109,8 @@ QString SentenceBanner::sentence() const { return isHidden() ? QString() : acces
 /// Keeps the narration visible until it is replaced, expires or no longer matches the lab's state.
 void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
 {
-    /// In lab time, because at ×20 speed a lot can happen in one real second.
+    /// How long the lab may settle after a new narration before its state is recorded, to detect later that the
+    /// narration is outdated. In lab time, because at ×20 speed a lot can happen in one real second.
     constexpr Duration settleTime = std::chrono::milliseconds{1500};
     constexpr int displayTimeMaxMs = 40'000;
     if (std::exchange(m_isResuming, snapshot.guide.isCatchingUp()) &&
@@ -163,7 +164,8 @@ void SentenceBanner::updateText()
     Q_EMIT pauseAnnounced(accessibleName());
 }
 
-/// Omits the Continue button, because the run cannot continue until it is restored.
+/// Shows the progress of restoring or playing a run, as a percentage. Omits the Continue button, because the run cannot
+/// continue until that is done.
 void SentenceBanner::showProgress(double fraction)
 {
     const auto text = m_controller.pauseReason().text.empty() ? tr("The lab is playing the exercise: %1 %")

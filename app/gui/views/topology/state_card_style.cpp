@@ -27,7 +27,8 @@ constexpr std::array<StateStyleCandidate, 7> stateStyleCandidates{
 constexpr qreal stateFontPixelsMin = 11; ///< Minimum size of the base font, from which the other fonts are derived.
 // Sizes in em.
 constexpr qreal stateCardWidthMax = 18, phoneWidthMax = 14.5, targetCardWidthMax = 12;
-/// Alertmanagers need a larger gap, for travelling log entries and the marker of a cut link.
+/// Vertical spacing in em between Alertmanager cards, and between other cards. Alertmanagers need more, for the
+/// animated log entries and the marker of a cut link.
 constexpr qreal gossipGapEm = 2.9, rowGapEm = 1;
 constexpr int phoneNotificationsMin = 2, phoneNotificationsMax = 4;
 
@@ -58,7 +59,8 @@ public:
     }
 
 private:
-    /// Drops the timestamp, which is the first thing omitted when space is short.
+    /// Returns `text` up to the first " · ". This drops the timestamp, which is the first thing omitted when space is
+    /// short.
     static QString firstClause(const QString& text) { return text.section(QStringLiteral(" · "), 0, 0); }
 
     qreal senderTextWidth() const
@@ -109,7 +111,8 @@ private:
     StateCardMetrics m_metrics;
 };
 
-/// Returns the height of a card with state. A phone gets space for `notificationCount` notifications.
+/// Returns the height of a card that displays its node's state. A receiver, which is drawn as a phone, gets space for
+/// `notificationCount` notifications.
 qreal stateCardHeight(
     const lab::NodeView& node, const NodeCardState& card, const NodeCardStyle& style, int notificationCount)
 {

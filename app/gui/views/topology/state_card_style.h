@@ -16,7 +16,7 @@ namespace halab::app {
 struct StateCardMetrics {
     explicit StateCardMetrics(const NodeCardStyle& style);
 
-    /// Returns the total height of all parts of `state` except a phone.
+    /// Returns the total height of all parts of `state`, except for the phone that represents a receiver.
     qreal heightOf(const NodeCardState& state) const;
 
     QFont plainFont, boldFont, countFont;

@@ -22,8 +22,8 @@ public:
     void add(const std::vector<Event>& events);
     void clear() { *this = {}; }
 
-    /// Returns the parts of the state that the step active at `moment` displays. Uses the first step before the start,
-    /// and the last step after the end.
+    /// Returns which kinds of node state to display, as specified by the step that is active at `moment`. Uses the
+    /// first step before the exercise starts, and the last step after it ends.
     lab::TopologyDisplayOptions partsAt(const lab::GuideView& guide, Time moment) const;
     /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time.
     TopologyState at(const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts) const;

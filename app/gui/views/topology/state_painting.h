@@ -36,8 +36,8 @@ private:
     void paintNotification(const QRectF& box, const PhoneNotification& notification);
     void paintNotificationIcons(const QRectF& box, const PhoneState& phone);
     void paintNotificationIcon(const QPointF& at, const PhoneNotification& notification);
-    /// These draw one line at the top of `box`. Text that doesn't fit loses its trailing clauses; a name is then elided
-    /// in the middle.
+    /// These draw one line at the top of `box`. Text that doesn't fit loses its trailing clauses. If a name still
+    /// doesn't fit, drawName() elides its middle.
     void drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
         Qt::Alignment align = Qt::AlignLeft);
     void drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);

@@ -14,7 +14,8 @@ class StateText {
     Q_DECLARE_TR_FUNCTIONS(StateText)
 
 public:
-    static QString stripCaption(const std::string& server, const std::string& target); ///< "its scrapes of app"
+    /// Returns the caption of a scrape chart, such as "its scrapes of app".
+    static QString stripCaption(const std::string& server, const std::string& target);
     static QString totalScrapes(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
     static QString scrapesBy(const ScrapeCount& count); ///< "12 by prometheus-1"
 
@@ -25,7 +26,8 @@ public:
     static QString noSilence(const StoredRecords& silences);
     static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
     static QString recordOrigin(const StoredRecord& record, Time start); ///< "from alertmanager-1 · 00:21"
-    static QString recordSummary(const StoredRecords& records, bool isLog); ///< "from a peer"
+    /// Returns a short status of the newest log entry or silence, such as "from a peer" or "expired".
+    static QString recordSummary(const StoredRecords& records, bool isLog);
     static QString lostGossip(const LostGossip& gossip); ///< "log entry lost"
 
     static QString receivedCount(int count); ///< "2 notifications"

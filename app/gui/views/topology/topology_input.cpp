@@ -78,7 +78,8 @@ const lab::picture::DiagramFrame* TopologyView::frameAt(const QPointF& position,
     return nullptr;
 }
 
-/// Returns the lab's links whose drawn line `accepts` matches, one per pair of nodes.
+/// Returns the lab's links, at most one per pair of nodes, for which `accepts` returns true. `accepts` receives the
+/// line that is drawn for the link (see lineOf()).
 std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const
 {
     std::vector<lab::LinkView> links;
@@ -89,7 +90,8 @@ std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(
     return links;
 }
 
-/// Returns the links represented by the nearest line. For a bundle, returns those of the card whose branch is nearest.
+/// Returns the links represented by the line nearest to `position`. If that line bundles the links of several cards,
+/// returns the links of the card whose branch is nearest.
 std::vector<lab::LinkView> TopologyView::linksAt(const QPointF& position) const
 {
     const auto at = mapToScene(position);
@@ -290,7 +292,7 @@ QString TopologyView::nodeToolTip(const lab::NodeView& view) const
     return lines.join(u'\n');
 }
 
-/// Returns an empty string if there is nothing to click at `position`.
+/// Returns the tooltip of the element at `position`, or an empty string if there is none.
 QString TopologyView::toolTipAt(const QPointF& position) const
 {
     const auto node = std::ranges::find(m_snapshot->nodes, nodeAt(position).toStdString(), &lab::NodeView::name);

@@ -51,8 +51,8 @@ std::vector<QPointF> TopologyView::linePoints() const
     return points;
 }
 
-/// A fault affects all traffic between two nodes, so each pair gets one label. A cut takes precedence over other
-/// faults.
+/// Places the labels of faulty links. A fault affects all traffic between two nodes, so each pair gets one label. A cut
+/// takes precedence over other faults.
 void TopologyView::placeLabels()
 {
     m_linkLabels.clear();
@@ -86,7 +86,8 @@ void TopologyView::placeLabels()
     }
 }
 
-/// If space is short, drops the second line and then all text. The marker and the link's tooltip remain.
+/// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. The marker
+/// and the link's tooltip remain.
 void TopologyView::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText)
 {
     const auto path = toPainterPath(routeOf(link));

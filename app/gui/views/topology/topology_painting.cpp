@@ -22,7 +22,7 @@ namespace halab::app {
 namespace {
 
 constexpr qreal gridStep = 32;
-/// Pixels by which a card's shadow, outline and chip can extend beyond it.
+/// Pixels by which a card's shadow, its outline and the tag on its upper edge can extend beyond the card.
 constexpr qreal nodePaintMargin = 14;
 
 } // namespace

@@ -19,7 +19,7 @@ namespace halab::app {
 
 namespace {
 
-/// Pixels around a card for its shadow, selection outline and chip.
+/// Pixels around a card for its shadow, its selection outline and the tag on its upper edge.
 constexpr qreal cardInvalidationMargin = 12;
 
 /// Returns true if both nodes' cards look the same. Counters that aren't displayed are ignored.
@@ -86,7 +86,8 @@ void TopologyView::invalidateChanges(const TopologyState& before)
             invalidateCard(name);
 }
 
-/// Lines depend on the state of their endpoints, and changing them can move any label, so that repaints everything.
+/// Schedules a repaint of whatever has changed since `before`. Repaints everything if a line has changed, because that
+/// can move any label. A change of a node's state counts too, because lines depend on the state of their endpoints.
 void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
 {
     const auto& current = plan();
@@ -323,7 +324,8 @@ void TopologyView::layOut()
     Q_EMIT laidOut();
 }
 
-/// Leaves the space of the closed node panel free, unless the cards would then show less detail.
+/// Lays out the diagram in `layoutArea`. While the node panel is closed, reserves the space that it will need when
+/// opened, unless the cards would then show less detail.
 void TopologyView::layOutIn(QRectF layoutArea)
 {
     const auto styleFor = [this](const QRectF& area) {

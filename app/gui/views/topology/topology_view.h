@@ -65,8 +65,8 @@ public:
     void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
-    /// Describes the node panel: when open, it takes the width of `space` from the right of the view and adds the
-    /// height of `space` below.
+    /// Tells the view whether the node panel is open and how it affects the view's size. When the panel opens, the view
+    /// loses space.width() on the right and gains space.height() at the bottom.
     void setPanelSpace(const QSize& space, bool isOpen);
     /// Returns the width that the view has, or would have, with the node panel open.
     int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelSpace.width()); }
@@ -165,7 +165,8 @@ private:
     const lab::picture::DiagramFrame* frameAt(const QPointF& position, bool titleOnly) const;
     std::vector<lab::LinkView> linksAt(const QPointF& position) const;
     std::vector<lab::LinkView> linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const;
-    /// Describes the message held at `position`; empty if there is none.
+    /// Returns a description of the in-flight message that a pause has frozen at `position`, or an empty string if
+    /// there is none.
     QString heldMessageTextAt(const QPointF& position) const;
     QString toolTipAt(const QPointF& position) const;
     QString nodeToolTip(const lab::NodeView& view) const;

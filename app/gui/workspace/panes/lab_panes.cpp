@@ -30,7 +30,8 @@ constexpr double topologyWidthMin = 20, nodeHeightMin = 21;
 // The calm view needs wider panes: its guide has a footer with three buttons, and its inspector one with five.
 constexpr double defaultCalmGuideWidth = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmTopologyWidthMin = 28;
 constexpr double defaultStoryHeight = 17, storyMin = 6, storyWithNodeHeightMin = 50;
-constexpr double lowerPaneMin = 40; ///< Minimum width of the history or story beside a tall inspector.
+/// Minimum width in em of the history or step story pane beside a full-height inspector.
+constexpr double lowerPaneMin = 40;
 constexpr double savedPaneSizeMax = 200;
 /// Fractions of the window: the width of a wide inspector, and the maximum heights of the history and the story.
 constexpr double wideInspectorFraction = 0.6, historyFractionMax = 0.42, storyFractionMax = 0.27;
@@ -140,7 +141,8 @@ LabPanes::CollapseLevel LabPanes::collapseLevelFor(double widthEm)
                                              : CollapseLevel::Everything;
 }
 
-/// The calm view never uses the edge tab: its inspector opens beside the topology instead.
+/// Returns the collapse level that the current width requires. The calm (simplified) view never collapses the inspector
+/// into an edge tab; it opens the inspector beside the topology instead.
 LabPanes::CollapseLevel LabPanes::requiredCollapseLevel() const
 {
     const auto level = isEmbedded() ? CollapseLevel::AllButGuide : collapseLevelFor(double(width()) / Theme::letter());
@@ -282,7 +284,8 @@ void LabPanes::setInspectorTall(bool tall)
         updateLayout();
 }
 
-/// At the other collapse levels the inspector has the full height anyway.
+/// Returns true if the inspector is visible and has been given the full height on request. This applies only while no
+/// pane is collapsed, because otherwise the inspector has the full height anyway.
 bool LabPanes::isInspectorTall() const
 {
     return m_isTallInspectorRequested && m_collapseLevel == CollapseLevel::Nothing && !m_inspector->isHidden();
@@ -293,8 +296,8 @@ bool LabPanes::hasSpaceBelow() const
     return !isInspectorTall() || width() - guideWidth() - inspectorWidth() >= emToPixels(lowerPaneMin);
 }
 
-/// Moves the history and story to the right splitter. The inspector isn't reparented, so it keeps its position and the
-/// focus.
+/// Moves the history and step story panes into lowerPaneSplitter(). The inspector isn't reparented, so it keeps its
+/// position and the focus.
 void LabPanes::placeLowerPanes()
 {
     for (auto* pane : {static_cast<QWidget*>(m_history), m_story}) {
@@ -347,7 +350,8 @@ bool LabPanes::showsTopology() const
     return m_topology->isVisibleTo(this) && !(m_collapseLevel == CollapseLevel::Inspector && m_edgeTab->isChecked());
 }
 
-/// Returns true if the story should be visible. A short window cannot fit both the story and an open node.
+/// Returns true if the step story pane should be visible. A short window cannot fit both that pane and a node's open
+/// inspector.
 bool LabPanes::shouldShowStory() const
 {
     if (!m_isCalm || !m_story || !hasSpaceBelow())
@@ -432,15 +436,16 @@ void LabPanes::resizeEvent(QResizeEvent* event)
     isEmbedded() ? showPanes() : updateLayout();
 }
 
-/// A hidden widget doesn't lay out its children, so their sizes may be stale.
+/// Updates the layout. A hidden widget doesn't lay out its children, so their sizes may be stale.
 void LabPanes::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     updateLayout();
 }
 
-/// Esc closes an inspector that overlays the topology or opened beside it. It doesn't while the user is typing: Esc is
-/// then meant to dismiss a completion, and further keys would reach the topology, where they could stop a node.
+/// Closes the inspector on Esc if it overlays the topology or was opened beside it. The inspector stays open while the
+/// user is typing, because Esc is then meant to dismiss a completion popup. Closing it would send further keys to the
+/// topology, where they could stop a node.
 void LabPanes::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() != Qt::Key_Escape || isTyping())
@@ -521,7 +526,8 @@ int LabPanes::inspectorWidth() const
 
 int LabPanes::inspectorWidthMin() const { return emToPixels(m_isCalm ? calmInspectorMin : inspectorMin); }
 
-/// The guide's fields and icons don't shrink with the font.
+/// Returns the guide's minimum width in pixels. It follows the font size only down to a fixed limit, because the
+/// guide's fields and icons don't shrink with the font.
 int LabPanes::guideWidthMin() const
 {
     constexpr int controlsWidthPixels = 214;

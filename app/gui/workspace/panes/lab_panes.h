@@ -63,7 +63,8 @@ public:
     void setNodeName(const QString& name);
     /// Gives the inspector more width at the expense of the other panes.
     void setInspectorWide(bool wide);
-    /// Gives the inspector the full height, and moves the pane beneath it below the topology.
+    /// Sets whether the inspector gets the full height. The history or step story pane then lies below the topology
+    /// only, instead of below both.
     void setInspectorTall(bool tall);
     /// Returns the visible panes in reading order, for moving the keyboard focus between them.
     QList<QWidget*> focusStops() const;

@@ -57,8 +57,8 @@ public:
     void addEvents(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);
     void goToEvent(EventId id);
-    /// Makes the topology show the state parts of the finished step that the user is reviewing. `step` is 0-based, or
-    /// -1 for none.
+    /// Makes the topology display the kinds of node state that a finished step specifies, while the user reviews that
+    /// step. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
     void replayLastSeconds() { m_replay.start(); }
 

@@ -138,7 +138,8 @@ void RunPanes::onNodeSelected(const QString& node)
         m_panes->showPage(QStringLiteral("node"));
 }
 
-/// In the calm view a single click opens the panel. The node stays selected when the panel closes.
+/// Opens the node's panel on a single click in the calm (simplified) view. The node stays selected when the panel
+/// closes.
 void RunPanes::onNodePressed(const QString& node)
 {
     if (m_inspector->node() == node)

@@ -164,7 +164,8 @@ void BranchController::tryFork(int index, const lab::GuideView& guide)
         });
 }
 
-/// Branches at the start of the fork's step, and plays the variant up to the current run's end time.
+/// Starts the pending “What if” variant. It branches off at the start of the step that it changes, and is played up to
+/// the current run's end time.
 void BranchController::startPendingFork()
 {
     if (m_pendingFork.index < 0 || !m_controller.isSimulated())

@@ -18,7 +18,7 @@ constexpr auto sameEventTolerance = std::chrono::seconds{2};
 
 using MarkPointers = std::vector<const RunMark*>;
 
-/// Returns the marks of `run` up to `until`, without those of the guide's steps.
+/// Returns the important events of `run` up to `until`, except those that mark the start of a step.
 MarkPointers comparableMarks(const RunMarks& run, Time until)
 {
     MarkPointers out;

@@ -39,14 +39,15 @@ struct ComparisonEndTimes {
 /// earlier or later counts as the point of divergence, but isn't listed as a difference.
 RunDivergence compareRuns(const RunMarks& firstRun, const RunMarks& secondRun, const ComparisonEndTimes& until);
 
-/// The marks of a run and the time that it has reached.
+/// The important events of a run so far, and the time that the run has reached.
 struct RunSoFar {
     const RunMarks& marks;
     Time end = zeroTime;
 };
 
-/// Returns the time up to which `run`, a variant of `step` of `baseline`, should be compared. That is when `run` left
-/// the step, since later steps aren't a result of the variant, or otherwise when `baseline` left it.
+/// Returns the time up to which `run` should be compared with `baseline`, from which it differs in `step`. This is when
+/// `run` finished that step, since later steps aren't a result of the difference. If `run` hasn't finished the step,
+/// uses the time at which `baseline` did.
 Time variantEndTime(const RunSoFar& run, const RunSoFar& baseline, const QString& step);
 
 /// Returns a summary such as "Both are the same until 01:20.0. Then, in “First run” alone, prometheus-2 has stopped."

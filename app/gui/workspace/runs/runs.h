@@ -57,8 +57,8 @@ public:
     void markAsPlayback(const QString& name, const WhatIfStep& step = {});
     /// Makes an existing run current. Its marks are collected again while it is replayed.
     void switchTo(int index);
-    /// State of the current run. After branch() and switchTo() it is replayed, and its marks are incomplete until it is
-    /// Ready.
+    /// State of the current run. After branch() and switchTo() the run is replayed, and its list of events is
+    /// incomplete until the state is Ready.
     enum class RestoreState { Ready, Restoring, Failed };
     RestoreState restoreState() const { return m_restoreState; }
     /// Records that the current run has been restored and can be compared, or that restoring it failed.
@@ -72,8 +72,9 @@ public:
     void addEvents(const lab::EventBatch& events);
     void setTimeRange(Time start, Time end);
 
-    /// Returns the run to compare `index` with: the current run, or for the current run its parent (another run if it
-    /// has no parent). Returns -1 if there is only one run.
+    /// Returns the index of the run to compare run `index` with, or -1 if there is only one run. The current run is
+    /// compared with its parent, or with another run if it has no parent. All other runs are compared with the current
+    /// run.
     int counterpartOf(int index) const;
     /// Returns whichever of the two runs is the “What if” that makes them diverge, or nullptr if they diverge for
     /// another reason.

@@ -69,8 +69,8 @@ void Variations::play(int index, std::optional<std::size_t> value, const Variati
         .sliderValueIndex = value});
 }
 
-/// Shows a finished simulation. A slider keeps the keyboard focus and shows the final state at once. A “What if” is
-/// played from its beginning.
+/// Shows a finished simulation. If a slider requested it, the final state appears at once and the slider keeps the
+/// keyboard focus. A “What if” is played from its beginning.
 void Variations::show(const PlayedVariationPtr& played)
 {
     if (!m_view) {

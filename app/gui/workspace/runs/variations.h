@@ -32,7 +32,8 @@ Q_SIGNALS:
 
 private:
     void playSliderValue(int step, int value);
-    /// Starts a simulation. With a slider `value`, `index` is the slider's step; otherwise it is the index of a fork.
+    /// Starts a simulation. If `value` is set, it selects one of a slider's values, and `index` is the exercise step
+    /// that has the slider. Otherwise `index` selects a “What if” in GuideView::forks.
     void play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts);
     void show(const PlayedVariationPtr& played);
     void returnToGuide();
@@ -43,7 +44,8 @@ private:
     VariationPlayer m_player;
     VariationView* m_view = nullptr;
     VariationView::Texts m_texts; ///< Texts of the most recently requested variation.
-    int m_sliderStep = -1; ///< The step whose slider requested that variation; -1 for a fork.
+    /// The exercise step whose slider requested the latest variation; -1 if that variation is a “What if”.
+    int m_sliderStep = -1;
     int m_shownStep = -1; ///< The step that the guide is showing.
 };
 

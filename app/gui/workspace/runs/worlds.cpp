@@ -18,7 +18,8 @@ namespace halab::app {
 
 namespace {
 
-/// The user-visible texts of a world. Their translation context is Worlds.
+/// The user-visible texts of a world (a runtime for the nodes, such as simulated or loopback). Their translation
+/// context is Worlds.
 struct WorldTexts {
     const char* runtime;
     const char *menuText, *menuToolTip;

@@ -13,8 +13,8 @@ namespace halab::app {
 
 class LabController;
 
-/// Controls the badge in the lab's header that shows in which world the nodes run, and its menu for switching to
-/// another world.
+/// Controls the badge in the lab's header that shows the nodes' world (their runtime, such as simulated or loopback),
+/// and the badge's menu for switching to another one.
 class Worlds : public QObject {
     Q_OBJECT
 

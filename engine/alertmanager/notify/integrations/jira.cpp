@@ -86,8 +86,8 @@ private:
             " order by status ASC,resolutiondate DESC";
     }
 
-    /// Returns true when emulating 0.28, which introduced the integration. 0.25 lacks it, and behaves like the newest
-    /// release here.
+    /// Returns true when emulating 0.28, which introduced the Jira integration. The real 0.25 has no such integration,
+    /// so our emulation of 0.25 uses the newest release's behaviour.
     bool hasV028Behaviour() const { return traits().isAtLeast(v0_28) && !traits().isAtLeast(v0_33); }
 
     std::string apiUrl(const std::string& path) const
@@ -194,7 +194,8 @@ private:
         return text;
     }
 
-    /// Returns the template of `summary` or `description`. These settings are strings, or since 0.30 blocks.
+    /// Returns the template of the `summary` or `description` setting. Each is either a plain string or, since 0.30, a
+    /// block that contains the template.
     std::string templateSource(const char* key) const
     {
         const auto* block = settings().block(key);

@@ -88,8 +88,8 @@ private:
         return check(response.status, message.empty() ? "UnknownError" : message);
     }
 
-    /// Renders the setting `key`. If its template fails, newer releases report the setting's name, and older ones send
-    /// the rest.
+    /// Renders the setting `key`. If its template fails, releases since 0.29 report an error that names the setting.
+    /// Older releases still send the rest of the message.
     std::string render(Attempt& attempt, const std::string& key)
     {
         auto text = attempt.rendering.text(settings().text(key));

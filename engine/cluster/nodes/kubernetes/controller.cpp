@@ -73,7 +73,8 @@ void ClusterController::tick()
         recordStatusIfChanged(set);
 }
 
-/// On the first apply, the pods already exist because the lab has started them.
+/// Updates the managed pods and network policies from the most recently applied manifests. On the first apply, the pods
+/// already exist because the lab has started them.
 void ClusterController::syncAppliedObjects()
 {
     const auto* slot = apiNodeSlot();
@@ -247,7 +248,7 @@ bool ClusterController::isPending(const std::string& node) const
     return pod != nullptr && pod->phase == Phase::Pending;
 }
 
-/// kubernetes.io/docs/tasks/administer-cluster/safely-drain-node
+/// Performs the next step of draining a machine. See kubernetes.io/docs/tasks/administer-cluster/safely-drain-node.
 void ClusterController::advanceDrain(Drain& drain)
 {
     const Fields fields{{"machine", drain.machine}};

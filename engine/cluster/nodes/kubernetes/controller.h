@@ -31,7 +31,8 @@ public:
     /// Starts the control loop if the lab has a `kubernetes` node and the loop is not running yet.
     void startIfNeeded();
 
-    /// Acts like `kubectl drain`. An upgrade waits for earlier upgrades and ends with `kubectl uncordon`.
+    /// Drains the machine like `kubectl drain`. If `isUpgrade` is true, the drain waits until earlier upgrades have
+    /// finished, and the machine is uncordoned afterwards.
     Status drain(const std::string& machine, bool isUpgrade);
     Status uncordon(const std::string& machine);
     bool isCordoned(const std::string& machine) const;

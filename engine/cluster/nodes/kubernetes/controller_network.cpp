@@ -64,7 +64,8 @@ void ClusterController::evaluateNetworkPolicies(Actor by)
     enforceNetworkPolicies(by);
 }
 
-/// A policy wins on the links that it restricts, even after the user has restored such a link.
+/// Blocks the traffic that NetworkPolicies forbid. If the user has restored a link that a policy restricts, the
+/// restriction is applied again.
 void ClusterController::enforceNetworkPolicies(Actor by)
 {
     for (const auto& [ends, blocked] : m_policyFaults) {

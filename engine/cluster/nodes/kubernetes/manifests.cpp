@@ -83,7 +83,8 @@ PodTemplate readPodTemplate(const ManifestField& field)
     return out;
 }
 
-/// The pods are fixed lab nodes, so their number, identity and image cannot change.
+/// Reports changes to a StatefulSet that the lab cannot apply. Its pods are fixed lab nodes, so their number, identity
+/// and image cannot change.
 void rejectUnsupportedChanges(const ManifestField& root, const StatefulSet& set, const ManifestObjects& original)
 {
     const auto originalSet = std::ranges::find(original.statefulSets, set.name, &StatefulSet::name);

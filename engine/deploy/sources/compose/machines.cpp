@@ -34,7 +34,8 @@ bool haveSameValues(const VariableMap& a, const VariableMap& b, const std::set<s
     });
 }
 
-/// Returns true if a variable differs between the two and its value in `a` appears in `b` under another name.
+/// Returns true if one of `referencedVariables` has different values in `a` and `b`, and its value in `a` is the value
+/// of another variable in `b`. For example, PEER in `a` equals ADDRESS in `b`.
 bool haveCrossReference(const VariableMap& a, const VariableMap& b, const std::set<std::string>& referencedVariables)
 {
     for (const std::string& name : referencedVariables) {

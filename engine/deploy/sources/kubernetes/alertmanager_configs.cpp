@@ -22,7 +22,7 @@ struct FieldMapping {
     std::string_view parentField, field, setting;
 };
 
-/// The fields whose setting is not simply their name in snake case.
+/// The custom resource fields whose alertmanager.yml key is not simply the field name in snake case.
 constexpr std::array fieldMappings{FieldMapping{"", "sourceMatch", "source_matchers"},
     FieldMapping{"", "targetMatch", "target_matchers"}, FieldMapping{"", "urlSecret", "url"},
     FieldMapping{"", "bearerTokenSecret", "bearer_token"}, FieldMapping{"", "keySecret", "key"},

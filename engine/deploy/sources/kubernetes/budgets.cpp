@@ -49,8 +49,8 @@ WorkloadBudgets readBudgets(
     return found;
 }
 
-/// Simulates evicting the workload's pods one by one, and records in `resource` whether the budgets allow none or all
-/// of the evictions.
+/// Simulates evicting the workload's pods one by one. Records in `resource` whether the PodDisruptionBudgets block
+/// every eviction, and whether they allow all pods to be evicted at once.
 void evaluateDrains(ClusterContext& site, const PodGroup& pods, WorkloadResource& resource)
 {
     auto allPods = modelPods(site, pods);

@@ -55,7 +55,8 @@ void fixKeyCase(const std::string& file, Node& values, std::vector<IgnoredSettin
 void fixMisplacedValues(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
     fixKeyCase(file, values, ignored);
-    /// The top-level values key of a server and the key of its spec.
+    /// The two keys that configure a server in Helm values: its top-level key, such as "prometheus", and the key of its
+    /// spec, such as "prometheusSpec".
     struct ServerSection {
         std::string_view serverKey, specKey;
     };

@@ -51,7 +51,8 @@ alertmanager:
     templates: ['/etc/alertmanager/config/*.tmpl']
 )";
 
-/// Placeholders that replace the defaults when values that were not read may override them.
+/// Placeholder values that are used instead of the chart's defaults if some of the user's Helm values could not be
+/// read, because those may override the defaults.
 constexpr std::string_view unknownDefaults = R"(
 prometheus:
   podDisruptionBudget: {enabled: true, minAvailable: "{{ }}"}

@@ -15,11 +15,13 @@ namespace halab::deploy::kubernetes {
 namespace {
 
 constexpr std::array<std::string_view, 3> supportedCharts{"kube-prometheus-stack", "alertmanager", "prometheus"};
-/// Charts that deploy the same servers, but with different values.
+/// Charts that also deploy Prometheus or Alertmanager, but whose values are structured differently from those of the
+/// supported charts.
 constexpr std::array<std::string_view, 4> unsupportedCharts{
     "kube-prometheus", "prometheus-operator", "rancher-monitoring", "victoria-metrics-k8s-stack"};
 
-/// Returns true if the values are for one of Bitnami's charts, which have the same names but different keys.
+/// Returns true if the values are for one of Bitnami's charts, which are named like the supported charts but use
+/// different keys.
 bool areBitnamiValues(const yaml::Node* values)
 {
     constexpr std::array<std::string_view, 5> bitnamiKeys{

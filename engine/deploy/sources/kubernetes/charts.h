@@ -34,8 +34,9 @@ struct HelmRelease {
     std::string version = {}; ///< The chart version as written; empty means the latest.
 };
 
-/// Adds the objects that HelmReleases, Argo CD Applications and similar resources install to `cluster`. A chart
-/// installed again in the same namespace must be meant for another cluster; returns these additional clusters.
+/// Adds to `cluster` the objects that its HelmReleases, Argo CD Applications and similar resources install. A second
+/// installation of a chart in the same namespace is assumed to be meant for another cluster. Returns these additional
+/// clusters.
 std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestCluster& cluster);
 
 /// Returns a cluster for each release that a script or helmfile installs, and for each unreferenced values file.
@@ -64,15 +65,15 @@ void addSetting(HelmRelease& release, const std::string& path, const SourceValue
 std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& folder);
 /// Sets the release's subcharts from the chart in `folder`, and adds its values.yaml as the lowest layer.
 void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder);
-/// Returns a copy of `release` with its layers merged into `values`. Nodes store a line but no file, so all positions
-/// refer to the topmost layer that has `path`, or most of it. Values from other layers get the position of their parent
-/// map.
+/// Returns a copy of `release` with its layers merged into `values`. YAML nodes store a line but no file, so all
+/// positions refer to a single layer: the topmost one that contains `path` or, failing that, the longest prefix of
+/// `path`. Values from other layers get the position of their parent map.
 HelmRelease mergeLayers(const HelmRelease& release, std::string_view path);
 
 // The emulated charts. Each install function adds the chart's objects to the cluster.
 
-/// Records values that kube-prometheus-stack does not read in `ignored`, and moves them to the intended key to avoid
-/// follow-up findings.
+/// Finds values under keys that kube-prometheus-stack does not read, and adds them to `ignored`. Moves them to the
+/// intended key to avoid follow-up findings.
 void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector<IgnoredSetting>& ignored);
 void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);

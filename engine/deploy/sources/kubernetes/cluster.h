@@ -13,11 +13,11 @@ namespace halab::deploy::kubernetes {
 
 /// Objects that are applied together: plain manifests, or the output of a kustomization or chart.
 struct ManifestCluster {
-    std::string site; ///< The `Server::site` of its servers.
+    std::string site; ///< The DeployedServer::site of the cluster's servers, which is the scope of their host names.
     std::vector<Manifest> objects;
     bool isComplete = true; ///< False if some objects could not be read, so an absent object may still exist.
     std::string file = {}; ///< The file that identifies it in messages. If empty, the file of its first server is used.
-    std::vector<Gap> gaps = {}; ///< Apply to all its servers.
+    std::vector<Gap> gaps = {}; ///< Unknown or assumed facts that apply to all servers of the cluster.
 
     /// Records a gap for a part that was not read, and clears `isComplete`.
     void markIncomplete(
@@ -31,8 +31,8 @@ struct ManifestCluster {
 /// Returns the clusters of all input files. Files used by a kustomization are not also read as plain manifests.
 std::vector<ManifestCluster> readClusters(DeploymentInput& input);
 
-/// Returns one cluster for each kustomization that no other one includes. Adds the files that they refer to to
-/// `consumedFiles`.
+/// Returns one cluster for each kustomization that no other one includes. `consumedFiles` receives the files that the
+/// kustomizations use.
 std::vector<ManifestCluster> kustomizedClusters(DeploymentInput& input, std::set<std::string>& consumedFiles);
 
 } // namespace halab::deploy::kubernetes

@@ -20,7 +20,7 @@ struct PodGroup {
     std::vector<k8s::ContainerPortSpec> ports;
     const yaml::Node* spec = nullptr; ///< The spec that holds `affinity` and `topologySpreadConstraints`.
     std::vector<int> hostPorts = {};
-    std::vector<std::size_t> serverIndexes; ///< Indexes into `Deployment::serverIndexes`.
+    std::vector<std::size_t> serverIndexes; ///< Indexes into `Deployment::servers`.
     std::size_t resourceIndex = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
     bool hasResource = false;
 
@@ -67,7 +67,8 @@ void addFrontends(ClusterContext& site);
 void applyNetworkPolicies(ClusterContext& site);
 /// Decides whether the pods of each resource may share a node, and gives each server a machine and a zone.
 void evaluatePlacement(ClusterContext& site);
-/// Decides whether a drain may evict all pods of a resource, or none.
+/// Determines for each workload whether its PodDisruptionBudgets let a drain evict all its pods at once, and whether
+/// they block every eviction.
 void evaluateBudgets(ClusterContext& site);
 
 } // namespace halab::deploy::kubernetes

@@ -112,8 +112,8 @@ bool mayHoldValues(std::string_view text)
         std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
 }
 
-/// Replaces the release-dependent labels in affinity and spread selectors with a placeholder. Values alone do not
-/// reveal the release name, so these pod labels are unknown.
+/// Replaces the labels that depend on the Helm release name with a placeholder, in the selectors of affinity rules and
+/// topologySpreadConstraints. A values file does not reveal the release name, so these pod labels are unknown.
 void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
 {
     static constexpr std::array<std::string_view, 4> releaseLabels{
@@ -197,7 +197,8 @@ bool isBaseFor(const std::string& base, const std::string& file)
     return (baseWords.empty() || hasSharedName) && !rest.empty() && std::ranges::count(rest, '/') <= 2;
 }
 
-/// Returns true if both may be values of the same chart, and at least one of them identifies that chart.
+/// Returns true if `base` and `upper` may hold values for the same chart, and that chart was detected for at least one
+/// of them.
 bool canBeLayered(const HelmRelease& base, const HelmRelease& upper)
 {
     const auto hasGenericValues = [](const HelmRelease& candidate) {

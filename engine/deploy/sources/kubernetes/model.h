@@ -20,7 +20,8 @@ std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods
 /// Adds a gap to each server of a workload.
 void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap);
 
-/// Reports the fields of `file` that the model does not know or finds invalid.
+/// Adds a Gap to the workload's servers for each of `errors`, which describe fields of `file` that HA Lab's Kubernetes
+/// model does not know or finds invalid.
 void addFieldGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::ManifestError>& errors,
     const std::string& file, ServerAspect aspect);
 

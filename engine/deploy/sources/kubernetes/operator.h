@@ -28,8 +28,8 @@ void addOperatorFiles(ClusterContext& site);
 Tristate selectsResource(
     const ManifestCluster& cluster, const Manifest& owner, std::string_view selectorPrefix, const Manifest& candidate);
 
-/// Sets the configuration of an operator-managed Alertmanager: the Secret as its mounted file, and the Secret merged
-/// with all AlertmanagerConfigs as its generated file.
+/// Sets the configuration of an operator-managed Alertmanager. The configuration Secret goes into the server's `files`.
+/// The result of merging it with the selected AlertmanagerConfigs goes into `operatorGeneratedFiles`.
 void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, DeployedServer& server);
 
 /// Records AlertmanagerConfig routes that are meant for alerts without a `namespace` label, which the operator's

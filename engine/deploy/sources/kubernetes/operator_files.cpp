@@ -112,8 +112,8 @@ std::string renderScrapeJob(const Manifest& manifest)
     return out;
 }
 
-/// Returns true if a ServiceMonitor selects the deployment's own servers. Those of the emulated chart have no selector
-/// and always do.
+/// Returns true if a ServiceMonitor selects the deployment's own servers. The ServiceMonitors that HA Lab generates for
+/// a Helm chart have no selector, and always count as selecting them.
 bool monitorsServers(const ClusterContext& site, const Manifest& monitor)
 {
     const auto* selector = memberAt(monitor.root.get(), "spec.selector");

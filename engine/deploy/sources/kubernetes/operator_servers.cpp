@@ -238,8 +238,8 @@ void setImageAndVersion(const Manifest& manifest, const std::string& program, De
     server.version = versionOfImage(version.empty() ? server.image : ":" + version);
 }
 
-/// Returns a gap saying that the startup probe is not simulated. It is listed when the deployment is opened as a
-/// cluster.
+/// Returns a Gap saying that the startup probe is not simulated. The user sees it after importing the deployment as a
+/// simulated cluster.
 Gap startupProbeGap(const StartupDeadline& limit)
 {
     return {.reason = Gap::Reason::Skipped,

@@ -28,7 +28,8 @@ bool isStandardNetworkPolicy(const Manifest& manifest)
     return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
 
-/// Returns the policies, changed so that every peer that the model cannot decide counts as a match.
+/// Returns a copy of `policies` in which a rule allows all peers if it cannot be determined whether one of its peers,
+/// such as an ipBlock, matches `pod`.
 std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     std::vector<k8s::NetworkPolicy> policies, Direction direction, const k8s::Pod& pod)
 {

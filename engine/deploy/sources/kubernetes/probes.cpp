@@ -22,7 +22,7 @@ bool needsReadiness(const yaml::Node* probe)
         std::ranges::any_of(itemsOf(memberAt(probe, "exec.command")), mentionsReadyPath);
 }
 
-/// Returns std::nullopt if a number is a placeholder or invalid.
+/// Parses the timing settings of a probe. Returns std::nullopt if one of its numbers is a placeholder or invalid.
 std::optional<k8s::ProbeTiming> timingOf(const yaml::Node* probe, const k8s::ProbeTiming& defaults = {})
 {
     std::vector<k8s::ManifestError> errors;
@@ -51,8 +51,8 @@ std::optional<StartupDeadline> startLimitOf(const yaml::Node& container, const s
         .location = locationOf(*probe, file)};
 }
 
-/// Follows pkg/prometheus/promcfg.go of prometheus-operator. The chart writes maximumStartupDurationSeconds only if it
-/// is not 0.
+/// Computes the deadline of the startup probe as pkg/prometheus/promcfg.go of prometheus-operator does. A
+/// maximumStartupDurationSeconds of 0 counts as unset, because the Helm chart omits that value.
 std::optional<StartupDeadline> operatorStartLimit(const yaml::Node* spec, const SourceLocation& resourceLocation)
 {
     constexpr int periodMax = 60, secondsMax = 86'400 * 30;

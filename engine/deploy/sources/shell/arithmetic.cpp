@@ -7,7 +7,8 @@ namespace halab::deploy::shell {
 
 namespace {
 
-/// Enough for ports and counters, and small enough that a product cannot overflow.
+/// The largest supported magnitude of a number. It is enough for ports and counters, and small enough that multiplying
+/// two numbers cannot overflow.
 constexpr long long numberMax = 1'000'000'000;
 constexpr int parenthesisDepthMax = 50;
 

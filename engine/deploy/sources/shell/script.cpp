@@ -159,8 +159,8 @@ private:
         return done + 1;
     }
 
-    /// Interprets a loop with an unknown number of iterations once. The variables that it assigns, and those in
-    /// `changed`, are unknown before and after it.
+    /// Interprets the body of a loop once, for a loop whose number of iterations is unknown. The variables that the
+    /// loop assigns, and those in `changed`, are marked as unknown both before and after the body.
     void runUnknownLoop(TokenRange head, TokenRange range, std::vector<std::string> changed)
     {
         for (const TokenRange part : {head, range})

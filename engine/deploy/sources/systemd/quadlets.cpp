@@ -248,8 +248,8 @@ bool hasInstances(const DeploymentInput& input, const std::string& file)
     });
 }
 
-/// Returns true if two files have the same name. Their folders then represent separate machines; otherwise folders only
-/// organize the files of one.
+/// Returns true if two files have the same name. In that case each folder represents a separate machine; otherwise all
+/// files belong to one machine.
 bool hasDuplicateFileNames(const std::vector<std::string>& files)
 {
     std::set<std::string_view> names;

@@ -30,7 +30,8 @@ struct UnitFiles {
 
 /// Identifies one unit on one machine.
 struct UnitKey {
-    /// The input folder that represents /etc, or "-" for a standalone unit, which is in `folder`.
+    /// The input folder that represents /etc. It is "-" if the unit is not under systemd/system; `folder` then holds
+    /// the unit's folder.
     std::string etcFolder;
     std::string folder, name;
 

@@ -23,7 +23,8 @@ constexpr char namespacesForbiddenMessage[] =
     "too, "
     "but turns this protection off for all programs. Or use --runtime=loopback";
 
-/// See namespaces(7): each kind has a per-user limit, and 0 disables it.
+/// The error message for reaching a namespace limit. Each kind of namespace has a per-user limit, and a limit of 0
+/// disables that kind; see namespaces(7).
 constexpr char namespaceLimitMessage[] =
     "this system allows you no more namespaces (%1). “sysctl user” shows the limits. If user.max_user_namespaces is 0, "
     "raise it with “sudo sysctl user.max_user_namespaces=10000”, and likewise the limit of any other kind. Or use "

@@ -77,7 +77,8 @@ private:
     {
         static constexpr std::array<std::string_view, 6> preferredTypes{
             "InternalIP", "InternalDNS", "ExternalIP", "ExternalDNS", "LegacyHostIP", "Hostname"};
-        std::map<std::string, std::string> addresses; ///< the first of each type
+        /// The node's first address of each type, keyed by type, such as "InternalIP".
+        std::map<std::string, std::string> addresses;
         const json::Value& list = node["status"]["addresses"];
         for (std::size_t i = 0; i < list.size(); ++i)
             addresses.emplace(list.at(i)["type"].text(), list.at(i)["address"].text());

@@ -73,7 +73,8 @@ void ResourceWatch::requestListPage(const std::string& continueToken)
         std::move(httpRequest), [this](const Result<http::Response>& response) { onListResponse(response); });
 }
 
-/// `startedAt` is in elapsed time.
+/// Records the status and duration of a request to the Kubernetes API. `startedAt` is the value of Clock::elapsed()
+/// when it was sent.
 void ResourceWatch::recordRequestMetrics(const Result<http::Response>& response, Duration startedAt) const
 {
     auto& metrics = m_services.metrics;

@@ -61,12 +61,14 @@ private:
     WatchedResource m_resource;
     ObjectCache& m_objects;
     Listener m_listener;
-    ObjectCache m_listedObjects; ///< from the pages received so far
-    std::string m_resourceVersion; ///< of the latest known change
+    ObjectCache m_listedObjects; ///< The objects from the pages of the list response that have arrived so far.
+    /// The resourceVersion of the latest known change, from which the next watch starts.
+    std::string m_resourceVersion;
     std::string m_buffer; ///< a partly received event
     bool m_hasSynced = false, m_needsRelist = false;
     Duration m_backoff{};
-    Duration m_listStartedAt{}, m_watchStartedAt{}; ///< in elapsed time
+    /// When the last list request and the last watch request were sent, as values of Clock::elapsed().
+    Duration m_listStartedAt{}, m_watchStartedAt{};
     Timer m_retryTimer;
     Call m_pendingRequest;
 };

@@ -246,7 +246,8 @@ void setDropHandler(QWidget* window, const PathListCallback& onDropped)
     dropped() = {.parent = window, .folder = folder, .onChosen = onDropped};
 }
 
-/// Shows no dialog: the browser decides where the download goes.
+/// Passes a temporary path for the new file to `onChosen`. Shows no dialog, because the browser decides where the
+/// download goes.
 void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
     const auto folder = newFolder(QDir::temp().filePath(QStringLiteral("written")));

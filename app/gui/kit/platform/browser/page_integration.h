@@ -8,8 +8,8 @@ namespace halab::app {
 void styleDialogFrames();
 /// Lets the browser handle Ctrl with +, − or 0, so that they zoom the page as usual.
 void leaveZoomToBrowser();
-/// Keeps Qt from typing into a focused text that is read-only or behind an open menu. An open menu gets the keys
-/// instead.
+/// Stops Qt from inserting typed text into a focused widget that is read-only or behind an open menu. An open menu
+/// receives the keys instead.
 void installTextInputFilter();
 
 } // namespace halab::app

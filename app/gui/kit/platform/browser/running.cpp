@@ -38,7 +38,8 @@ std::function<bool()>& unsavedWorkCallback()
 
 bool hasDisplay() { return true; }
 
-/// Also loads the font files that the web page provides in /fonts.
+/// Creates the application, loads the font files that the web page provides in /fonts, and installs the
+/// browser-specific event handlers.
 std::unique_ptr<QApplication> makeApplication()
 {
     static int argc = 1;
