@@ -7,7 +7,8 @@
 
 int main(int argc, char** argv)
 {
-    // Without this variable the folder is read from the settings, for which Qt needs a browser.
+    // Without this variable, the path of the user's labs folder is read from the settings. In WebAssembly, Qt's
+    // settings need a browser.
     qputenv(halab::app::userLabsEnvVariable, "/no-own-labs");
     halab::app::terminal::initialize();
     return halab::app::terminal::finish(halab::app::gradeLabs({argv + 1, argv + argc}));

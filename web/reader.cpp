@@ -1,5 +1,5 @@
-// JavaScript bindings for web/page/reader.js. They expose the windows as elements for a screen reader, and forward its
-// actions.
+// JavaScript bindings for web/page/reader.js. They expose the windows as elements for a screen reader, and forward the
+// screen reader's actions to the GUI.
 
 #include "gui/views/accessibility/page_actions.h"
 #include "gui/views/accessibility/screen_reader_bridge.h"

@@ -100,8 +100,8 @@ int printExplanations(std::vector<std::string> names)
     return 0;
 }
 
-/// Reads the deployment under the paths in `names`. If they identify a lab, by name or folder, returns the lab's nodes
-/// as the deployment.
+/// Reads the deployment to check from the paths in `names`, or from the current folder if `names` is empty. If `names`
+/// is one lab name or lab folder, the lab's nodes are the deployment.
 Result<deploy::DeploymentInput> readCheckInput(const Disk& disk, std::vector<std::string> names)
 {
     if (names.empty())
@@ -116,7 +116,7 @@ Result<deploy::DeploymentInput> readCheckInput(const Disk& disk, std::vector<std
     auto deployment = deploy::readLabFolder(disk, *lab);
     HALAB_TRY(deployment);
     deploy::DeploymentInput out;
-    out.files = std::move(files->texts); // Their comments may suppress a rule.
+    out.files = std::move(files->texts); // Comments in these files may suppress a rule.
     out.deployment = std::move(*deployment);
     return out;
 }

@@ -13,7 +13,7 @@
 namespace halab::app {
 
 struct CheckOutputOptions {
-    std::string format = "text"; ///< A name from deploy::lint::formats.
+    std::string format = "text"; ///< A name from deploy::lint::outputFormats.
     /// Findings of this severity or a higher one give exit code 1.
     deploy::lint::Severity failOn = deploy::lint::Severity::Error;
 };
@@ -29,12 +29,13 @@ struct AcceptedFindingsFile {
     std::string folder{}; ///< The folder that contains the file. Empty if no file was found.
     std::vector<deploy::lint::AcceptEntry> entries{};
 
-    /// Returns the path `name` as the entries would write it: relative to `folder` if it is inside, otherwise only
-    /// normalized.
+    /// Converts the path `name` to the form used in `entries`. A path inside `folder` becomes relative to `folder`. Any
+    /// other path is only normalized.
     std::string relativePath(const Disk& disk, const std::string& name) const;
 };
 
-/// Finds and parses the .halab.yaml that applies to these paths or addresses.
+/// Finds and parses the nearest .halab.yaml, searching upwards from the first path in `names`. Starts in the current
+/// folder if `names` is empty or holds server addresses. A missing file is not an error.
 Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names);
 
 /// Removes the findings accepted in .halab.yaml and returns their rule IDs, separated by commas. Reports problems with
@@ -42,8 +43,8 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
 Result<std::string> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
     const deploy::DeploymentInput& input, std::vector<deploy::lint::CheckFinding>& findings);
 
-/// Prints the findings and what was and was not checked, and returns the exit code: 0, or 1 with the reason on standard
-/// error.
+/// Prints the findings and the coverage of the check. Returns exit code 1 if a finding reaches the severity
+/// `output.failOn` or a file could not be read, and prints that reason to standard error. Otherwise returns 0.
 int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<deploy::lint::CheckFinding>& findings,
     const SuppressedRules& suppressed, const CheckOutputOptions& output);
 

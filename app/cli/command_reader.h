@@ -18,8 +18,8 @@ public:
     CommandReader() = default;
     static Result<CommandReader> fromScript(const std::string& path);
 
-    /// Returns the next line, or std::nullopt if no complete line is available. If `blocking` is true, that happens
-    /// only after a signal, after an overlong line, or at the end of the input.
+    /// Returns the next line, or std::nullopt if no complete line is available. If `blocking` is true, waits for a
+    /// line. The wait ends early on a signal, on an overlong line, or at the end of the input.
     std::optional<std::string> next(bool blocking);
     bool atEnd() const { return !m_isStdinOpen && m_buffer.empty(); }
     bool isScript() const { return !m_scriptPath.empty(); }

@@ -142,8 +142,8 @@ void markAcceptedFindings(
     }
 }
 
-/// Returns a file name such as "notified-kill-prometheus-1.halab" and reserves it in `usedNames`. A finding gets the
-/// same name in every drill.
+/// Derives a file name such as "notified-kill-prometheus-1.halab" from a finding's `id`, so that names are stable
+/// across drills. Appends a number if the name is already in `usedNames`, then reserves the name there.
 std::string uniqueRecordingFileName(std::string id, std::set<std::string>& usedNames)
 {
     constexpr std::size_t lengthMax = 120;

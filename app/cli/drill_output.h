@@ -20,10 +20,10 @@ struct DrillOutput {
     std::map<std::size_t, std::string> recordingPaths = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;
 
-    /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). An interrupted drill
-    /// without findings is inconclusive.
+    /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). A drill cannot pass if it
+    /// was interrupted, if nothing was evaluated, or if the deployment notifies nobody.
     int exitCode() const;
-    /// Returns the report in `format`, a name from deploy::lint::formats.
+    /// Returns the report in `format`, a name from deploy::lint::outputFormats.
     std::string render(std::string_view format) const;
 };
 

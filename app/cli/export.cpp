@@ -43,7 +43,8 @@ void printExportTargets()
             std::string(target.name) + std::string(22 - target.name.size(), ' ') + std::string(target.description));
 }
 
-/// Reads the lab with this name or folder, or otherwise the deployment under this path.
+/// Reads the deployment to export. `name` is tried first as a lab name or lab folder, and then as the path of
+/// deployment files.
 Result<deploy::Deployment> readExportSource(const std::string& name)
 {
     const auto machine = makeMachineHost();

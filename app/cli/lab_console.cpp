@@ -364,9 +364,8 @@ bool LabConsole::isBusy() const
     const auto& runner = session.runner();
     if (session.world().now() < m_waitDeadline || runner.isFinished())
         return true;
-    // In a simulation or a script, nobody can choose the moment for the next line, so wait until the lab is ready for
-    // it.
-    // Also true while the final checks run.
+    // In a simulation or a script, the user cannot time the next command, so the command waits until the lab is ready.
+    // `awaitsStep` is also true while the final checks run.
     const bool awaitsStep = runner.currentStep() < 0 && !session.exercise().isCluster();
     return (isSimulated() || m_lines.isScript()) &&
         (!runner.isReady() || awaitsStep || session.isSolving() || m_controller.mode() != lab::LabMode::Student);

@@ -40,7 +40,8 @@ std::vector<std::string> readTimingNames(const Disk& disk, const std::string& fo
     return names.empty() ? std::vector<std::string>(1) : names;
 }
 
-/// Prints the configuration errors that would keep a node from starting with the lab. Returns false if there are any.
+/// Prints the configuration errors that would keep a node from starting. Checks only the nodes that start
+/// automatically. Returns false if there are errors.
 bool lintNodeFiles(const Disk& disk, const std::string& folder)
 {
     auto nodes = lab::loadNodes(disk, folder).value_or(std::vector<lab::NodeSpec>());

@@ -73,7 +73,8 @@ Result<CoursePack::Lab> readLabForPack(const Disk& disk, const std::string& name
     return lab;
 }
 
-/// Returns true if `output` was written by `halab pack`.
+/// Returns true if `output` looks like a result of `halab pack`: it contains the pack's file list. In a zip, that list
+/// must be the first entry.
 bool isExistingPack(const Disk& disk, const std::string& output, bool isZip)
 {
     constexpr std::size_t firstNameOffset = 30; // Where the name of a zip's first entry starts.

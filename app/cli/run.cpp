@@ -37,8 +37,8 @@ int reportRunError(const std::string& message)
     return exitUnknown;
 }
 
-/// Returns the lab folder to run: that of the named lab, or one generated from deployment files or from running
-/// servers.
+/// Returns the folder of the lab to run. If `names` holds deployment files or server addresses instead of a lab, first
+/// generates a lab from them. `notes` then receives remarks about the generated lab.
 Result<std::string> resolveLabFolder(
     const std::vector<std::string>& names, const ServerQueryOptions& queryOptions, std::vector<std::string>& notes)
 {
@@ -111,7 +111,7 @@ Result<PlayResult> playWithConsole(
         progress.leave();
         controller.processRequests();
         HALAB_TRY(listener.failure);
-        if (controller.run()->world().speed() <= 0) // A replayed run starts paused, as the GUI needs it.
+        if (controller.run()->world().speed() <= 0) // A replayed run starts paused, for the sake of the GUI.
             controller.run()->run(1, lab::RunUntil::Nothing);
         progress.goOn(*controller.run());
     }
@@ -250,7 +250,7 @@ int runLab(const Arguments& arguments)
         terminal::line(solve ? "The cluster is ready." : "The cluster has stopped.");
     else
         terminal::line(runVerdictText(result.code));
-    // If output failed, that ended the run and is reported on exit.
+    // A failure to write the output ends the run. That failure is reported separately, on exit.
     if (result.code != exitPass && !terminal::hasOutputFailed())
         reportRunError(formatRunFailure(result));
     return result.code;

@@ -15,7 +15,7 @@ namespace {
 
 bool canPromptUser() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
 
-/// Prompts for permission to query `servers`. Anything but an explicit yes counts as no.
+/// Prompts for permission to query `servers`. Returns true only if the answer starts with "y" or "Y".
 bool confirmDiscoveredServers(const std::vector<running::DiscoveredServer>& servers)
 {
     terminal::errorPage(

@@ -1,7 +1,7 @@
 #pragma once
 
-// Shared code of the subcommands that take addresses of running servers: their flags, querying the servers, and the
-// prompt for permission to also query the servers discovered through them.
+// Queries running servers for the subcommands that accept server addresses, and defines the flags for that. A server
+// may name further servers, such as its peers. Those are queried only with the user's permission.
 
 #include "base/flags.h"
 #include "cli/commands.h"

@@ -78,7 +78,7 @@ int testRules(const Arguments& arguments)
 {
     const auto kind = std::ranges::find_if(arguments, [](const std::string& word) { return !word.starts_with('-'); });
     if (kind != arguments.end() && *kind == "notifications" &&
-        // Unless the shell is still completing that word.
+        // Do not dispatch while the shell is still completing the word "notifications".
         !(arguments.front() == "--complete" && kind + 1 == arguments.end())) {
         auto rest = arguments;
         rest.erase(rest.begin() + (kind - arguments.begin()));

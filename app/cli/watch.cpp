@@ -135,8 +135,8 @@ private:
                 terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 
-    /// With --once, prints the full analysis of the logs. Otherwise prints the reason for each additional notification
-    /// as soon as it is known.
+    /// Prints what the Alertmanagers' logs explain. With --once, prints the full analysis. Otherwise prints only the
+    /// explanations of notifications that were not printed before.
     void printExplanations(const running::ClusterWatcher& watcher)
     {
         const auto history = watcher.logs().history();

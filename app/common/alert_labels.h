@@ -1,6 +1,6 @@
 #pragma once
 
-// Parses the labels of an alert that the user types, in the window or in a script, with Alertmanager's matcher parser.
+// Parses alert labels that the user enters in the GUI or in a script. Uses Alertmanager's matcher parser.
 
 #include "base/result.h"
 
@@ -14,7 +14,8 @@ using AlertLabels = std::map<std::string, std::string>;
 /// Parses `name="value"` pairs, separated by commas or line breaks. An error names the line.
 Result<AlertLabels> readLabels(const std::string& text);
 
-/// Parses the argument of the command `fire`: a name, and then labels separated by spaces or commas, or in braces.
+/// Parses the arguments of the `fire` command, such as `DiskFull team=db` or `DiskFull{team="db"}`. The first word
+/// becomes the alertname label. Spaces or commas separate the other labels.
 Result<AlertLabels> readNamedAlert(const std::string& text);
 
 } // namespace halab::app

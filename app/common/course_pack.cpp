@@ -41,8 +41,8 @@ std::string buildScormManifest(const std::string& title, const std::vector<ZipEn
     return text + "    </resource>\n  </resources>\n</manifest>\n";
 }
 
-/// Reads the files that accompany index.html, whose content is `index`. Skips unrelated files in the folder, and those
-/// of earlier releases.
+/// Reads the web build's program files, icon, service worker and copyright notice from `folder`. `index` is the text of
+/// index.html. Reads only the program files that `index` names, so files left by earlier releases are skipped.
 Result<std::vector<ZipEntry>> readPageAssets(const std::string& index, const Disk& disk, const std::string& folder)
 {
     std::vector<std::string> names{"icon.png", "service-worker.js"};

@@ -21,8 +21,8 @@ struct CoursePack {
         std::optional<lab::LabBundle> bundle = {}; ///< The files of a user's own lab; std::nullopt for a built-in lab.
     };
 
-    /// The maximum number of labs in a pack. The scores of this many labs fit into the progress data that a learning
-    /// platform stores.
+    /// The maximum number of labs in a pack. A learning platform stores only limited progress data, and the scores of
+    /// all labs must fit into that data.
     static constexpr std::size_t labsMax = 100;
     static constexpr std::size_t titleLengthMax = 200; ///< In characters; the limit of a SCORM manifest.
     static constexpr std::size_t bytesMax = 8UL * 1024 * 1024; ///< The maximum size of the pack as JSON.

@@ -12,8 +12,8 @@ namespace halab::app {
 
 std::string programFolder()
 {
-    // Use the link's text instead of resolving it: it still names the folder after an update has replaced the
-    // executable.
+    // Read the symlink's target without resolving the path. The target still names the folder after an update has
+    // replaced the executable.
     return QFileInfo(QFile::symLinkTarget(QStringLiteral("/proc/self/exe"))).path().toStdString();
 }
 

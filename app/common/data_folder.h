@@ -18,8 +18,8 @@ std::string labsFolder();
 /// Returns the folder of the web build, which web/build.sh creates. Searches like labsFolder(); empty if not found.
 std::string webFolder();
 
-/// Returns the folder of the fonts bundled for systems that may lack them. Searches like labsFolder(); usually there is
-/// none, and the result is empty.
+/// Returns the folder of the bundled fonts, which are meant for systems that lack these fonts. Searches like
+/// labsFolder(). Most installations bundle no fonts, and the result is then empty.
 std::string fontsFolder();
 
 /// Returns the folder of a lab given by ID, folder, lab.yaml path or zip file. For an unknown name, the error lists the

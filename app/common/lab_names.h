@@ -9,8 +9,9 @@
 
 namespace halab::app {
 
-/// Registers shell completion of the LAB argument with lab names, and of --timing with the timings of the labs in
-/// `given` (of all labs if it is empty). `given` must live as long as `flags`.
+/// Registers shell completion for the LAB argument and the --timing flag. `given` holds the labs already named on the
+/// command line, and must live as long as `flags`. --timing offers the timings of those labs, or of all labs if `given`
+/// is empty.
 void addLabCompletions(Flags& flags, const std::vector<std::string>& given);
 
 } // namespace halab::app

@@ -147,8 +147,8 @@ receivers:
       - url: http://webhook:8080/
 )";
 
-/// Returns the YAML comment that points editors to the lab schema, or an empty string if the schema is not found. It is
-/// next to the labs in an installation, and in resources/ in the source tree.
+/// Returns the YAML comment that points editors to the lab schema, or an empty string if the schema is not found. An
+/// installation has the schema next to the labs folder. The source tree has it in resources/.
 std::string schemaComment()
 {
     const QDir labs(QString::fromStdString(labsFolder()));

@@ -13,8 +13,8 @@ namespace halab::app {
 
 namespace {
 
-/// The maximum number of discovery rounds. Each round queries the servers that the previous round's servers refer to.
-/// This many rounds reach every member of a cluster.
+/// The maximum number of rounds of queries. Each round adds the servers discovered in the previous round, such as an
+/// Alertmanager's peers. This is enough to reach every member of a typical cluster.
 constexpr int discoveryRoundsMax = 4;
 
 running::ClusterObservation observeOnce(running::ClusterObserver& observer)

@@ -30,7 +30,8 @@ std::string clusterTitleForPaths(const std::vector<std::string>& paths)
         (otherCount == 0 ? "" : " and " + std::to_string(otherCount) + (otherCount == 1 ? " other" : " others"));
 }
 
-/// Returns a key that identifies the paths, however they are spelled.
+/// Returns a key made of the canonical form of each path, so that "a" and "./a" give the same key. The order of the
+/// paths matters.
 std::string clusterKeyForPaths(const std::vector<std::string>& paths)
 {
     std::string combined;
@@ -41,7 +42,7 @@ std::string clusterKeyForPaths(const std::vector<std::string>& paths)
 
 using ContentsByPath = std::map<std::string, std::string>;
 
-/// Reads the files under `folder`, keyed by relative path.
+/// Reads up to 2000 files under `folder`, keyed by relative path. Skips unreadable files.
 ContentsByPath readFolderContents(const QString& folder)
 {
     constexpr std::size_t filesMax = 2000;

@@ -15,8 +15,8 @@ namespace halab::app {
 /// omitted or replaced by stand-ins. Errors name the user's file and line.
 Result<std::string> openAsCluster(const std::vector<std::string>& paths, std::vector<std::string>* notes = nullptr);
 
-/// Writes a cluster into the user's data folder and returns its path. The same title and key give the same folder,
-/// unless it has been edited by hand.
+/// Writes a cluster as a lab under clustersFolder() and returns the lab's folder. The same `title` and `key` reuse the
+/// same folder. If that folder was edited by hand, it is preserved and a numbered folder is used instead.
 Result<std::string> writeGeneratedCluster(
     const deploy::ClusterFiles& cluster, const std::string& title, const std::string& key);
 

@@ -9,8 +9,8 @@
 
 namespace halab::app {
 
-/// Checks that all program files referenced by index.html exist and are intact. Fails with ErrorKind::Unsupported if it
-/// references none.
+/// Checks the program files that index.html in `folder` references. Each must exist and be non-empty, and gzip files
+/// must decompress. Fails with ErrorKind::Unsupported if index.html references no HA Lab program files.
 Status validateWebBuild(const std::string& folder);
 
 /// Returns the folder of a valid web build: the installed one, or else the one saved with saveWebBuildFolder().

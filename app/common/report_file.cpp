@@ -21,8 +21,8 @@ tl::unexpected<Error> errnoErrorForPath(const std::string& path)
     return fail(ErrorKind::Io, path + ": " + std::strerror(errno));
 }
 
-/// Returns the descriptor of standard output or error if the file is that stream (/dev/stdout, /dev/fd/2, or a
-/// redirection target), otherwise -1.
+/// Returns STDOUT_FILENO or STDERR_FILENO if that stream writes to the file described by `fileStat`, otherwise -1.
+/// Examples are /dev/stdout, /dev/fd/2 and the target of a shell redirection.
 int findStandardStream(const struct stat& fileStat)
 {
     for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) {

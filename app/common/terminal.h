@@ -11,9 +11,9 @@
 
 namespace halab::app::terminal {
 
-/// Prepares the standard streams; call it first in main(). A closed pipe (`| head -1`) then causes a write error
-/// instead of killing the process, and the descriptor of a closed standard stream is not reused for the next opened
-/// file.
+/// Prepares the standard streams; call it first in main(). Makes a closed pipe (`| head -1`) cause a write error
+/// instead of killing the process. Opens /dev/null in place of any closed standard stream, so that no other file gets
+/// that descriptor.
 void initialize();
 
 /// Prints one line to standard output, replacing any status line.

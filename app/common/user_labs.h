@@ -10,8 +10,8 @@ namespace halab::app {
 inline constexpr char userLabsEnvVariable[] = "HALAB_OWN_LABS";
 inline constexpr qsizetype labsInFolderMax = 200;
 
-/// Returns the folder from HALAB_OWN_LABS, or else the one chosen in the GUI, or else a default in the user's data
-/// folder. It may not exist.
+/// Returns the folder of the user's own labs, which may not exist. HALAB_OWN_LABS takes precedence, then the folder
+/// chosen in the GUI. The default is halab/own-labs in the user's data folder.
 QString userLabsFolder();
 /// Returns true if the folder chosen in the GUI is in effect but no longer exists.
 bool isUserLabsFolderMissing();
@@ -27,8 +27,8 @@ QStringList listUserLabs();
 /// Returns a unique ID such as "own.first-steps". It derives from the folder name, so editing lab.yaml does not change
 /// it. It has at most 80 characters: lowercase letters, digits, dashes and that one dot.
 QString userLabId(const QString& labFolder);
-/// Returns the lab's name on the command line: its folder name, or its ID if that name is not a valid lab name or
-/// belongs to a built-in lab.
+/// Returns the name of a user's lab on the command line, normally its folder name. Returns userLabId() instead if the
+/// folder name is not a valid lab name or is taken by a built-in lab.
 QString userLabName(const QString& labFolder);
 bool isUserLab(const QString& labFolder);
 

@@ -57,8 +57,8 @@ private:
             m_text += ' ';
     }
 
-    /// Quotes and escapes `value`. Control bytes become three octal digits. So do non-ASCII bytes in the legacy format;
-    /// the current one leaves UTF-8 unchanged.
+    /// Quotes and escapes `value`. Control bytes other than newline become three-digit octal escapes. The legacy format
+    /// also escapes non-ASCII bytes this way. The current format leaves UTF-8 unchanged.
     std::string quoted(std::string_view value) const
     {
         std::string out = "\"";

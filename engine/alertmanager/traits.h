@@ -1,8 +1,8 @@
 #pragma once
 
-// The Alertmanager releases that a node can emulate, and the differences between them. Code tests for a behaviour by
-// its name. It tests the version only for the existence of a key, a flag or a metric. Behaviours up to 0.33 were
-// observed in the real programs; later ones were taken from the source code.
+// The Alertmanager releases that a node can emulate, and the differences between them. To branch on a behaviour, use
+// its named flag in Traits. Compare versions only to find out whether a configuration key, a command-line flag or a
+// metric exists. Behaviours up to 0.33 were observed in the real programs; later ones were taken from the source code.
 
 #include <span>
 #include <string>
@@ -20,8 +20,8 @@ struct Traits {
     std::string_view version; ///< The version that the API reports, such as "0.33.1".
     int minor; ///< The minor version number, such as 33.
     bool isVerified; ///< Whether the emulation was compared with the real program.
-    /// True for the entry that represents all releases after the newest known one. It has the newest one's name and
-    /// behaviours, and ignores unknown keys and features (Config::unknownKeys).
+    /// True for the placeholder that stands for any release newer than newestRelease(). The placeholder has the name
+    /// and behaviours of newestRelease(). It ignores unknown keys and features (Config::unknownKeys).
     bool isFutureRelease;
 
     // Matchers and routes
@@ -63,8 +63,8 @@ struct Traits {
     bool forbidsCaching; ///< Since 0.26: every API v2 response has Cache-Control: no-store.
 
     // Configuration
-    /// True if the emulation also accepts, and sends notifications through, integration types that only later releases
-    /// have. Set only for 0.25.
+    /// True if the emulation also supports integration types that only later releases have. They can be configured, and
+    /// they send notifications. Set only for 0.25.
     bool acceptsNewerIntegrations;
     /// Before 0.28: `receivers` and `inhibit_rules` are lists of pointers, and a null entry crashes the real program.
     bool listsHoldPointers;
@@ -95,7 +95,8 @@ struct Traits {
     /// Since 0.33: a Slack message is still sent if one of its templates fails. The failed field and all fields
     /// rendered after it are empty.
     bool ignoresSlackTemplateErrors;
-    /// Since 0.32: HTML that is too long for Telegram cannot be truncated, so an explanation is sent instead.
+    /// Since 0.32: if an HTML message is too long for Telegram, an explanation is sent instead. HTML cannot be
+    /// truncated.
     bool replacesLongTelegramHtml;
     bool usesHttpsEmailSchema; ///< Since 0.28: the default e-mail template refers to schema.org with https.
 
@@ -140,8 +141,9 @@ const Traits& newestVerifiedRelease();
 bool isFutureReleaseNumber(int number);
 /// Returns true if `like` names a release newer than all that a node can emulate, such as "0.35".
 bool isFutureReleaseName(std::string_view like);
-/// Returns the release to emulate for a server of release `number`: the oldest one that is at least as new, and so
-/// knows all of its keys. If there is none, returns the newest one with `isFutureRelease` set.
+/// Returns the release to emulate for a server of release `number`. This is the oldest emulated release that is not
+/// older than `number`, so it knows all of the server's keys. If `number` is newer than all emulated releases, returns
+/// the newest release with `isFutureRelease` set.
 const Traits& closestRelease(int number);
 /// Returns the --like value for release `number`: the name of closestRelease(), or the version itself ("0.35") for a
 /// future release.

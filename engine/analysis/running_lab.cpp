@@ -19,8 +19,8 @@ namespace {
 using lab::NodeSpec;
 using yaml::Node;
 
-/// A configuration value that was overridden by the lab's timing, which is a named set of intervals under `timings` in
-/// lab.yaml.
+/// A configuration value that the lab's timing preset has overridden. A preset is a named set of intervals under
+/// `timings` in lab.yaml.
 struct TimingChange {
     std::string path; ///< The dotted YAML path of the value, such as "route.group_wait".
     /// The value after the lab's timing preset was applied.
@@ -63,8 +63,9 @@ std::pair<const Node*, const Node*> findAtPath(const Node& root, std::string_vie
     return {value, key};
 }
 
-/// Removes the line that starts at `key` and has the text `member`. This undoes a lab's timing preset, which inserts a
-/// missing key on its own line before the other keys of its map. Returns `text` unchanged if there is no such line.
+/// Removes a line that the lab's timing preset inserted into `text`. A preset inserts a missing key on its own line,
+/// before the other keys of the map. `key` gives the line's position, and `member` is its expected content, such as
+/// "group_wait: 2s". Returns `text` unchanged if the line doesn't match.
 std::string removeInsertedLine(const std::string& text, const Node& key, const std::string& member)
 {
     std::size_t begin = 0;
@@ -76,8 +77,8 @@ std::string removeInsertedLine(const std::string& text, const Node& key, const s
     return isInsertedLine ? text.substr(0, at) + text.substr(at + member.size() + 1 + indent.size()) : text;
 }
 
-/// Returns the entry of `nodes` with the name of `node`. For a node that was added later, returns the first one of the
-/// same kind, or nullptr.
+/// Returns the entry of `nodes` that has the same name as `node`. A node that was added later has no such entry, so
+/// this falls back to the first entry of the same kind. Returns nullptr if neither exists.
 const NodeSpec* findOriginalNode(const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
     const auto named = std::ranges::find(nodes, node.name, &NodeSpec::name);
@@ -87,8 +88,9 @@ const NodeSpec* findOriginalNode(const std::vector<NodeSpec>& nodes, const NodeS
 
 std::string argumentFlagName(const std::string& argument) { return argument.substr(0, argument.find('=')); }
 
-/// Removes from `arguments` the flags that the lab's timing preset set, and restores those that it replaced. `original`
-/// and `timed` are the node before and after the preset was applied.
+/// Undoes the lab's timing preset in the command-line `arguments`. Removes the preset's flags and restores the original
+/// flags. Flags that were edited since are kept. `original` and `timed` are the node before and after the preset was
+/// applied.
 void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& original, const NodeSpec& timed)
 {
     const auto contains = [](const std::vector<std::string>& list, const std::string& argument) {

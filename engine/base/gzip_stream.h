@@ -1,7 +1,7 @@
 #pragma once
 
-// Streaming gzip: compresses a growing text, and decompresses one line by line. Neither holds the complete text in
-// memory.
+// Streaming gzip. GzipWriter compresses a growing text, and forEachGzipLine() decompresses a text line by line. Neither
+// holds the complete uncompressed text in memory.
 
 #include "base/result.h"
 

@@ -8,15 +8,15 @@ namespace halab {
 
 namespace {
 
-/// Formats `value` with one decimal, or with none if that would be 0.
+/// Formats `value` rounded to one decimal. A zero decimal is omitted: "6.7", but "15".
 std::string formatTenths(double value)
 {
     const auto tenths = std::llround(value * 10);
     return I18n::formatNumber(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
 }
 
-/// Formats `count` seconds as minutes and seconds, such as "1 min 15 s", or `count` minutes as hours and minutes. The
-/// caller supplies the names of both units.
+/// Formats `count` small units in two parts, where 60 small units make one large unit. For example, 75 with " min" and
+/// " s" becomes "1 min 15 s". A remainder of zero is omitted.
 std::string formatSixtieths(long long count, const std::string& largeUnit, const std::string& smallUnit)
 {
     return std::to_string(count / 60) + largeUnit +

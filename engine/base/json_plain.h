@@ -11,8 +11,8 @@
 
 namespace halab::json {
 
-/// Returns the number of leading bytes that are ASCII and not a quote, a backslash, a control character or one of
-/// `others`.
+/// Returns the length of the prefix of `text` that needs no JSON escaping. The prefix ends at the first quote,
+/// backslash, byte below 0x20, non-ASCII byte or character in `others`.
 template <char... others> std::size_t plainPrefixLength(std::string_view text)
 {
     using Bytes [[gnu::vector_size(16)]] = unsigned char;

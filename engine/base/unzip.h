@@ -27,7 +27,8 @@ struct ZipContents {
     std::set<std::string> symlinks; ///< Paths of symbolic links, which are not followed.
 };
 
-/// Extracts `archive`. Fails with Limit, with InvalidInput, or with Unsupported if another program could extract it.
+/// Extracts `archive`. Fails with Limit if it exceeds a limit of ZipContents, and with InvalidInput if it is damaged or
+/// has unsafe paths. Fails with Unsupported for features that only other programs handle, such as encryption and zip64.
 /// The messages are complete sentences without the archive's name.
 Result<ZipContents> unzip(std::string_view archive);
 

@@ -171,8 +171,8 @@ std::vector<std::string> validSheetNames(const std::vector<Worksheet>& sheets)
     return names;
 }
 
-/// The content of xl/styles.xml. The third cell format is Excel's locale-dependent date. The last one keeps a text from
-/// being reinterpreted when it is edited.
+/// The content of xl/styles.xml. The format at dateCellStyle is Excel's locale-dependent date. The format at
+/// textCellStyle keeps Excel from reinterpreting a text when the cell is edited.
 constexpr std::string_view stylesXml =
     "<fonts count='2'><font><sz val='11'/><name val='Calibri'/></font><font><b/><sz val='11'/><name "
     "val='Calibri'/></font>"

@@ -30,7 +30,7 @@ struct SyntaxException {
     throw SyntaxException{failAt(mark.line + 1, mark.column + 1, "yaml: " + message, kind).value()};
 }
 
-/// Returns the 1-based line of `mark`, limited to the last line, because yaml-cpp reports some errors past the end of
+/// Returns the 1-based line of `mark`, clamped to the last line of `text`. yaml-cpp reports some errors past the end of
 /// the text.
 int clampedErrorLine(const YAML::Mark& mark, std::string_view text)
 {

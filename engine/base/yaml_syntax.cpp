@@ -1,5 +1,5 @@
-// Parses YAML with libyaml, which no other file uses. Go's YAML packages are ports of it, so it accepts the same input
-// and reports the same errors, except for the differences handled here.
+// Parses YAML with libyaml. No other file uses that library. Go's YAML packages are ports of libyaml, so they mostly
+// accept the same input and report the same errors. This file handles the differences.
 
 #include "base/yaml_syntax.h"
 
@@ -92,8 +92,8 @@ private:
     int line() const { return static_cast<int>(m_event.start_mark.line) + 1; }
     int column() const { return static_cast<int>(m_event.start_mark.column) + 1; }
 
-    /// Scans the next tokens and returns false on an error. Go's yaml.v3 reads them before it ends a document, and so
-    /// reports errors in them.
+    /// Scans a few tokens past the end of the document, and returns false on an error. Go's yaml.v3 also looks ahead
+    /// before it ends a document, so it reports errors in these tokens.
     bool scanAhead()
     {
         const int tokens = m_event.data.document_end.implicit != 0 ? 3 : 2;
@@ -234,7 +234,8 @@ private:
     std::unordered_map<std::string, std::size_t> m_anchors;
 };
 
-/// Puts quotes around the plain scalar of a flow collection that begins at `start` and has a colon at `colon`.
+/// Returns `text` with single quotes around one plain scalar inside a flow collection. `start` is where the scalar
+/// begins, and `colon` is the position of a colon within it. Both are character indices.
 std::string quoteFlowScalar(std::string text, std::size_t start, std::size_t colon)
 {
     const auto from = byteOffsetOfCharacter(text, start);

@@ -69,8 +69,8 @@ std::string formatAcceptEntry(const AcceptEntry& entry)
         (entry.path.empty() ? "" : " in " + entry.path);
 }
 
-/// Returns true if this run of `halab check` covers the entry's rule and files, so that it would report the accepted
-/// finding if the problem still existed.
+/// Returns true if this run of `halab check` covers the entry's rule and files. Only then does a missing finding show
+/// that the entry is stale.
 bool isCoveredByCheck(const AcceptEntry& entry, const AcceptScope& scope)
 {
     const LintRule* rule = findRule(entry.rule);

@@ -47,8 +47,8 @@ struct AcceptScope {
     const DeploymentInput& input;
     /// Returns a file's path relative to the folder that contains the accept file.
     std::function<std::string(const std::string& file)> relativePathOf;
-    /// False if only part of the accept file's folder was checked, so that an accepted finding may be in a file that
-    /// was not checked.
+    /// False if only part of the accept file's folder was checked. An unused entry may then refer to an unchecked file,
+    /// so it is not necessarily stale.
     bool coversWholeFolder = true;
 };
 

@@ -15,9 +15,9 @@ namespace {
 /// Returns true if other machines can reach the server only through its published ports.
 bool isIsolatedContainer(const DeployedServer& server) { return isContainer(server) && !isOnHostNetwork(server); }
 
-/// Returns a key that identifies the server's machine across all sites (scopes in which host names resolve). The key
-/// includes the site only if necessary, because two containers on one machine belong to different sites if they are on
-/// separate networks.
+/// Returns a key that identifies the server's machine across all sites. A site is a scope in which host names resolve.
+/// The key includes the site only if the machine's name is ambiguous without it. Always including the site would split
+/// a machine whose containers are on separate networks.
 std::string globalMachineKey(const DeployedServer& server)
 {
     return server.site.starts_with(server.machine) ? server.machine : server.site + "|" + server.machine;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Resolves addresses between machines that are each described in their own files. A machine is known by the addresses
-// at which it publishes ports, those that its servers listen on or advertise, and the name of its folder.
+// Resolves addresses across machines, when each machine is described by its own files. A machine is identified by the
+// addresses of its published ports, by its servers' listen and advertise addresses, and by its folder name.
 
 #include "deploy/deployment.h"
 
@@ -24,8 +24,8 @@ public:
     /// Returns the servers that listen at this address. The result is empty if the address could mean several machines.
     std::vector<Listener> resolve(std::string_view host, std::uint16_t port) const;
 
-    /// Returns an identifier shared by all connected sites. Two sites are connected if one refers to a machine of the
-    /// other.
+    /// Returns an identifier for the group of connected sites that `server` belongs to. Two sites are connected if one
+    /// refers to a machine of the other.
     std::string_view siteGroupOf(const DeployedServer& server) const;
 
 private:

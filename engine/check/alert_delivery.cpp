@@ -76,8 +76,8 @@ std::optional<std::vector<const DeployedServer*>> alertmanagersTargetedBy(
     return out;
 }
 
-/// Returns a name of the server that has the same form as the host of `target`: both have the same number of dots, and
-/// either both or neither are IP addresses. Returns an empty string if there is no such name.
+/// Returns a host name of `server` in the same style as the host in `target`, or an empty string if there is none. The
+/// same style means the same number of dots. An IP address matches only another IP address.
 std::string hostNameInStyleOf(const std::string& target, const DeployedServer& server)
 {
     const auto host = parseHostAndPort(target).host;
@@ -155,7 +155,7 @@ void checkGossipPortAsTarget(const DeploymentView& view, RuleReporter& report)
             const auto host = destination.target.value.substr(0, destination.target.value.rfind(':'));
             const auto correctTarget = host + ":" + std::to_string(web);
             const auto& staticTargets = destination.entry.targets.staticTargets;
-            // otherwise the target refers to another Alertmanager
+            // If the corrected target is already listed, this target probably means another Alertmanager.
             if (std::ranges::find(staticTargets, correctTarget, &SourceValue::value) == staticTargets.end())
                 finding.repair =
                     view.files().replace(destination.target.location, destination.target.value, correctTarget);
@@ -204,7 +204,9 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
     });
 }
 
-/// Returns why the single Alertmanager behind a target cannot receive alerts there, or an empty string if it may.
+/// Returns a message that explains why alerts sent to `destination` are lost: nothing listens there, or HTTPS is used
+/// without TLS. Checks only targets that lead directly to one Alertmanager. Returns an empty string if no problem is
+/// known.
 std::string deliveryFailureReason(const DeploymentView& view, const AlertDestination& destination)
 {
     if (destination.resolved.frontend != nullptr || destination.resolved.servers.size() != 1 ||

@@ -40,7 +40,7 @@ const promql::VectorSelector* downSelector(const DeploymentView& view, const Ale
     return expression != nullptr ? findTargetDownSelector(*expression) : nullptr;
 }
 
-/// Returns the Prometheus servers, with only the first pod of each resource, because its pods behave alike.
+/// Returns the Prometheus servers to check. The pods of one resource behave alike, so only the first pod is included.
 std::vector<const DeployedServer*> distinctPrometheusServers(const DeploymentView& view)
 {
     std::vector<const DeployedServer*> out;
@@ -88,7 +88,8 @@ Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSele
     return out.value_or(setup.jobs.empty() && setup.areJobsKnown ? setup.scrapeInterval : Duration{});
 }
 
-/// Reports `alert` if its `for` is so short that a single scrape can make it fire.
+/// Reports `alert` if its `for` is shorter than two scrape intervals, so that a single scrape can make it fire. A
+/// missing or zero `for` is reported only if the alert tests for down targets.
 void checkForDuration(
     const DeploymentView& view, const PrometheusSetup& setup, const AlertRule& alert, RuleReporter& report)
 {
@@ -118,8 +119,8 @@ void checkForDuration(
             view.files().replace(alert.forLocation, formatDuration(forDuration), formatDuration(2 * interval));
 }
 
-/// Reports jobs whose interval is too long to tolerate one failed scrape. A series ends when it has no sample within
-/// the lookback period.
+/// Reports jobs whose scrape interval is too long to tolerate one failed scrape. A series ends when it has no sample
+/// within the lookback period. Only jobs that have an alert for down targets are reported.
 void checkIntervalsAgainstLookback(const DeploymentView& view, const DeployedServer& server, RuleReporter& report)
 {
     const auto lookback = durationOfFlag(server, "query.lookback-delta", std::chrono::minutes{5});

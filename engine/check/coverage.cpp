@@ -40,8 +40,9 @@ public:
     }
 
 private:
-    /// Records an unknown fact as a Gap, unless it is a duplicate. It is one if an existing gap of the same aspect has
-    /// the same key, or has no key and the same location.
+    /// Records an unknown fact as a Gap, unless an existing gap of the same aspect covers it. A gap with the same key
+    /// covers it, except for ServerAspect::Other. A gap without a key covers facts at the same location, except for the
+    /// key "pair".
     void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
         const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {

@@ -72,10 +72,11 @@ private:
         const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
     ResolvedAddress resolveViaFrontend(
         const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const;
-    /// Returns true if `host`, which matches no server in `site`, may belong to a host that the files do not define.
+    /// Returns true if `host` may exist outside the deployment's files. Called for hosts that match no server in
+    /// `site`.
     bool mayBeExternalHost(const std::string& site, const std::string& host) const;
-    /// Returns true for an unqualified pod name such as "alertmanager-0" if the files show a Service for that pod. Such
-    /// a name resolves only with the Service's name appended.
+    /// Returns true if `host` is an unqualified pod name, such as "alertmanager-0", and the files define a Service for
+    /// that pod. Such a name resolves only with the Service's name appended.
     bool isBarePodName(const std::string& site, const std::string& host) const;
 
     const DeploymentInput& m_input;

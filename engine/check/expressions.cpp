@@ -110,8 +110,8 @@ TargetLossEffect effectOfTargetLoss(const Expr& expr, const ScrapeJob& job)
     return out;
 }
 
-/// Returns true for "X unless up", which finds instances that another metric or an earlier sample knows but that are no
-/// longer targets.
+/// Returns true if `binary` has the form "X unless up" for this job. Such an expression finds instances that are no
+/// longer targets. X supplies the expected instances, from another metric or an earlier sample.
 bool isUnlessUp(const promql::Binary& binary, const ScrapeJob& job)
 {
     return binary.op == Token::Unless && selectsCurrentUp(*binary.right, job) && !selectsCurrentUp(*binary.left, job);

@@ -8,8 +8,8 @@ namespace halab::deploy::lint {
 
 namespace {
 
-/// Returns true if another Alertmanager on the same machine publishes `port`. A peer address with that port may refer
-/// to it.
+/// Returns true if another Alertmanager on the same machine publishes `port`. A peer address with that port may then
+/// mean this local neighbour.
 bool isPublishedByNeighbour(const DeploymentView& view, const DeployedServer& server, std::uint16_t port)
 {
     return std::ranges::any_of(view.deployment().servers, [&](const DeployedServer& other) {
@@ -25,7 +25,7 @@ bool isPeerOnOtherMachine(const DeploymentView& view, const DeployedServer& serv
     const bool isQualifiedName = isIpLiteral(host) || host.find('.') != std::string::npos;
     const SourceValue* advertised = server.flag("cluster.advertise-address");
     const bool isItself = advertised != nullptr && advertised->value == peer.value;
-    // Docker networks start with 172, so this may be a local container that other files start.
+    // Docker's network addresses start with 172, so the peer may be a local container defined in other files.
     const bool mayBeContainer = advertised == nullptr && host.starts_with("172.");
     if (!peer.known || !isQualifiedName || isItself || mayBeContainer || isLoopback(host))
         return false;

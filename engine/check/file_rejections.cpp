@@ -117,8 +117,9 @@ std::optional<std::string> dummyValueFor(std::string_view key)
     return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
-/// Replaces all placeholders that have a dummy value, and marks the offending key for removal if it has a default.
-/// Returns false if the offending placeholder remains, so that validation cannot continue past it.
+/// Edits the YAML tree so that validation can get past a placeholder. Every placeholder is replaced if dummyValueFor()
+/// knows its key. `offending` is the value that caused `error`. An offending duration or boolean has a default, so its
+/// key is marked for removal. Returns false if the offending placeholder remains.
 bool replacePlaceholders(
     const std::vector<LocatedValue>& locatedValues, const LocatedValue* offending, const LoaderError& error)
 {
@@ -146,8 +147,8 @@ void removeMarkedKeys(yaml::Node& node)
         removeMarkedKeys(member.value);
 }
 
-/// Validates one file of one server. If an error may not occur in the real deployment, for example because a
-/// placeholder causes it, works around it and validates again to find further errors.
+/// Validates one file of one server. Some errors may not occur in the real deployment, such as an error caused by a
+/// placeholder. The finder works around those errors and validates again, to find further errors.
 class FileRejectionFinder {
 public:
     FileRejectionFinder(const DeployedServer& server, const ServerFileValidator& validator,
@@ -238,8 +239,9 @@ private:
         }
     }
 
-    /// Records the errors, and edits the YAML tree to work around those that a placeholder or a key of a newer release
-    /// may have caused. Returns false if another validation pass would find nothing new.
+    /// Records the errors of one validation pass, and prepares the YAML tree for the next pass. Placeholders get dummy
+    /// values. Keys that may belong to a newer release are marked for removal. Returns false if another pass would find
+    /// nothing new.
     bool handleErrors(const std::vector<LoaderError>& errors, const std::vector<LocatedValue>& locatedValues)
     {
         static const Regex aboutKeys = *Regex::compile("can only be used with|at most one of ");

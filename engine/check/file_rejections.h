@@ -1,8 +1,8 @@
 #pragma once
 
-// Finds what each server would reject in its files, and maps the errors to locations in the user's sources. A
-// placeholder, or a key that a later release may know, is not a certain error: it is replaced or removed, and the file
-// is validated again.
+// Finds what each server would reject in its files, and maps the errors to locations in the user's sources. Some errors
+// are uncertain: a value may be a placeholder, or a key may belong to a later release. Such a value is replaced, or
+// such a key removed, and the file is validated again.
 
 #include "deploy/deployment.h"
 
@@ -30,7 +30,8 @@ struct FileRejection {
     Uncertainty uncertainty = Uncertainty::None;
 };
 
-/// Validates every file that the servers load. A file that servers of the same release share is reported once.
+/// Validates every file that the servers load. If several servers of the same release share a file, its errors are
+/// reported once.
 std::vector<FileRejection> findFileRejections(const Deployment& deployment);
 
 } // namespace halab::deploy::lint

@@ -78,9 +78,9 @@ std::string escapeGithubCommand(std::string_view text, bool isProperty)
     return out;
 }
 
-/// Returns the gaps (unknown or assumed facts) of `coverage`. Gaps with the reason Unknown and the same text are merged
-/// into one that lists all their servers and rules. A merged gap keeps its first location, or has no location if it
-/// spans several files.
+/// Returns the gaps (unknown or assumed facts) of `coverage`, with duplicates merged. Duplicates have the reason
+/// Unknown and the same text. A merged gap lists the servers and rules of all its duplicates. It keeps the first
+/// location, or has no location if the duplicates are in different files.
 std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage& coverage)
 {
     const auto appendUnique = [](std::vector<std::string>& destination, const std::vector<std::string>& additions) {

@@ -50,7 +50,8 @@ void mergePartitions(
     partitions.erase(partitionB);
 }
 
-/// Follows the --cluster.peer flags of the group's members. With `assumePortsOpen`, closed ports count as open.
+/// Determines which members of `group` can connect to each other, by following their --cluster.peer flags. With
+/// `assumePortsOpen`, closed ports count as open.
 GossipConnectivity analyzeGossipConnectivity(
     const DeploymentView& view, const ReplicaGroup& group, bool assumePortsOpen = false)
 {

@@ -61,7 +61,8 @@ const std::string* configTextOf(const DeployedServer& server)
     return file == nullptr || file->document.text.empty() ? nullptr : &file->document.text;
 }
 
-/// The targets of a Prometheus, excluding loopback addresses and Prometheus servers, which often scrape each other.
+/// The scrape targets of a Prometheus, used to recognize its replicas. Loopback addresses are excluded. So are
+/// Prometheus servers, because replicas often scrape each other.
 struct ScrapedTargets {
     std::set<std::string> allTargets; ///< also has a placeholder for each job that uses service discovery
     /// targets listed in the files, except Alertmanagers, which several sites may share
@@ -102,7 +103,8 @@ bool isShard(const DeployedServer& server)
     return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isSharded);
 }
 
-/// Returns true if the sets share more than half of the larger one. Exactly half is enough if `areReplicas` is true.
+/// Returns true if the common targets make up more than half of the larger set. Exactly half is enough if `areReplicas`
+/// is true.
 bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::string>& b, bool areReplicas)
 {
     std::vector<std::string> common;
@@ -110,8 +112,8 @@ bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::st
     return !common.empty() && 2 * common.size() + (areReplicas ? 1 : 0) > std::max(a.size(), b.size());
 }
 
-/// Returns true if the only difference between the external labels of the two servers is a label with "replica" in its
-/// name.
+/// Returns true if the external labels mark the two servers as replicas. The servers must have different values for a
+/// label whose name contains "replica". All other external labels must be equal.
 bool areLabelledAsReplicas(const DeployedServer& a, const DeployedServer& b)
 {
     if (!a.prometheus || !b.prometheus)
@@ -191,8 +193,9 @@ bool scrapeSameHosts(const ReplicaCandidate& a, const ReplicaCandidate& b)
         valuesOf(*a.server) != valuesOf(*b.server);
 }
 
-/// Returns true if the two servers may run together as replicas. Configuration files without a deployment may also be
-/// variants that never run together, so their names or labels must indicate a pair.
+/// Returns true if the two servers may run together as replicas. This is assumed for servers with known host names or a
+/// known machine. Bare configuration files may instead be variants that never run together. Such files count only if
+/// their names or labels indicate a Prometheus pair.
 bool mayBePair(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
     if ((a.server->areNamesKnown && b.server->areNamesKnown) || !a.server->machine.empty())
@@ -242,7 +245,7 @@ void DeploymentView::findGroups()
         if (servers[i].kind != ServerKind::Other)
             monitoringIndices.push_back(i);
 
-    // Only servers of the same kind, realm and shard can be replicas.
+    // Only servers of the same kind, site group and shard are compared.
     std::map<std::tuple<ServerKind, std::string_view, std::string_view>, std::vector<ReplicaCandidate>> candidates;
     for (const auto i : monitoringIndices) {
         const DeployedServer& server = servers[i];

@@ -78,7 +78,8 @@ std::string describeHeartbeatRouteProblem(
     return {};
 }
 
-/// Reports a finding if the Alertmanager `to` has no suitable route for the heartbeat alert of the Prometheus `from`.
+/// Checks how the Alertmanager `to` routes `alert`, the heartbeat of the Prometheus `from`. Reports a finding if every
+/// matching route notifies nobody or repeats too rarely.
 void checkHeartbeatRoutes(
     const DeployedServer& from, const AlertRule& alert, const DeployedServer& to, RuleReporter& report)
 {

@@ -15,8 +15,8 @@ namespace {
 
 constexpr char nodeFlagsFile[] = "lab.yaml"; ///< the file in which a lab defines the flags of its nodes
 
-/// Converts lab nodes to linter input. Each node gets a directory of its own name, because nodes that started with the
-/// same file may have been edited separately.
+/// Converts lab nodes to linter input. Each node's files go into a directory named after the node. Nodes cannot share a
+/// file here, because their copies may have been edited separately.
 DeploymentInput makeInputFromNodes(const std::vector<lab::NodeSpec>& nodes)
 {
     DeploymentInput input;

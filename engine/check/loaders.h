@@ -1,8 +1,8 @@
 #pragma once
 
 // Validates files with our Prometheus and Alertmanager loaders, emulating the release that a server runs. If we do not
-// emulate that release, its neighbours are used, and if it is unknown, all releases are. Only errors that they agree on
-// are reported.
+// emulate that exact release, the nearest emulated releases are used. If the release is unknown, all emulated releases
+// are used. An error is reported only if every release used rejects the file.
 
 #include "deploy/deployment.h"
 

@@ -20,7 +20,8 @@ bool runsVersionBefore(const DeployedServer& server, const Version& version)
     return server.version && *server.version < version;
 }
 
-/// Returns true if the flag value has a specific host, or is unknown. "[::]:9094" and ":9094" have none.
+/// Returns true if an address flag names a specific host, or if its value is unknown. Wildcard addresses such as
+/// "[::]:9094" and ":9094" name no host. Returns false for nullptr.
 bool hasSpecificHost(const SourceValue* value)
 {
     if (value == nullptr)
@@ -39,7 +40,7 @@ void checkAdvertiseAddressMissing(const DeploymentView& view, RuleReporter& repo
             const ExternalGossipAccess access = externalGossipAccessOf(view, *member);
             const bool detectsOwnAddress =
                 member->detectsOwnAddress != Tristate::No && access != ExternalGossipAccess::Published;
-            // worse, and reported by cluster-not-connected
+            // A closed port is a worse problem, and cluster-not-connected reports it.
             const bool isClosed = access == ExternalGossipAccess::Closed;
             if (detectsOwnAddress || isClosed || !member->areFlagsKnown || isGossipOff(*member) ||
                 hasSpecificHost(member->flag("cluster.advertise-address")) ||
@@ -115,8 +116,8 @@ bool mayForwardToGossipPort(const DeployedServer& member, std::uint16_t port)
     });
 }
 
-/// Returns true if a --cluster.peer flag names `host` with the member's own gossip port, which implies that no port
-/// forwarding is in use.
+/// Returns true if a --cluster.peer flag in `group` names `host` together with the gossip port of `member`. This
+/// implies that no port forwarding is in use.
 bool isListedAsPeerAtGossipPort(const ReplicaGroup& group, const DeployedServer& member, const std::string& host)
 {
     return std::ranges::any_of(group.servers, [&](const DeployedServer* other) {
@@ -218,8 +219,8 @@ void checkClusterWithoutLabel(const DeploymentView& view, RuleReporter& report)
         }
 }
 
-/// Calls `checkPair` for the pairs of members whose flags are known. In each cluster, it stops once the callback
-/// returns true.
+/// Calls `checkPair` for each pair of Alertmanagers within a cluster, if the flags of both are known. When the callback
+/// returns true, the cluster's remaining pairs are skipped.
 void forEachMemberPair(
     const DeploymentView& view, const std::function<bool(const DeployedServer& a, const DeployedServer& b)>& checkPair)
 {

@@ -41,8 +41,9 @@ std::vector<std::string> integrationTypesOf(const AlertmanagerSetup& setup, cons
     return sorted(std::move(out));
 }
 
-/// Returns the location of the first route of `b` that differs from `a`, or nullptr if both trees produce the same
-/// notification log keys. Clears `isKnown` if a compared value is unknown.
+/// Compares two route trees in the settings that determine notification log keys. Returns the location of the first
+/// differing route in `b`, or nullptr if no route differs. Timings are not compared. Clears `isKnown` if a compared
+/// value is unknown.
 const SourceLocation* findRouteDifference(const AlertmanagerSetup& a, const DeployedRoute& routeA,
     const AlertmanagerSetup& b, const DeployedRoute& routeB, bool& isKnown)
 {

@@ -305,8 +305,8 @@ public:
     }
 
 private:
-    /// Summarizes a set of scraping Prometheus servers. It stores just enough to tell whether the set contains a server
-    /// other than a given one, so that self-scrapes can be ignored.
+    /// A compact summary of a set of scraping Prometheus servers. It can answer only containsOtherThan(), which is used
+    /// to ignore self-scrapes.
     struct ScraperSet {
         const DeployedServer* first = nullptr;
         bool hasMultiple = false;
@@ -369,8 +369,9 @@ bool containsIdentifier(std::string_view text, std::string_view word)
     return false;
 }
 
-/// Returns true if the metric name `series` is `up` or a recording rule that uses `up`. Also returns true if that
-/// cannot be ruled out: for an empty name, or a recording rule that `setup` does not define.
+/// Returns true if the metric named `series` may depend on `up`. This holds for `up` itself, and for a recording rule
+/// that uses `up` directly. It is also assumed for an empty name, and for a recording rule that `setup` does not
+/// define.
 bool mayDeriveFromUp(const PrometheusSetup& setup, const std::string& series)
 {
     if (series.empty() || series == "up")
@@ -468,8 +469,8 @@ const PrometheusSetup* findScraperWithoutDownAlert(const DeploymentView& view, c
     return out;
 }
 
-/// Returns true if alerts may be evaluated by a ruler that receives the samples, or by a Prometheus whose configuration
-/// is unknown.
+/// Returns true if alerting rules may exist outside the files that were read. With remote write or Thanos, a ruler may
+/// evaluate such rules. A Prometheus with an unknown configuration may also have them.
 bool mayBeAlertedElsewhere(const DeploymentView& view)
 {
     return std::ranges::any_of(view.deployment().servers, [](const DeployedServer& candidate) {

@@ -51,8 +51,9 @@ struct ColocatedServers {
     std::vector<std::string> descriptions = {};
 };
 
-/// Returns the servers that share a failure domain, keyed by the machine or zone that `domainOf` returns. Skips servers
-/// that also share the domain that `narrowerDomainOf` returns, because another rule reports them.
+/// Finds the failure domains that hold all of a site's Prometheus servers or all of its Alertmanagers. A single server
+/// does not count. The result is keyed by `domainOf`, which returns a server's machine or zone. Servers that also share
+/// a `narrowerDomainOf` are skipped, because another rule reports them.
 std::map<std::string, ColocatedServers> findColocatedServers(
     const DeploymentView& view, FailureDomainGetter domainOf, FailureDomainGetter narrowerDomainOf = nullptr)
 {
@@ -135,7 +136,8 @@ void checkSameNode(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-/// Returns true if the server has a replica label or other peers, which suggests a replica outside these files.
+/// Returns true if the server may have a replica outside these files. For an Alertmanager, the sign is a peer other
+/// than itself. For a Prometheus, it is a replica label, or an external label with a variable or unknown value.
 bool mayHaveReplicaElsewhere(const DeploymentView& view, const DeployedServer& server)
 {
     for (const SourceValue* peer : server.flagsNamed("cluster.peer")) {
@@ -161,9 +163,9 @@ bool hasPeerOutsideFiles(const DeploymentView& view, const DeployedServer& serve
     });
 }
 
-/// Returns true if the server is a Prometheus with an unknown configuration and the deployment has other Prometheus
-/// servers. They may be its replicas: when each machine has its own files, replicas can be matched only by their
-/// configuration.
+/// Returns true if `server` is a Prometheus whose replicas may have gone unrecognized. This is the case if its
+/// configuration is unknown and the deployment has other Prometheus servers. When each machine has its own files,
+/// replicas can be matched only by their configuration.
 bool mayBeOneOfSeveral(const DeploymentView& view, const DeployedServer& server)
 {
     return server.kind == ServerKind::Prometheus && !server.prometheus &&

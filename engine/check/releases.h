@@ -19,7 +19,8 @@ std::optional<Version> releaseOf(const DeployedServer& server);
 /// Returns a name such as "Prometheus 3.5", without the version if it is unknown.
 std::string releaseName(const DeployedServer& server);
 
-/// Returns a sentence that explains why the server's release rejects the flag, or an empty string if it may accept it.
+/// Returns a sentence that explains why the server's release rejects `flag`. Returns an empty string unless the
+/// rejection is certain.
 std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& flag);
 
 /// Returns true for Prometheus 1 and for Alertmanager before 0.15, which have different flags and file formats.

@@ -120,7 +120,9 @@ bool federatesFrom(const DeploymentView& view, const DeployedServer& server, con
     return sources.size() > 1;
 }
 
-/// Returns true if remote write, federation or Thanos combines the samples of several servers of the group.
+/// Returns true if the samples of the group's servers probably end up in one store. This is assumed if several of the
+/// servers use remote write; the destinations are not compared. Thanos in the same site also counts, and so does
+/// federation from several of the servers.
 bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& group)
 {
     const auto sends = [](const DeployedServer* server) {

@@ -150,7 +150,8 @@ bool wordListContains(std::string_view words, const std::string& word)
     return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
 }
 
-/// Returns true if `test` holds for a requirement of the rule that `gap` leaves unmet.
+/// Finds the requirements of `rule` that `gap` leaves unmet, and returns true if `test` accepts any of them. A rule
+/// that is missing from the table is assumed to need every aspect except Other.
 template <class Test> bool anyUnmetRequirement(const LintRule& rule, ServerKind kind, const Gap& gap, Test test)
 {
     const auto entry = requirementsByRule().find(rule.id);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Records which facts each rule depends on. This one table determines which rules a gap blocks and which errors it
-// makes uncertain, so that individual rules do not have to.
+// Records which facts each rule depends on. When a fact is unknown or assumed (a gap), this table tells which rules are
+// affected and which errors become uncertain. Individual rules therefore need no code for gaps.
 
 #include "check/finding.h"
 #include "check/rule.h"
@@ -18,8 +18,9 @@ bool hasDeclaredRequirements(const LintRule& rule);
 /// server.
 bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
 
-/// Downgrades uncertain errors to warnings that say which fact is unknown or assumed. An error is uncertain if it is
-/// based on an assumption, or on the absence of something that an unread input may contain.
+/// Downgrades uncertain errors to warnings. Each such warning says which fact is unknown or assumed. An error is
+/// uncertain if it rests on an assumption. It is also uncertain if it reports something as missing that may be in an
+/// unread input.
 void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
 
 } // namespace halab::deploy::lint

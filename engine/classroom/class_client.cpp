@@ -34,7 +34,8 @@ void ClassClient::post(
         });
 }
 
-/// Uses exponential backoff with jitter, so that a whole class does not reconnect at the same moment.
+/// Marks the connection as lost, unfreezes the lab and schedules the next attempt. Uses exponential backoff with
+/// jitter, so that a whole class does not reconnect at the same moment.
 void ClassClient::scheduleRetry(const std::string& reason)
 {
     const bool wasConnected = !m_isConnectionLost, wasFrozen = m_isFrozen;

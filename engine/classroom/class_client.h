@@ -18,13 +18,14 @@ namespace halab::classroom {
 
 class ClassClient {
 public:
-    /// Reports are sent periodically as a keep-alive. A change is reported sooner, but not before the minimum interval.
+    /// Reports are sent every reportInterval as a keep-alive. Changed progress is reported sooner, but at least
+    /// reportIntervalMin after the previous report.
     static constexpr std::chrono::milliseconds reportInterval{1000}, reportIntervalMin{250};
     static constexpr std::chrono::seconds retryDelayMax{1}; ///< so that all students reconnect within two seconds
     static constexpr std::size_t queuedProgressMax = 60;
 
     struct Callbacks {
-        /// called again after rejoining, for example if the class was restarted
+        /// Called after joining the class, and again after each rejoin, for example if the class was restarted.
         std::function<void(const JoinResponse&)> onJoined;
         std::function<void(const TeacherCommand&)> onCommand;
         /// Called when the teacher freezes or unfreezes this student's lab.
@@ -42,8 +43,8 @@ public:
     ClassClient(const ClassClient&) = delete;
     ClassClient& operator=(const ClassClient&) = delete;
 
-    /// Updates the progress to report. If the student leaves an exercise before its last state was acknowledged, that
-    /// state is queued and still delivered.
+    /// Sets the progress to report. When the student leaves an exercise, its final state may not have been acknowledged
+    /// yet. That state is then queued and delivered first, up to queuedProgressMax entries.
     void setProgress(const StudentProgress& progress);
     void setTaskBlocker(TaskBlocker blocker) { m_taskBlocker = blocker; }
     /// Changes the student's name without leaving the class, and calls `onJoined` again.

@@ -186,7 +186,8 @@ http::Response Classroom::handleLabChunk(const http::Request& request)
         .body = m_labBytes.substr(chunkRequest->offset, bodyBytesMax)};
 }
 
-/// Served to browsers if the web app is not available.
+/// Returns a page that explains how to join with the installed program. Browsers get it if the web app is not
+/// available.
 http::Response Classroom::joinInstructionsPage(const http::Request& request) const
 {
     const auto* hostHeader = request.headers.find("Host");

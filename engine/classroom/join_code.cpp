@@ -34,7 +34,8 @@ std::optional<std::uint64_t> decodeBase32Digit(char c)
     return at == std::string_view::npos ? std::nullopt : std::optional<std::uint64_t>(at);
 }
 
-/// Returns std::nullopt if the text does not look like a join code, and an error if its checksum is wrong.
+/// Decodes a join code into the address of the class. Returns std::nullopt if `input` does not look like a join code.
+/// Returns an error if it looks like a code but has a wrong checksum.
 std::optional<Result<Endpoint>> decodeJoinCode(std::string_view input)
 {
     std::uint64_t value = 0;

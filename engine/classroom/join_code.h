@@ -10,8 +10,8 @@
 
 namespace halab::classroom {
 
-/// Encodes the address as a code such as "K7QM-2XHP", or as twelve characters if the port is not the default. A
-/// checksum detects typos. Returns an empty string for IPv6.
+/// Encodes the address as a join code, such as "K7QM-2XHP". The code has eight characters for the default port, and
+/// twelve for any other port. It includes a checksum against typos. Returns an empty string for IPv6.
 std::string joinCodeOf(const SocketAddress& address);
 
 /// Parses what a student types: a join code (case and dashes are ignored), or an IP address or host name with an

@@ -1,6 +1,7 @@
 #pragma once
 
-// Downloads the lab of a task from the class in chunks. Retries after a lost connection until it is destroyed.
+// Downloads the lab of a task from the class in chunks. A lost connection is retried until the LabDownload is
+// destroyed.
 
 #include "classroom/class_transport.h"
 #include "classroom/messages.h"

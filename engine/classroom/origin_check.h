@@ -8,9 +8,9 @@
 
 namespace halab::classroom {
 
-/// Returns true if the request comes from an installed program, which sends no origin headers, or from a page of this
-/// server. A browser must address the server by IP address or by the machine's own name, because an attacker could
-/// point any other name here (DNS rebinding).
+/// Returns true if `request` may use the class API. Requests without origin headers are accepted, because the installed
+/// program sends none. A browser's request must come from a page of this server. It must also address the server by IP
+/// address, as localhost or by the machine's own name. An attacker could point any other name here (DNS rebinding).
 bool hasTrustedOrigin(const http::Request& request, const std::string& machineName);
 
 } // namespace halab::classroom

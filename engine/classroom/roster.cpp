@@ -81,9 +81,9 @@ void Roster::logEntry(Seat& seat, SeatActivity logEntry)
     ++m_revision;
 }
 
-/// Gives the student's session to the window `clientId`, unless another window may still be using it. A reloaded page
-/// and a duplicated tab present the same ticket, so they can be told apart only by whether the previous window sends
-/// another report.
+/// Gives the student's session to the window `clientId`. Fails if another window may still be using the session. A
+/// reloaded page and a duplicated tab both present the same ticket. The only difference is that with a duplicated tab,
+/// the previous window keeps reporting.
 Status Roster::claimSeat(SeatSession& session, const std::string& clientId, Time now)
 {
     const auto& seat = m_seats.at(session.seat);
@@ -134,7 +134,8 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
     return JoinResponse{.ticket = std::move(ticket), .seat = number, .task = m_task};
 }
 
-/// Derives activity log entries from the difference to the previous report.
+/// Adds activity log entries for what has changed since the previous report. Also updates the seat's lastProgressAt and
+/// doneAt.
 void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time at)
 {
     const auto& before = seat.progress;

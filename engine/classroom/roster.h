@@ -69,8 +69,8 @@ struct Seat {
     TaskBlocker taskBlocker = TaskBlocker::None;
     bool canDownloadLabs = true; ///< false for older clients
 
-    /// Returns the progress that counts for an exercise: a completed run, otherwise the open run once it has started,
-    /// otherwise the best earlier run. Returns nullptr if the student never began it.
+    /// Returns the progress that counts for the exercise `lab`, or nullptr if the student never began it. A completed
+    /// run takes precedence. Next comes the open run, once it has started. Otherwise the best earlier run counts.
     const StudentProgress* effectiveProgressIn(const std::string& lab) const;
     const StudentAnswer* answerTo(const std::string& lab, const std::string& question) const; ///< nullptr if unanswered
     Duration stuckFor(Time now) const; ///< zero if the student is not stuck
@@ -80,7 +80,8 @@ struct Seat {
 class Roster {
 public:
     static constexpr std::size_t seatsMax = 120, activitiesMax = 50, resultsPerSeatMax = 60;
-    /// A student counts as stuck after this long without a passed check, unless they are waiting for one.
+    /// A student counts as stuck after this long without progress, such as a passed check or a new step. Time spent
+    /// waiting for a check does not count.
     static constexpr std::chrono::minutes stuckAfter{3};
     /// A seat counts as disconnected after this long without a report. Clients report every second.
     static constexpr std::chrono::seconds disconnectTimeout{6};
@@ -93,7 +94,7 @@ public:
     // The students' side.
     /// Adds a student to the class. A known ticket or a repeated request gets the existing Seat, possibly with a
     /// corrected name. Fails with Limit if the class is full. Fails with Timeout if the student's previous window may
-    /// still be active, in which case the client should retry, and with Unsupported if that window is known to be
+    /// still be active; the client should then retry. Fails with Unsupported if the previous window is known to be
     /// active.
     Result<JoinResponse> join(const JoinRequest& request, Time now);
     /// Records a student's report and returns pending commands. Fails with NotFound for an unknown ticket, with
@@ -119,8 +120,8 @@ public:
     int watchedSeat() const { return m_watchedSeat; }
     /// Returns the preview of the watched student's lab, or std::nullopt until the first preview arrives.
     const std::optional<LabPreview>& labPreview() const { return m_labPreview; }
-    /// Returns true if the watched client has repeatedly sent no preview, which means that it is too old to support
-    /// them.
+    /// Returns true if the watched student has sent several reports but no preview. The client is then assumed to be
+    /// too old to support previews.
     bool cannotBeWatched() const { return !m_labPreview && m_reportsWithoutPreview >= missingPreviewsMax; }
 
     /// Marks seats that have stopped reporting as disconnected. Returns true if any seat changed.

@@ -24,7 +24,7 @@ alertmanager::RouteConfig parseRoute(
     return config;
 }
 
-/// Returns whether the keys that decide which alerts a route takes are valid and have no placeholders.
+/// Returns true if the route's matchers and its `continue` key are valid and have no placeholders.
 bool hasKnownMatchers(const yaml::Node& node, const alertmanager::Traits& traits)
 {
     yaml::Node matching;
@@ -37,7 +37,8 @@ bool hasKnownMatchers(const yaml::Node& node, const alertmanager::Traits& traits
     return !hasErrors && !isTemplate(canonicalYaml(matching));
 }
 
-/// Adds source positions to a route that the server's own code has parsed from `node`.
+/// Converts a route and its children to a DeployedRoute with source locations. `parsed` is the result of running
+/// Alertmanager's parser on `node`.
 DeployedRoute locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, const std::string& file,
     const SourceValue& inheritedReceiver, const alertmanager::Traits& traits)
 {

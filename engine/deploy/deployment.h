@@ -63,7 +63,7 @@ struct ServerStorage {
     SourceLocation location;
 };
 
-/// The machine and zone in which a server runs, and whose failure takes it down. Their names are unique only within
+/// The failure domains of a server: its machine and its zone. Machine and zone names are unique only within
 /// DeployedServer::site.
 struct ServerPlacement {
     /// How the placement was determined.
@@ -114,7 +114,8 @@ struct DeployedServer {
     /// The ports that let peers reach the gossip listener through a NetworkPolicy or a port mapping. Empty if access is
     /// not restricted.
     std::vector<PublishedPort> gossipIngressPorts;
-    /// Whether the server can detect, without --cluster.advertise-address, an address at which its peers can reach it.
+    /// Whether the server can detect its own gossip address without --cluster.advertise-address. Only an address that
+    /// its peers can reach counts.
     Tristate detectsOwnAddress = Tristate::Unknown;
     bool needsPublishedPorts =
         false; ///< a container on a machine-local network, which other machines reach only through published ports
@@ -123,7 +124,7 @@ struct DeployedServer {
     /// its lesson needs.
     bool expectsDownAlert = true;
 
-    std::string machine; ///< the machine whose network it is on; empty if a scheduler decides
+    std::string machine; ///< the machine that hosts the server's network; empty if a scheduler places the server
     ServerPlacement placement = {};
     std::optional<StartupDeadline> startupDeadline = {};
     std::string site; ///< the scope in which names resolve: a Compose project, a cluster or a set of machines
@@ -145,7 +146,8 @@ struct DeployedServer {
     const SourceValue* flag(std::string_view flagName) const;
     std::vector<const SourceValue*> flagsNamed(std::string_view flagName) const;
     const ServerFile* file(std::string_view path) const;
-    /// Returns the release whose parser reads the files of this Alertmanager: the newest, if its version is unknown.
+    /// Returns the supported Alertmanager release closest to `version`, for parsing this server's files. Falls back to
+    /// the newest release if the version is unknown or is not 0.x.
     const alertmanager::Traits& alertmanagerRelease() const;
     /// Sets `placement` to `machine` and to the zone in the server's environment.
     void setPlacementFromFiles();
@@ -176,7 +178,7 @@ struct ServiceFrontend {
     std::string site;
     Routing routing = Routing::LoadBalanced;
     Tristate hasSessionAffinity = Tristate::Unknown; ///< whether a client always reaches the same server
-    /// whether the name includes starting servers, so that they can find each other
+    /// Whether the name also resolves to servers that are not ready yet. Starting servers need this to find each other.
     Tristate publishesNotReadyAddresses = Tristate::Unknown;
     std::vector<std::string> servers; ///< the names of the backends
     std::map<std::uint16_t, std::uint16_t> ports; ///< maps frontend ports to server ports; empty if they are the same
@@ -219,8 +221,8 @@ struct Deployment {
 
     std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
     const DeployedServer* server(std::string_view name) const;
-    /// Returns true if `name`, which matches no server or frontend in `site`, may still resolve to a host that the
-    /// files do not define.
+    /// Returns true if `name` may resolve to a host that the files do not define. The caller has already checked that
+    /// `name` matches no server or frontend in `site`.
     bool mayResolveExternally(std::string_view site, std::string_view name) const;
 };
 

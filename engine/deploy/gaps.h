@@ -1,8 +1,8 @@
 #pragma once
 
-// Defines gaps: the facts about a deployment that are unknown or only assumed. Readers of files and of running servers
-// record them. `halab check` lists them last and bases no error on them, and an imported cluster shows them as its
-// differences.
+// Defines gaps: the facts about a deployment that are unknown or only assumed. Gaps are recorded while files or running
+// servers are read. `halab check` lists the gaps last and never bases an error on a gap. An imported cluster lists the
+// gaps as differences from the real deployment.
 
 #include "deploy/source_value.h"
 
@@ -58,8 +58,9 @@ struct GapWithServers {
     std::vector<std::string> servers; ///< empty if the gap belongs to the deployment itself
 };
 
-/// Returns the server's recorded gaps, plus one for each unknown or assumed fact that no reader has explained:
-/// incomplete flags, an unknown flag value, a missing configuration or an unknown replica count.
+/// Returns all gaps of the server. Besides the gaps that readers recorded, the list has a generic gap for each other
+/// unknown or assumed fact. Examples are incomplete flags, an unknown flag value, a missing configuration and an
+/// unknown replica count.
 std::vector<Gap> gapsOf(const Deployment& deployment, const DeployedServer& server);
 /// Returns the gaps of the deployment and of each Prometheus and Alertmanager, ordered by location.
 std::vector<GapWithServers> gapsOf(const Deployment& deployment);

@@ -39,9 +39,9 @@ bool hasMapAsKey(const yaml::Node& node)
 
 using YamlKeyPath = std::vector<std::string_view>; ///< The YAML keys from the root down to a value.
 
-/// Returns the ServerAspect that becomes unknown if a compose service or manifest has a placeholder at `path`, or
-/// std::nullopt if other code handles that key. This function covers keys that hold lists, or names that link objects.
-/// The deployment readers handle individual flags and variables.
+/// Returns the ServerAspect that is hidden by a placeholder at `path` in a Compose service or a manifest. Covers keys
+/// that hold lists, and names that link objects. Returns std::nullopt for keys such as `args`, because the deployment
+/// readers handle individual flags and variables.
 std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
 {
     static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
@@ -70,8 +70,9 @@ std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
     return std::ranges::any_of(path, isReadElsewhere) ? std::nullopt : std::optional(ServerAspect::Other);
 }
 
-/// Returns the ServerAspect that is unknown because of a placeholder in `text`, the value at `path`. Returns
-/// std::nullopt if there is no placeholder, or if the server itself interprets that syntax there.
+/// Returns the ServerAspect that is hidden by a placeholder in `text`, the value at `path`. Returns std::nullopt if
+/// `text` has no placeholder or if other code handles that key. Syntax that the server expands itself, such as an
+/// annotation template, is not a placeholder.
 std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
@@ -109,15 +110,17 @@ std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path,
     return path.front().starts_with("scrape_config") || isBelow("global") ? ServerAspect::Jobs : ServerAspect::Other;
 }
 
-/// Returns the Gap::key for a placeholder at `path`. The key is "alertmanagers" for a placeholder in the Alertmanager
-/// targets, because it does not affect alert labels. Otherwise the key is empty, which means the entire aspect.
+/// Returns the Gap::key for a placeholder at `path`. A placeholder in the Alertmanager targets cannot affect alert
+/// labels, so its gap is limited to the key "alertmanagers". For other paths the key is empty, which means the entire
+/// aspect.
 std::string_view gapKeyAt(const YamlKeyPath& path)
 {
     const bool isInAlertmanagerEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";
     return isInAlertmanagerEntry && path[2] != "alert_relabel_configs" ? "alertmanagers" : "";
 }
 
-/// The location and YAML key of the first placeholder that hides an aspect, and how many there are in total.
+/// Summarizes the placeholders that hide one aspect. `location` and the YAML `key` belong to the first placeholder, and
+/// `count` is the total.
 struct PlaceholderMatches {
     SourceLocation location;
     std::string key;

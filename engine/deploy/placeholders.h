@@ -26,8 +26,8 @@ bool isUnquotedPlaceholder(const yaml::Node& node);
 /// What a file is used for. It determines which aspect of the deployment a placeholder hides.
 enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, ScrapeJobs, ComposeService, Manifest };
 
-/// Returns one Gap for each ServerAspect that is unknown because of placeholders in `document`. Each is located at the
-/// first such placeholder.
+/// Reports the placeholders in `document` as gaps. Placeholders that hide the same ServerAspect and Gap::key share one
+/// Gap, which points at the first of them.
 std::vector<Gap> findPlaceholderGaps(const SourceDocument& document, FileRole role);
 
 } // namespace halab::deploy

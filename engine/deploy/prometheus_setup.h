@@ -30,7 +30,8 @@ struct ScrapeJob {
     SourceValue name;
     TargetSources targets;
     std::optional<Duration> interval; ///< std::nullopt if the job has no valid scrape_interval of its own.
-    /// All settings except the name and the static targets, in canonical form. Equal for jobs that behave the same.
+    /// All settings except the name and the static targets, in canonical form. Used to compare jobs regardless of key
+    /// order and formatting.
     std::string canonicalSettings;
     std::string metricsPath = "/metrics"; ///< Empty if relabelling or a template may change it.
     SourceLocation location;

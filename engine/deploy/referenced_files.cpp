@@ -79,7 +79,7 @@ std::vector<std::string> findReferencedFiles(
         const bool looksLikePath = word != "." && word != ".." && word != "/" && word != "./" &&
             (word.find('.') != std::string_view::npos || word.find('/') != std::string_view::npos);
         const auto path = looksLikePath ? resolvePath(folderOf(file), word) : std::string();
-        // A parent folder of the file is mounted for some purpose other than configuration.
+        // Skip the file's own parent folders: such a mount serves some purpose other than configuration.
         const bool isInScope = folder ? !relativeToFolder(*folder, path).empty()
                                       : !word.starts_with('/') && relativeToFolder(path, file).empty();
         if (path.empty() || !isInScope || path == file)
@@ -91,8 +91,8 @@ std::vector<std::string> findReferencedFiles(
     return found;
 }
 
-/// Returns the base folders of the kustomization `file` that are not loaded yet. Like kustomize, it leaves the
-/// kustomization's folder only for another folder that has a kustomization.
+/// Returns the bases of the kustomization `file` that are not loaded yet. As in kustomize, a folder counts as a base
+/// only if it has its own kustomization. If `folder` is set, bases outside it are skipped.
 std::vector<std::string> findUnloadedBases(
     const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const InputFiles& files)
 {
@@ -115,8 +115,8 @@ std::vector<std::string> findUnloadedBases(
     return out;
 }
 
-/// Scans the files that are not in `scanned` yet and adds them to it. Returns a map from each referenced path that is
-/// not loaded to the file that refers to it.
+/// Finds referenced paths that are not loaded yet, and maps each path to the file that refers to it. Skips the files in
+/// `scanned`, and adds all other files to `scanned`.
 std::map<std::string, std::string> findNewReferences(
     const Disk& disk, const std::optional<std::string>& folder, const InputFiles& files, std::set<std::string>& scanned)
 {

@@ -7,7 +7,8 @@
 
 namespace halab::deploy {
 
-/// Returns a Redactor that has seen the files, flags and variables of every Prometheus and Alertmanager.
+/// Returns a Redactor that knows the secrets in the files, flags and environment variables of every Prometheus and
+/// Alertmanager.
 redact::Redactor makeRedactor(const Deployment& deployment, redact::RedactionPolicy policy);
 
 /// Returns the secrets of a deployment for redact::redactMessage() and redact::redactExcerpt().

@@ -32,7 +32,8 @@ std::string globToRegex(std::string_view pattern)
     return expression;
 }
 
-/// Returns true if all files in the server's `folder` are known, which requires that no unreadable mount covers it.
+/// Returns true if the complete file list of the server's `folder` is known. Always false if the folder is inside an
+/// unreadable mount.
 bool isFolderKnown(const DeployedServer& server, const std::string& folder)
 {
     bool isKnown = server.areFilesKnown;
@@ -74,8 +75,8 @@ void readFileSdTargets(const DeployedServer& server, const std::string& folder, 
     }
 }
 
-/// Returns true if `document` was parsed. Adds gaps to `server` if it is missing, invalid or has placeholders.
-/// `reference` is the flag value or configuration entry that names the file.
+/// Returns true if `document` was parsed. Adds gaps to `server` if the document is missing, is invalid or has
+/// placeholders. `reference` is the flag value or configuration entry that names the file.
 bool checkReadable(DeployedServer& server, const SourceDocument& document, FileRole role, const SourceValue& reference)
 {
     const ServerAspect aspect = role == FileRole::Rules ? ServerAspect::Rules
@@ -118,8 +119,8 @@ const SourceDocument& unavailableDocument()
     return document;
 }
 
-/// Falls back to the prometheus.yml shipped in the official image, unless a mount may hide it. Returns true if the
-/// fallback applies.
+/// Gives the server the default prometheus.yml of the official image, and records a gap for it. Returns false without
+/// changes if the default does not apply, for example because a mount may hide the file.
 bool useImageDefaultConfig(DeployedServer& server, const SourceValue& reference)
 {
     const std::string path = "/etc/prometheus/prometheus.yml";

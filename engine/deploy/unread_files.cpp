@@ -31,8 +31,9 @@ bool isNearServer(const std::string& path, const DeployedServer& server)
             path.starts_with(server.location.file.substr(0, server.location.file.find("etc/") + 4)));
 }
 
-/// Returns true if a server loads this file and it is already recorded as unreadable for that server. Such a file does
-/// not affect how the server is started.
+/// Returns true if `path` appears to be a server's configuration or rule file that was already reported as unreadable.
+/// Such a file does not affect how the server is started. This is a heuristic: some server must have an unparsed file
+/// of the same name, and an Unreadable gap for a specific aspect.
 bool isReadByServer(const Deployment& deployment, const std::string& path)
 {
     return std::ranges::any_of(deployment.servers, [&](const DeployedServer& server) {
@@ -46,8 +47,8 @@ bool isReadByServer(const Deployment& deployment, const std::string& path)
     });
 }
 
-/// Records an unreadable file as missing information (a Gap) on each server that it may affect. If it affects no
-/// server, records it on the deployment.
+/// Records an unreadable file as missing information (a Gap) on each server that the file may affect. If no server is
+/// affected, the gap goes to the deployment.
 void addUnreadableFileGap(Deployment& deployment, const SourceLocation& location, const std::string& text)
 {
     const bool mayMatter = mayDescribeDeployment(location.file) && !isReadByServer(deployment, location.file);

@@ -10,7 +10,7 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns true if `node` contains everything in `subset`. Its maps may have additional keys.
+/// Returns true if `node` equals `subset`, except that the maps in `node` may have additional keys.
 bool isYamlSuperset(const yaml::Node& node, const yaml::Node& subset)
 {
     if (node.kind != subset.kind || node.scalar != subset.scalar || node.items.size() != subset.items.size())

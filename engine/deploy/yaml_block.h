@@ -11,9 +11,9 @@
 
 namespace halab::deploy {
 
-/// Returns the source lines of `node`, or std::nullopt if it is in flow style or not in `fileText`. The node's line
-/// numbers count the first line of `fileText` as line `firstLine`. `node` may contain defaults that were added after
-/// parsing.
+/// Returns the unindented source lines of `node`. Returns std::nullopt if the node is in flow style or is not in
+/// `fileText`. `firstLine` is the line number at which `fileText` starts. `node` may contain defaults that were added
+/// after parsing.
 std::optional<std::string> extractYamlBlock(std::string_view fileText, const yaml::Node& node, int firstLine = 1);
 
 } // namespace halab::deploy

@@ -10,8 +10,8 @@
 
 namespace halab::lab::drill {
 
-/// Predicts which targets an alert expression is about and which labels its alerts have, from its first vector selector
-/// and the aggregations around it.
+/// Predicts the targets and the alert labels of an alerting expression. Only the first vector selector and the
+/// aggregations around it are analyzed.
 class AlertCondition {
 public:
     explicit AlertCondition(const std::string& expression);
@@ -25,8 +25,8 @@ public:
     /// Returns true if the selector may match a series of a target with these labels.
     bool mayMatchTarget(const model::Labels& target) const;
 
-    /// Returns the labels of a sample series: those of `target`, completed by the selector's equality matchers and
-    /// `extraLabels`.
+    /// Returns the labels of an example series for `target`. Labels that `target` lacks are taken from the selector's
+    /// equality matchers, and then from `extraLabels`.
     model::Labels seriesOf(const model::Labels& target, const model::Labels& extraLabels) const;
     /// Returns the labels of `series` that survive the expression's aggregations.
     model::Labels retainedLabels(const model::Labels& series) const;

@@ -71,7 +71,8 @@ bool storesMetric(
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
 
-/// Returns one list per instance that the rule may apply to, with a source for each server that scrapes it.
+/// Groups the matching targets of a rule by their `instance` label. Each group has one source per Prometheus that
+/// scrapes the instance. Only targets accepted by `isCandidate` count.
 std::vector<Sources> groupSourcesByInstance(
     const Sources& rule, const std::function<bool(const ServerInventory::Target&)>& isCandidate)
 {
@@ -102,8 +103,9 @@ struct RuleTargets {
     bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
-/// Selects the instances to test a rule with. If the rule does not identify its targets, avoids guesses that could
-/// produce a false finding.
+/// Selects the instances to test a rule with. If the expression names no targets, uses the jobs whose name contains the
+/// metric's prefix, such as "node". If nothing matches, the rule is tested without a target, because a wrong guess
+/// could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
     const AlertCondition condition(rule.front().rule->expr);
@@ -199,7 +201,8 @@ std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
     return out;
 }
 
-/// Adds the label sets that the equality matchers of the route and its descendants require, omitting `knownNames`.
+/// Adds to `out` the labels that an alert needs to reach `route`, and likewise for each descendant route. Only equality
+/// matchers count. Labels in `knownNames` are omitted.
 void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
     const std::set<std::string_view>& knownNames, std::vector<model::Labels>& out)
 {
@@ -212,8 +215,9 @@ void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
         addRouteLabelSets(*child, labels, knownNames, out);
 }
 
-/// Returns the sets of labels that routes match on but that no rule, target or external label supplies. Only the real
-/// series could have these labels. The first set is empty.
+/// Returns the extra label sets that test alerts need to reach further routes. Routes may match on labels that no rule,
+/// target or external label supplies. In production, such labels can only come from the series themselves. The first
+/// set is empty.
 std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
 {
     std::set<std::string_view> knownNames{model::alertNameLabel, "severity", "job", "instance"};
@@ -235,7 +239,8 @@ std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
     return out;
 }
 
-/// Returns one representative of each set of equivalent paths, preferring one that has a target and fires early.
+/// Returns one representative of each set of equivalent paths. Prefers the fewest assumed labels, then a path with a
+/// target, then the shortest `for`.
 std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers)
 {
     const auto rankOf = [](const AlertPath& path) {

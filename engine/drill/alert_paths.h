@@ -33,7 +33,8 @@ struct AlertPath {
     model::Labels assumedLabels = {}; ///< Labels assumed to be on the series because routes match on them.
     /// The matching routes of all Alertmanagers whose receiver has an integration.
     std::vector<const alertmanager::Route*> routes = {};
-    std::vector<std::string> sharedGroupKeys = {}; ///< Keys of the alert's groups that alerts of other names can join.
+    /// Keys of this alert's groups that are not grouped by alertname, so other alerts can join them.
+    std::vector<std::string> sharedGroupKeys = {};
     /// Names of other rules whose alerts take the same path.
     std::vector<std::string> equivalentRules = {};
 
@@ -41,7 +42,9 @@ struct AlertPath {
 };
 
 struct AlertPaths {
-    std::vector<AlertPath> paths; ///< Paths with the most servers come first, and those without a receiver last.
+    /// Paths with a receiver come first. Ties are broken in favour of paths without assumed labels, then of paths with
+    /// more servers.
+    std::vector<AlertPath> paths;
     /// Names of the alerts that always fire.
     std::vector<std::string> heartbeats;
 };

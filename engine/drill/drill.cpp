@@ -104,8 +104,8 @@ struct Drill::State {
     std::vector<PlannedRow> candidatePairs() const;
     void planPairs();
     void advancePhase();
-    /// Returns the callback that decides whether the trial's failures must last longer because a promise is still
-    /// undecided.
+    /// Returns the ShouldExtend callback for `trial`. The callback prolongs the failures while a promise is still
+    /// undecided. The baseline run gets an empty callback.
     RunSimulator::ShouldExtend makeExtendCallback(const PlannedRun& trial) const;
     /// Evaluates the promises for a finished trial and stores the result in it.
     void recordResult(PlannedRun& trial, const RunResult& result);
@@ -176,8 +176,8 @@ void Drill::State::planSingles()
     estimatedPairs = wantsPairs() ? std::min(candidatePairs().size(), pairsMax) : 0;
 }
 
-/// Returns the failure pairs of this shard. A pair is not checked for a promise that is already broken by one of its
-/// failures alone, or without any failure.
+/// Returns the failure pairs of this shard, each with the promises to check. A promise is skipped if the baseline run
+/// or either failure alone already breaks it. Unavoidable violations do not count.
 std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
     std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());

@@ -25,7 +25,7 @@ namespace halab::lab::drill {
 
 struct DrillOptions {
     int simultaneousFailures = 1; ///< 1 or 2. With 0, only the baseline runs.
-    /// How much later than in the baseline a notification may arrive under the `in-time` promise.
+    /// The delay that the `in-time` promise allows for a notification, relative to the baseline run.
     Duration allowedDelay = std::chrono::seconds{60};
     std::uint64_t seed = 1;
     std::vector<DrillPromise> promises = {}; ///< The promises to evaluate; empty means all.
@@ -70,7 +70,7 @@ private:
 };
 
 /// Replays the run of a finding exactly. `listener` receives the entire trace, whose clock begins at
-/// SimulatedOptions::start. Replay it without its failures to get a baseline for comparison.
+/// SimulatedOptions::start. To get a baseline for comparison, replay the same run without its failures.
 Status replayRun(const Scenario& scenario, const DrillRun& run, const Trace::Subscriber& listener);
 
 } // namespace halab::lab::drill

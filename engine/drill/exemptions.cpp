@@ -11,8 +11,8 @@ namespace halab::lab::drill {
 namespace {
 
 constexpr Duration gossipPropagationTime = std::chrono::seconds{1}; ///< Five default gossip intervals.
-/// A cut link counts as unused if nothing is sent over it within this time. A later send may fail too late for a rule
-/// to report it within deliveryDeadline.
+/// A cut link counts as unused if nothing is sent over it within this time. If the first send fails any later, a rule
+/// may be unable to report the failure within deliveryDeadline.
 constexpr Duration linkFirstUseMax = std::chrono::minutes{5};
 
 } // namespace
@@ -34,8 +34,8 @@ bool Exemptions::hasFailure(DrillFailure::Kind kind) const
     return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
 }
 
-/// Returns false if a server is on the failed machine only because a scheduler may have placed it there. An
-/// anti-affinity rule would prevent that outage.
+/// Returns true if one failed machine hosts all Prometheus servers and Alertmanagers. Returns false if any of them has
+/// NodeSpec::mayShareMachine, because an anti-affinity rule would prevent that outage.
 bool Exemptions::isOnlyMachineDown() const
 {
     return std::ranges::any_of(m_run.failures, [&](const DrillFailure& failure) {
@@ -56,8 +56,8 @@ bool Exemptions::receivesAlerts(const std::string& alertmanager) const
     });
 }
 
-/// Always returns false for a single failure. That case is avoidable, because a second Prometheus would still deliver
-/// the alerts.
+/// Returns true if several failures together leave an Alertmanager without any Prometheus. A single failure never
+/// counts, because a second Prometheus would avoid the problem.
 bool Exemptions::anyAlertmanagerWithoutAlerts() const
 {
     return m_run.failures.size() > 1 &&
@@ -100,8 +100,8 @@ bool Exemptions::isSenderLost(const DrillNotification& first) const
         isNearSendTime(m_run.failureStart);
 }
 
-/// The peer waits of two senders can end together if one of them receives its alerts late, because it has restarted or
-/// is cut off from a Prometheus.
+/// Returns true if a duplicate can be explained by two peer waits that ended together. This can happen if one sender
+/// receives its alerts late, after a restart or while it is cut off from a Prometheus.
 bool Exemptions::peerWaitsCoincide(const PromiseViolation& violation) const
 {
     const auto receivesAlertsLate = [&](const std::string& sender) {
@@ -142,8 +142,9 @@ Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
                                                                               : Exemption::None;
 }
 
-/// A restarted server is expected to rejoin cleanly. A server that never stopped cannot know what it has missed, so it
-/// is exempt.
+/// Returns the exemption for a violation after the failures ended. Servers that kept running are exempt, because they
+/// cannot know what they missed. Restarted servers are expected to rejoin cleanly, with exceptions for the loss of all
+/// Alertmanagers or of the only machine.
 Exemption Exemptions::forRecovery(DrillPromise promise) const
 {
     const auto isKilled = [&](const std::string& node) { return m_effects.killed.contains(node); };

@@ -1,8 +1,8 @@
 #pragma once
 
-// Identifies promise violations that no configuration could prevent. Each exemption follows from the failures and the
-// run's result, and would also apply to an ideal configuration of the same servers: fully meshed, with default
-// timeouts.
+// Identifies promise violations that no configuration could prevent. A violation is exempt if it would also occur with
+// an ideal configuration of the same servers: fully meshed, with default timeouts. The decision is based on the run's
+// failures and result.
 
 #include "drill/failure_effects.h"
 #include "drill/promise_evaluator.h"
@@ -36,10 +36,11 @@ private:
     /// Returns true if an Alertmanager that receives alerts stays connected to `receiver`.
     bool hasPathTo(const std::string& receiver) const;
     bool isGossipCut() const;
-    /// Returns true if the sender of `first` went down or was cut off from its receiver around the time of sending,
-    /// before it could gossip the notification log entry.
+    /// Returns true if the Alertmanager that sent `first` failed around the time of sending. Failing means going down
+    /// or losing the link to the receiver. Such a sender has no chance to gossip the notification log entry.
     bool isSenderLost(const DrillNotification& first) const;
-    /// Returns true if two Alertmanagers sent at nearly the same time because one of them got the alert late.
+    /// Returns true if two Alertmanagers sent a duplicate within a second of each other, and the failures may have
+    /// delayed the alert for one of them.
     bool peerWaitsCoincide(const PromiseViolation& violation) const;
     /// Returns the response delay injected into `receiver`, or zero.
     Duration receiverDelay(const std::string& receiver) const;

@@ -63,15 +63,16 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
         return setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts) ||
             (knownSignature.affectedAlerts.empty() == signature.affectedAlerts.empty() &&
                 setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds));
-    // Which alerts are lost follows from the cause. Which are late or repeated depends on the moment, too.
+    // Lost alerts depend only on the cause, so the known finding must include all of them. Late or repeated alerts also
+    // depend on timing, so an overlap is enough.
     return setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds) &&
         (known.promise == DrillPromise::Notified
                 ? std::ranges::includes(knownSignature.affectedAlerts, signature.affectedAlerts)
                 : setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts));
 }
 
-/// Returns a sort key for choosing the violation to report; the greatest wins. Prefers avoidable violations, then
-/// severe ones, then the one with the shortest story.
+/// Returns a sort key for choosing the violation to report. The greatest key wins. Prefers avoidable violations, then
+/// those during the failure, then more copies or a longer delay. Ties go to the simplest and earliest example.
 auto violationRank(
     const Scenario& scenario, DrillPromise promise, const DrillRun& run, const PromiseViolation& violation)
 {

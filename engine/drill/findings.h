@@ -2,8 +2,8 @@
 
 // Aggregates the results of drill runs into the cells of the report table and one finding per cause.
 //
-// Violations share a cause if the same exemption applies to them, if the baseline run shows them too, or if failures of
-// the same kind of server affect the same alerts at the same receivers.
+// Two violations share a cause in three cases: the same exemption applies to both; the baseline run shows both; or the
+// same kind of server failed and the same alerts and receivers are affected.
 
 #include "drill/promise_evaluator.h"
 #include "drill/report.h"

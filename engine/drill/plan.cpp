@@ -49,8 +49,8 @@ void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out
     }
 }
 
-/// Adds outages and partitions of the machines, or zones, that host servers. Skips zone failures that are equivalent to
-/// machine failures.
+/// Adds outages and partitions for the machines that host servers. With `isZone`, does the same for zones, but skips
+/// zone failures that are equivalent to machine failures.
 void addMachineOrZoneFailures(
     const DrillCluster& cluster, bool isZone, std::vector<DrillFailure>& outages, std::vector<DrillFailure>& partitions)
 {

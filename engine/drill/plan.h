@@ -15,9 +15,11 @@ DrillRun planBaselineRun(const Scenario& scenario);
 /// Returns the failures to test one at a time, in table order. Equivalent failures are listed only once.
 std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const PromiseEvaluator& evaluator);
 
-/// Returns false for rolling restarts, and for failures so similar to another one that pairing them would add nothing.
+/// Returns true if the failure should also be tested together with a second failure. Rolling restarts are excluded. So
+/// are Stop and the short receiver delay, because similar failures already cover them.
 bool isTestedInPairs(const DrillFailure& failure);
-/// Returns true if each of the two failures has an effect that the other lacks.
+/// Returns true if the two failures are worth combining. Returns false if one failure covers all interrupted nodes or
+/// all cut links of the other. Two failures of the same receiver are also rejected.
 bool haveDistinctEffects(const DrillCluster& cluster, const DrillFailure& first, const DrillFailure& second);
 
 DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);

@@ -31,9 +31,10 @@ bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
     return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
 }
 
-/// Looks in [from, to) for copies of an alert that arrive too close together to be reminders. Returns a violation with
-/// the highest copy count, or std::nullopt. One notification holds several copies if replicas label the alert
-/// differently.
+/// Finds duplicates among the deliveries of one alert in [from, to). Copies are duplicates if they arrive too close
+/// together to be reminders. One notification holds several copies if replicas label the alert differently. Returns a
+/// violation for the first duplicate, with the highest copy count in the range. Returns std::nullopt if there are no
+/// duplicates.
 std::optional<PromiseViolation> findDuplicates(
     std::vector<DrillNotification> deliveries, Duration repeatInterval, Duration from, Duration to)
 {
@@ -42,7 +43,8 @@ std::optional<PromiseViolation> findDuplicates(
                    .sincePrevious = later.at - earlier.at,
                    .repeatInterval = repeatInterval}) == explain::NotificationKind::Duplicate;
     };
-    // The alert never ends, so one that fires again after a "resolved" is a copy, too.
+    // Ignore "resolved" notifications. A test alert never ends, so a firing notification after a "resolved" is also a
+    // copy.
     std::erase_if(deliveries, [](const DrillNotification& notification) { return notification.firing == 0; });
     std::optional<PromiseViolation> out;
     for (std::size_t first = 0, last = 0; last < deliveries.size(); ++last) {
@@ -93,7 +95,8 @@ PromiseEvaluator::PromiseEvaluator(const Scenario& scenario, RunResult baseline,
             heartbeat->period = std::max(heartbeat->period, notification.at - std::exchange(previous, notification.at));
         }
     }
-    // Drop heartbeats that arrived only once, apart from duplicates: a run is too short to miss them.
+    // Keep only heartbeats that repeat and still arrive in the second half of the baseline run. A run is too short to
+    // detect the absence of a rarer heartbeat.
     std::erase_if(m_heartbeats, [&](const HeartbeatSchedule& heartbeat) {
         return std::ranges::none_of(m_baseline.notifications,
                    [&](const DrillNotification& notification) {
@@ -114,8 +117,9 @@ std::vector<std::string> PromiseEvaluator::usedReceivers() const
     return out;
 }
 
-/// Different nodes count as one destination if they are mail relays, or notification bridges that run on the servers'
-/// own machines. Such nodes forward to the same people.
+/// Returns true if both notifications have the same receiver, integration and receiver node. The nodes may differ if
+/// both are relays, because relays forward to the same people. A relay is a mail server, or a notification bridge on
+/// one of the cluster's machines.
 bool PromiseEvaluator::hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const
 {
     const auto isRelay = [&](const DrillNotification& candidate) {
@@ -203,8 +207,8 @@ PromiseResult PromiseEvaluator::checkOnce(const DrillRun& run, const RunResult& 
     return out;
 }
 
-/// A test alert stays active until the run ends, so every delivered "resolved" is false. The promise holds trivially if
-/// no receiver is sent resolved notifications.
+/// Checks that no test alert is reported as resolved. A test alert stays active until the run ends, so every delivered
+/// "resolved" is false. The promise holds trivially if no receiver is sent resolved notifications.
 PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResult& result) const
 {
     PromiseResult out{.isEvaluated = true};
@@ -220,8 +224,8 @@ PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResu
 PromiseResult PromiseEvaluator::checkSilenced(const DrillRun& run, const RunResult& result) const
 {
     PromiseResult out;
-    // The silenced alerts are copies of the first test alert. If that one reaches no receiver, their absence proves
-    // nothing.
+    // The silenced alerts are copies of the first test alert. If the first test alert reaches no receiver, a missing
+    // notification does not prove that a silence worked.
     const bool isConclusive = std::ranges::any_of(
         m_expectedNotifications, [](const DrillNotification& expected) { return expected.alertIndex == 0U; });
     for (std::size_t i = 0; i < m_scenario.alerts.size() && isConclusive; ++i) {

@@ -82,13 +82,15 @@ private:
     /// Returns the delivered notifications of a test alert, sorted by time and optionally limited to one destination.
     std::vector<DrillNotification> deliveriesOf(
         const RunResult& result, std::size_t alert, const DrillNotification* sameDestinationAs = nullptr) const;
-    /// Returns the first firing delivery with the alert and destination of `expected`, or std::nullopt if none arrived
-    /// before the deadline and while the failures lasted.
+    /// Returns the first firing delivery in `result` with the same alert and destination as `expected`. A delivery
+    /// counts only if it arrives within deliveryDeadline and before the failures end. Returns std::nullopt if there is
+    /// no such delivery.
     std::optional<DrillNotification> findFirstDelivery(
         const DrillNotification& expected, const DrillRun& run, const RunResult& result) const;
     bool hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const;
     bool isDeliveredHeartbeat(const DrillNotification& notification) const;
-    /// Returns true if the notification delivers one of the user's own alerts that does not arrive in the baseline run.
+    /// Returns true if a delivered notification of the user's own alerts has news compared with the baseline run. News
+    /// means a new alert name in the group, or more firing alerts.
     bool revealsFailure(const DrillNotification& notification) const;
     /// Returns when the heartbeat first counts as missing, or std::nullopt if the node that monitors it is down.
     std::optional<Duration> heartbeatAlarmTime(

@@ -28,8 +28,9 @@ struct DrillCell {
 
     Verdict verdict = Verdict::Waiting;
     std::string text = {}; ///< E.g. "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is enough.
-    /// For DrillPromise::InTime, the delay relative to the baseline; in the baseline row, the time from an alert's
-    /// cause to its delivery. For DrillPromise::Noticed, the time until the failure was noticed.
+    /// For DrillPromise::InTime, this is the added delay compared with the baseline run. The baseline row instead has
+    /// the time from an alert's cause to its delivery. For DrillPromise::Noticed, this is the time until the failure
+    /// was noticed.
     Duration delay{};
     std::optional<std::size_t> findingIndex = {}; ///< Index into DrillReport::findings. Set if Broken or Unavoidable.
 };
@@ -96,7 +97,8 @@ struct DrillReport {
     /// Planned and finished runs. If pairs are tested, `runs` may shrink once the single failures are done.
     std::size_t runs = 0, runsDone = 0;
     bool isComplete = false; ///< All runs have finished.
-    /// Even the baseline run notified no receiver. This is the first finding, and no failure is tested.
+    /// True if no test alert reached a receiver even in the baseline run. The first finding then reports this, and no
+    /// failures are tested.
     bool notifiesNobody = false;
 };
 

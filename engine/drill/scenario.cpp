@@ -17,10 +17,11 @@ using std::chrono::minutes;
 using Part = DrillTestAlert::Role;
 
 constexpr std::size_t alertPathsMax = 12;
-constexpr Duration holdDurationMax = minutes{2}; ///< A longer `for` is shortened, by the same amount on all servers.
+/// The limit on the shortest `for` of a test alert. Above it, `for` is reduced by the same amount on all servers.
+constexpr Duration holdDurationMax = minutes{2};
 /// Alerts that take longer until their first notification are not tested.
 constexpr Duration timeToNotifyMax = minutes{30};
-/// By this time the Alertmanagers have formed a cluster and have the first silence.
+/// The earliest start of a test alert. By this time the Alertmanagers have formed a cluster and have the first silence.
 constexpr Duration firstAlertStart = std::chrono::seconds{30};
 /// The first alerts are delivered this long before the failures start.
 constexpr Duration notifiedAlertAge = std::chrono::seconds{90};
@@ -57,7 +58,8 @@ bool dropsTestLabels(const AlertPath& path)
     });
 }
 
-/// Removes the matching paths and lists their alerts in Scenario::notTested. `sentence` takes the names as %1.
+/// Removes the paths for which `shouldExclude` is true, and lists their alerts in Scenario::notTested. `sentence` is
+/// the message, with %1 for the alert names. A path is not listed if it has assumed labels and no receiver.
 void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const AlertPath&)>& shouldExclude,
     const std::string& sentence, Scenario& scenario)
 {
@@ -121,8 +123,9 @@ void addTestAlert(const AlertPath& path, Part role, Duration startsAt, Scenario&
     scenario.alerts.push_back(std::move(alert));
 }
 
-/// Schedules the test alerts and returns their rules. When the failures start, each path has one alert that is already
-/// delivered, one about to be delivered, one pending, one just starting and one still to come.
+/// Schedules the test alerts and returns their rules. Each path gets five alerts, which are at different stages when
+/// the failures start: delivered, about to be delivered, pending, just starting and not yet started. A path may also
+/// get a SharedGroup alert. The first path gets the two silenced alerts.
 std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenario& scenario)
 {
     for (const AlertPath& path : paths) {

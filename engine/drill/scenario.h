@@ -17,7 +17,7 @@
 
 namespace halab::lab::drill {
 
-/// The label that marks test alerts. Alerts with it inhibit no others.
+/// The label that marks test alerts. An alert with this label never inhibits other alerts.
 inline constexpr char testLabel[] = "halab_drill";
 /// The label that holds a test alert's index in Scenario::alerts. Routes also group by it, so that no test alert waits
 /// for another.
@@ -37,7 +37,8 @@ struct DrillTestAlert {
     std::string name;
     Role role = Role::Plain;
     Duration startsAt{}; ///< When its condition becomes true, relative to the start of the cluster.
-    model::Labels labels = {}; ///< As sent by the first of `servers` that does not drop the alert.
+    /// The alert's final labels. They come from the first Prometheus in `servers` that does not drop the alert.
+    model::Labels labels = {};
     std::string job = {}, instance = {}; ///< Identify the target. Empty if no server has a target for the rule.
     std::vector<std::string> servers = {}; ///< the Prometheus nodes that have both the rule and the target
     std::vector<std::string> equivalentRules = {}; ///< Names of other rules whose alerts take the same path.
@@ -52,8 +53,8 @@ struct Scenario {
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
     Duration failuresAt{}; ///< Approximate start of the failures. The exact times are derived from the baseline run.
     Duration refireTime{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
-    /// Jobs for which service discovery finds no target, and which might monitor the servers in production. Empty if
-    /// every server is scraped anyway.
+    /// Scrape jobs for which service discovery finds no target in the simulation. In production, these jobs might
+    /// monitor the servers. Empty if every server is already scraped.
     std::vector<std::string> jobsWithoutTargets = {};
     /// Sentences about the limits of the drill, for the report.
     std::vector<std::string> assumptions = {}, notTested = {};

@@ -21,7 +21,7 @@ struct ScheduledAction {
     std::string silenceJson = {}; ///< The silence as JSON; empty for a fault.
 };
 
-/// Returns the actions of `run` in chronological order. Those before the failures begin are the same for all runs.
+/// Returns the actions of `run` in chronological order. All runs have the same actions until their failures start.
 std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const DrillRun& run);
 
 } // namespace halab::lab::drill

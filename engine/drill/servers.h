@@ -30,7 +30,8 @@ struct ServerInventory {
         const prometheus::Traits* release = nullptr;
         std::vector<prometheus::RuleGroupConfig> groups = {};
         std::vector<Target> targets = {};
-        bool discoversNoAlertmanager = false; ///< It uses service discovery for Alertmanagers and finds none.
+        /// True if this Prometheus uses service discovery for Alertmanagers and finds none.
+        bool discoversNoAlertmanager = false;
     };
     struct Alertmanager {
         std::string name;
@@ -42,7 +43,8 @@ struct ServerInventory {
     std::vector<Alertmanager> alertmanagers;
 };
 
-/// Runs the cluster until its targets have been scraped. Returns an error if a node fails to start.
+/// Runs the cluster briefly and returns the configuration and targets of its servers. Waits up to 80 simulated seconds
+/// for the first scrapes. Returns an error if a node fails to start or a configuration cannot be loaded.
 Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed);
 
 } // namespace halab::lab::drill

@@ -83,8 +83,8 @@ Status editYamlFile(NodeSpec& node, const std::string& file, const std::function
     return {};
 }
 
-/// Returns PromQL that yields 1, with the labels of AlertSource::series, from the first scrape at or after
-/// `rule.startsAt`.
+/// Returns the PromQL expression of a test rule. The expression yields 1 once the target has been scraped at or after
+/// `rule.startsAt`. Without a target, the evaluation time decides. The result has the labels of AlertSource::series.
 std::string testRuleExpression(const TestRule& rule)
 {
     const AlertSource& source = *rule.source;
@@ -143,7 +143,7 @@ Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, c
             groupRules += rule.source->group == &group ? testRuleYaml(rule) : std::string();
         if (groupRules.empty())
             continue;
-        // The name decides when a group is evaluated, so it is the same on replicas.
+        // Replicas must use the same group name, because the name determines the evaluation offset.
         const auto sameNameCount =
             std::count_if(server.groups.begin(), server.groups.begin() + static_cast<std::ptrdiff_t>(i),
                 [&](const prometheus::RuleGroupConfig& earlier) { return earlier.name == group.name; });

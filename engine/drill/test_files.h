@@ -18,7 +18,8 @@ struct TestRule {
     Duration holdDuration{};
 };
 
-/// Adds a rule file to `node` with those of `rules` that belong to `server`.
+/// Adds a rule file to `node` and registers it under `rule_files`. The file contains only the `rules` that belong to
+/// `server`.
 Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules);
 
 /// Edits the Alertmanager configuration so that routes also group by alertIndexLabel and test alerts inhibit nothing.

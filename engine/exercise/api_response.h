@@ -20,8 +20,8 @@ struct ApiResponse {
     /// The response body.
     std::string text;
     std::uint64_t version = 0; ///< Assigned by the poller. Different bodies never share a version.
-    /// Caches the sums for the `metric` predicate by series selector, because the predicate is evaluated more often
-    /// than the response changes. To change `text`, replace the whole ApiResponse, so that the cache is reset.
+    /// Cached sums for the `metric` predicate, keyed by series selector. The predicate is evaluated more often than the
+    /// response changes. To change `text`, replace the whole ApiResponse, so that the cache is reset.
     mutable std::map<std::string, std::optional<double>> metricSums = {};
 };
 

@@ -45,7 +45,8 @@ struct NodeView {
     std::string standsInFor = {}; ///< The host that a stand-in replaces, e.g. "hooks.slack.com". Empty for other nodes.
     std::string machine = {}; ///< The machine that it runs on. Empty if the lab does not specify one.
     bool hasVolume = true; ///< Its data survives a restart.
-    bool mayShareMachine = false; ///< Its placement is unknown, so it may share a machine with another such node.
+    /// True if nothing prevents a scheduler from placing this node on the same machine as another node of its kind.
+    bool mayShareMachine = false;
     std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
 
     bool operator==(const NodeView&) const = default;
@@ -91,7 +92,7 @@ struct LinkView {
     bool degraded = false; ///< The link has a fault such as delay or packet loss.
     double messagesPerSecond = 0; ///< Averaged over the last few seconds.
     std::string fault = {}; ///< Describes a cut or degraded link, e.g. "cut by you, 00:24".
-    bool isOneWay = false; ///< The cut drops only what one end sends, whether requests or responses.
+    bool isOneWay = false; ///< True if only one direction is cut. The dropped traffic may be requests or responses.
     bool areNotPeers = false; ///< For gossip links: neither end lists the other as a peer.
     /// What a firewall drops between the two nodes: "UDP", "port 9094" or "UDP, port 9093". Blocking a port that the
     /// link needs makes it `cut`. Blocking only UDP or only TCP makes a gossip link `degraded`. Other blocked traffic

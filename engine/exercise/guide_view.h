@@ -49,7 +49,7 @@ struct GuideQuestionView {
     /// The choices submitted so far, if `requiresAllCorrect`.
     std::vector<std::string> correctChoices = {}, wrongChoices = {};
     std::map<std::string, ChoiceLocationView> choiceLocations = {}; ///< Keyed by choice.
-    /// Keyed by choice, for choices that have an id or a translation.
+    /// The text to display for each choice. Only choices with an id or a translation have an entry.
     std::map<std::string, std::string> displayTexts = {};
 
     /// Returns the text to display for a choice, `answer` or `actualAnswer`. Answers are submitted as the choice, not
@@ -179,8 +179,8 @@ struct SettingView {
 /// Initial values for the configuration editor and the silence form.
 struct FormDefaultsView {
     std::vector<SettingView> settings; ///< The current step's settings, at which the editor opens.
-    /// Initial matchers for the silence form. They come from the latest step, up to the current one, that creates a
-    /// silence. If there is none, they come from the next step that creates one.
+    /// Initial matchers for the silence form, taken from a step that creates a silence. The current step or the closest
+    /// earlier step is preferred. Otherwise the closest later step is used.
     std::string silenceMatchers;
 };
 

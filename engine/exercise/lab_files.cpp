@@ -20,8 +20,8 @@ LabFiles::LabFiles(const Disk& disk, std::string folder)
 {
     if (const auto resolved = m_disk.follow(m_folder))
         allowFolder(resolved->path);
-    // Some installations symlink each file separately. Allow the folder that lab.yaml links to only if it has the same
-    // name and is in another "labs" folder. Otherwise a symlink could expose any folder.
+    // Some installations symlink each file separately, so the real folder of lab.yaml must be allowed too. Both folders
+    // must end in the same "labs/NAME". Without this restriction, a symlink could expose any folder.
     const auto folderPath = m_allowedFolders.empty() ? std::string() : m_allowedFolders.front();
     const auto name = std::string(fileNameOf(folderPath));
     const auto resolved = m_disk.follow(m_folder + "/lab.yaml");

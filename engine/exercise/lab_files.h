@@ -14,8 +14,8 @@ namespace halab::lab {
 /// Reads a lab's files, enforcing the allowed folders and size limits.
 class LabFiles {
 public:
-    /// `folder` contains lab.yaml. The lab may read files in it, and in the `conf` folder next to its parent `labs`
-    /// folder. Symlinks are resolved before the check.
+    /// `folder` contains lab.yaml, and the lab may read the files under it. For a lab in "course/labs/NAME",
+    /// "course/conf" is also allowed. Symlinks are resolved before the check.
     LabFiles(const Disk& disk, std::string folder);
 
     /// Reads a path chosen by the program, not by a lab. Checks the file's type and size, but not its folder.

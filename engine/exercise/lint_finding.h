@@ -18,7 +18,7 @@ struct LintFinding {
     std::string file = {}; ///< Empty if the problem is in the node's flags.
     int line = 0; ///< 1-based, or 0 for the entire file.
 
-    /// The value of `rule` for a file that cannot be parsed, and so cannot be linted, e.g. while it is being edited.
+    /// The value of `rule` for a file that cannot be parsed. This can happen while the file is being edited.
     static constexpr char unreadableRule[] = "unreadable";
 
     bool operator==(const LintFinding&) const = default;

@@ -50,7 +50,7 @@ struct EvidenceScope {
     Time notBefore = zeroTime; ///< Only responses requested at or after this time count.
 };
 
-/// The kinds of event that start a step's timer and from which expected times can be calculated.
+/// The events that can start a step's timer. Predicate::expectedWindow() is calculated relative to such an event.
 enum class AnchorKind {
     TargetStops, ///< A scrape target goes down.
     TargetStarts,
@@ -83,11 +83,11 @@ public:
     virtual std::vector<std::string> referencedNodes() const { return {}; }
     /// Returns the nodes that must respond or send a message for the predicate to become true.
     virtual std::vector<std::string> requiredNodes() const { return {}; }
-    /// Returns the nodes without which the predicate stays false whatever happens. While they are down, a false result
-    /// proves nothing.
+    /// Returns the nodes that supply the evidence for this predicate. If such a node is down, the predicate is always
+    /// false, so a false result proves nothing.
     virtual std::vector<std::string> evidenceSourceNodes() const { return requiredNodes(); }
-    /// Returns the nodes that must be running if the predicate has to hold for the entire exercise. This can include
-    /// nodes that requiredNodes() omits, because in a single step it may be the student's task to start them.
+    /// Returns the nodes that must be running if the predicate is an invariant of the entire exercise. The list can be
+    /// longer than requiredNodes(), which omits nodes that a step may ask the student to start.
     virtual std::vector<std::string> nodesRequiredByInvariant() const { return requiredNodes(); }
     /// Returns true if the predicate depends on data that a Prometheus has scraped.
     virtual bool needsScrape() const { return false; }

@@ -33,8 +33,8 @@ public:
     std::string file, language;
     bool isMachineTranslated = false; ///< Translated by a model and not confirmed by a person.
 
-    /// Adds a pair, or returns false if its source already has one. An empty translation counts as missing. Spaces and
-    /// line breaks compare equal, because files may wrap long texts anywhere.
+    /// Adds a translation. Returns false if the source text already has a non-empty translation. Differences in
+    /// whitespace are ignored, because files may wrap long texts anywhere.
     bool add(Pair pair);
     /// Returns the pair for `source`, or nullptr if it is untranslated.
     const Pair* find(std::string_view source) const;

@@ -31,8 +31,8 @@ std::string formatOtherCandidateGroups(const GroupHistory& history)
 
 } // namespace
 
-/// A GaveUp event holds the total number of attempts. If the log ends before that event, the count comes from the
-/// AttemptFailed events instead.
+/// Counts the ambiguous attempts that may have reached the receiver. GaveUp events hold the total number of attempts,
+/// but the log may end before them. AttemptFailed events are therefore summed too, and the larger sum is returned.
 int countAmbiguousAttempts(const GroupHistory& history)
 {
     const auto sum = [&](HistoryEventKind kind) {

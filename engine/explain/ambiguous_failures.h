@@ -10,11 +10,12 @@ namespace halab::explain {
 
 inline constexpr std::string_view ambiguousGroupCause = "group-not-named";
 
-/// Counts the failed attempts that may have been delivered, among the failures that may belong either to this group or
-/// to another one.
+/// Counts the attempts in `history.ambiguousFailures` that may have reached the receiver. A failure is ambiguous if its
+/// log line could belong to this group or to another group.
 int countAmbiguousAttempts(const GroupHistory& history);
 
-/// Builds the diagnosis for a group that has at least one failure which may instead belong to another group.
+/// Explains that a notification failed but the log does not say for which group. `history.ambiguousFailures` must not
+/// be empty.
 Diagnosis diagnoseAmbiguousFailures(const GroupHistory& history);
 
 } // namespace halab::explain

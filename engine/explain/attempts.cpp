@@ -56,8 +56,9 @@ public:
         m_failures.emplace_back(
             std::max(failure.number, m_failures.empty() ? 1 : m_failures.back().first + 1), &failure);
     }
-    /// Records the event with which the sender gave up. An attempt that was in flight at the deadline has its own
-    /// error.
+    /// Records the event with which the sender gave up after `attempts` attempts. The event is stored only if no
+    /// failure is known yet, or if it reports a later attempt with a new error. That happens when an attempt is in
+    /// flight at the deadline.
     void finalFailure(const HistoryEvent& finalFailure, int attempts)
     {
         if (m_failures.empty())

@@ -21,15 +21,16 @@ struct SendOutcome {
     std::string error = {}; ///< The last error. Empty if unknown.
     std::string interruption = {}; ///< Why the last attempt was interrupted. Empty if it was not.
 
-    /// `attempts` is a lower bound: the final outcome is not logged, and retries are logged only if their error
-    /// changes.
+    /// True if `attempts` is only a lower bound, because the log ends before the final outcome. Alertmanager logs a
+    /// retry only if the error changes.
     bool mayHaveMoreAttempts = false;
 
     /// Returns the number of failed attempts that may have been delivered.
     int possibleDeliveries() const { return unansweredAttempts + rejectedAttempts; }
 };
 
-/// Returns true if a failed attempt may have reached the receiver, which includes an error response.
+/// Returns true if a failed attempt may have reached the receiver. An error response counts as reaching it. Always
+/// false for trace events, because a trace records actual deliveries separately.
 bool mayHaveArrived(const HistoryEvent& failure);
 /// Returns the error of a failed attempt without Alertmanager's retry prefix.
 std::string errorOf(const HistoryEvent& failure);

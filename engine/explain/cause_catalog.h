@@ -10,8 +10,8 @@ namespace halab::explain {
 struct CauseInfo {
     std::string_view name; ///< If `halab check` has a rule for the cause, this is the ID of that rule.
     std::string_view description;
-    /// The names that released versions of the drill and of `explain` use for this cause, if they differ from `name`.
-    /// Each command still writes its own name to the JSON field `cause`.
+    /// Older names of this cause in `halab drill` and `halab explain`. An alias is empty if the command uses `name`.
+    /// Each command still writes its alias to the JSON field `cause`, as released versions do.
     std::string_view drillAlias = {}, explainAlias = {};
 };
 

@@ -54,7 +54,7 @@ std::span<const RepeatCause> candidateCauses(const RepeatedNotification& repeat)
     return crossGroupCauses;
 }
 
-/// Returns the fallback diagnosis for a trace, for which there are no further logs to ask for.
+/// Returns the fallback diagnosis for a lab trace. It does not ask for more logs, because a trace has none to add.
 Diagnosis unknownCauseInTrace(const RepeatedNotification& repeat)
 {
     return {.summary = formatText(I18n::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),

@@ -65,7 +65,8 @@ struct NotificationExplanation {
     std::string cause = {}; ///< A name or alias from the cause catalogue, e.g. "short-turn" or "unknown".
     /// Index of the explained notification in its story, or 0 if the story has none.
     std::size_t notificationIndex = 0;
-    /// The explained notification, preceded by the notification that it is compared with, if there is one.
+    /// The notifications involved. The explained notification comes last. If it is compared with an earlier
+    /// notification, that one comes first.
     std::vector<NotificationRef> notifications = {};
     Diagnosis diagnosis = {};
     /// Notes on the causes that were excluded, and on those that could not be checked.

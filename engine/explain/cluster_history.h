@@ -65,8 +65,9 @@ enum class HistoryEventKind {
     PeerSuspected, ///< `peer` did not respond to a probe.
     UdpBlocked, ///< `peer` responds over TCP but not over UDP.
     Paused, ///< The process was suspended for `duration`, ending at `at`.
-    /// The member received `alerts`. If known, `peer` is the Prometheus that sent the alert, `startedAt` is when it
-    /// began firing there, and `duration` is the time from this event until it ended there.
+    /// The member received `alerts`. Three more fields are set if known. `peer` is the sending Prometheus. `startedAt`
+    /// is when the alert began firing on that Prometheus. `duration` is the time from this event until the alert ended
+    /// on that Prometheus.
     AlertReceived,
     Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
     PeerWaitStarted, ///< The member began to wait `duration` for earlier peers.
@@ -155,7 +156,7 @@ struct HistoryMember {
     bool hasDebugLog = false;
     bool hasLog = false;
     bool isNamed = false; ///< Its name comes from the user or from line metadata, not from a file name.
-    /// Its lines were separated heuristically from other members' in the same stream.
+    /// True if several members share one log stream, and a heuristic assigned the lines to this member.
     bool isFromInterleavedLog = false;
     Time from = zeroTime, until = zeroTime; ///< The time range of its log.
     Duration clockOffset{}; ///< How far its clock is ahead of the first member's. Already subtracted from its times.

@@ -24,8 +24,8 @@ public:
     std::optional<int> position(const std::string& member, Time at) const;
     /// Returns whether `member` had `other` as a peer. If `other` is empty because its log is missing, any peer counts.
     Certainty sawPeer(const std::string& member, const std::string& other, Time at) const;
-    /// Returns when `member` lost its peer `other`, or std::nullopt if it still sees it or has not seen it since
-    /// starting.
+    /// Returns the time at which `member` lost its peer `other`. Returns std::nullopt if `other` is still a peer at
+    /// `at`, or has not been a peer since `member` started.
     std::optional<Time> lostSince(const std::string& member, const std::string& other, Time at) const;
     /// Returns the cluster size that `member` saw, including itself, or std::nullopt if the log does not show it.
     std::optional<std::size_t> size(const std::string& member, Time at) const;

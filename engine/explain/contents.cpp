@@ -41,8 +41,9 @@ std::pair<NotificationContent, NotificationContent> contentsOf(const RepeatedNot
     return {contentFromFingerprints(previous), contentFromFingerprints(current)};
 }
 
-/// If the previous notification is known only from its log entry, the entry can still show that all alerts were
-/// resolved.
+/// Returns the alerts that fire again after being reported as resolved. The previous notification may be known only
+/// from its notification log entry. If that entry has only resolved alerts, every firing alert with a fingerprint
+/// counts.
 std::vector<AlertRef> alertsFiringAgain(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

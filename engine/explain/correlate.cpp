@@ -37,8 +37,9 @@ void inferFlushGroups(ClusterHistory& clusterHistory)
             event.target.group = found->second;
 }
 
-/// Recovers the fingerprints and states of flushed alerts from the alerts that the member received, because 0.33 logs
-/// only counts by name. Leaves a flush unchanged if the counts do not match.
+/// Recovers the fingerprints and states of flushed alerts from the member's AlertReceived events. Alertmanager 0.33
+/// logs only a count per alert name. A flush is left unchanged if the number of recovered alerts differs from the
+/// logged total.
 void inferFlushedAlerts(ClusterHistory& clusterHistory)
 {
     struct AlertUpdate {
@@ -46,7 +47,7 @@ void inferFlushedAlerts(ClusterHistory& clusterHistory)
         Time at;
     };
     std::map<std::pair<std::string, std::string>, std::map<std::string, AlertUpdate>>
-        updates; // by member and name, each by id
+        updates; // by member and alert name, then by fingerprint
     std::map<std::pair<std::string, std::string>, Time> lastFlushTimes; // by member and group
     for (auto& event : clusterHistory.events) {
         if (event.kind == HistoryEventKind::AlertReceived)
@@ -66,8 +67,8 @@ void inferFlushedAlerts(ClusterHistory& clusterHistory)
     }
 }
 
-/// Finds the member that wrote each notification log entry, by matching the entry's timestamp to a notification. If
-/// none matches and there are two members, a gossiped entry is attributed to its recipient's peer.
+/// Sets the writer of each notification log entry, by matching the entry's timestamp to a sent notification. A cluster
+/// of two members has a fallback: a gossiped entry must come from the member that did not receive it.
 void inferEntryWriters(ClusterHistory& clusterHistory)
 {
     TimeIndex<NotificationTarget, HistoryEvent> sent;
@@ -103,8 +104,9 @@ public:
         }
     }
 
-    /// Returns how far the clock of `member` is ahead of `other`, or std::nullopt if they exchanged no entries. Transit
-    /// can take long if a member is paused, so only an entry that arrives before it was written proves an offset.
+    /// Returns how far the clock of `member` is ahead of the clock of `other`, or std::nullopt if they exchanged no
+    /// entries. Only an entry that seems to arrive before it was written proves an offset. A late arrival proves
+    /// nothing, because a member may have been paused.
     std::optional<Duration> offset(const std::string& member, const std::string& other) const
     {
         const auto inbound = m_minTransitTimes.find({member, other});
@@ -118,8 +120,9 @@ public:
     }
 
 private:
-    /// Picks an offset between the bounds: zero if possible, otherwise the midpoint, which assumes equal transit times.
-    /// Uses the bound nearest to zero if one direction was too slow for that assumption.
+    /// Estimates a clock offset that lies between `lower` and `upper`. Returns zero if the range includes zero.
+    /// Otherwise returns the midpoint, which assumes equal transit times in both directions. If that would imply a
+    /// transit time above one second, returns the bound nearest to zero.
     static Duration estimateWithin(Duration lower, Duration upper)
     {
         static constexpr Duration transitTimeMax = std::chrono::seconds{1};
@@ -156,7 +159,8 @@ void alignClocks(ClusterHistory& clusterHistory)
     for (const auto& [name, member] : clusterHistory.members)
         waiting.push_back(name);
     while (!waiting.empty()) {
-        // Pick a member with a known offset to an aligned one. If there is none, the next member keeps its clock.
+        // Pick a member whose offset to an already aligned member is known. If there is no such member, the next member
+        // keeps its clock.
         auto next = waiting.begin();
         for (auto it = waiting.begin(); it != waiting.end() && !aligned.empty(); ++it) {
             const auto reference = std::find_if(aligned.begin(), aligned.end(),

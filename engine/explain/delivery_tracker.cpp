@@ -37,7 +37,8 @@ bool isPipelineEvent(std::string_view kind)
     return std::ranges::find(kinds, kind) != kinds.end();
 }
 
-/// An Alertmanager writes its notification log to the disk at each maintenance, and when it is stopped.
+/// Returns true if `event` means that the notification log was written to disk. Alertmanager does that at each
+/// maintenance and when it is stopped.
 bool savesNotificationLog(const Event& event)
 {
     return event.kind == kind::nodeStopped ||

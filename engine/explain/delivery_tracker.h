@@ -41,7 +41,7 @@ struct GroupDeliveryState {
     /// The events for the group's creation and its latest flush.
     std::optional<Event> created, flush;
     std::map<std::string, IntegrationDelivery> deliveries; ///< by integration, "webhook[0]"
-    /// The state at the end of the last earlier flush that reached a decision.
+    /// The final state of an earlier flush, or nullptr. Only the most recent flush that reached a decision is kept.
     std::shared_ptr<const GroupDeliveryState> previous;
 };
 
@@ -53,8 +53,8 @@ struct MemberDeliveryState {
     std::optional<Event> settled; ///< The cluster.settled event, once gossip has settled.
     std::deque<AttemptPtr> requests; ///< The most recent attempts that sent a request, oldest first.
 
-    /// Returns the log entry received from a peer since the group's flush began, or nullptr. The member will find it
-    /// when its peer wait ends.
+    /// Returns the group's notification log entry if it came from a peer during the current flush, or up to a second
+    /// earlier. Otherwise returns nullptr. The member will find this entry when its peer wait ends.
     const Event* peerEntry(const GroupDeliveryState& group) const;
 };
 

@@ -1,5 +1,5 @@
-// Diagnoses changes between "firing" and "resolved" that come from how Prometheus reported the alert, not from its
-// condition.
+// Diagnoses false changes between "firing" and "resolved". The alert's condition did not change. Instead, Prometheus
+// servers disagreed or did not resend the alert in time.
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
@@ -21,8 +21,8 @@ struct AlertStateChange {
     const HistoryEvent& latestUpdate; ///< The last update before the flush of the later notification.
 };
 
-/// Returns the notification's alerts, marked as resolved if its gossiped notification log entry shows that all were.
-/// Newer Alertmanager releases log the alerts of a flush without their state.
+/// Returns the notification's alerts with corrected states. Newer Alertmanager releases log flushed alerts without a
+/// state. If the notification log entry has only resolved alerts, every alert is marked as resolved.
 std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
 {
     auto alerts = notification.alerts;
@@ -32,8 +32,8 @@ std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
     return alerts;
 }
 
-/// Returns the alerts whose state differs between the two notifications. If `needsSenders`, includes an alert only if
-/// the Prometheus that sent it is known. Only traces show that; logs do not.
+/// Returns the alerts whose state differs between the two notifications. An alert is omitted if no received update is
+/// known for it. With `needsSenders`, the sending Prometheus must be known too. Only traces record the sender.
 std::vector<AlertStateChange> findStateChanges(const RepeatedNotification& repeat, bool needsSenders)
 {
     std::vector<AlertStateChange> out;
@@ -64,9 +64,9 @@ bool wasFiringAt(const HistoryEvent& update, Time at)
     return isFiringUpdate(update) && update.startedAt <= at && (!update.duration || update.at + *update.duration > at);
 }
 
-/// Returns an update showing that the alert was still firing on another Prometheus at the flush, or nullptr. The update
-/// must have arrived after the first Prometheus sent "resolved", because servers normally resolve an alert at slightly
-/// different times.
+/// Finds evidence that another Prometheus was still firing the alert at the "resolved" flush. Returns that server's
+/// update, or nullptr. The update must have arrived after the first Prometheus sent "resolved", because servers
+/// normally resolve an alert at slightly different times.
 const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     const auto& server = change.updateBeforeResolved.peer;
@@ -85,8 +85,9 @@ const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, co
         : nullptr;
 }
 
-/// Returns true if an update logged as active may really have been resolved. This happens if the Prometheus clock is
-/// slightly ahead; the resend a minute later is then logged correctly.
+/// Returns true if an update that was logged as active may really have been a resolution. Alertmanager logs a resolved
+/// alert as active if the Prometheus clock is slightly ahead. The evidence is the next update: the resend a minute
+/// later is correctly logged as resolved.
 bool mayHaveEnded(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     constexpr Duration twoResends = std::chrono::minutes{2};

@@ -22,8 +22,9 @@ bool haveAllRestarted(const RepeatedNotification& repeat)
     });
 }
 
-/// Returns true if no clean stop or disk wipe preceded `start`. The notification log is saved only periodically and at
-/// shutdown, so a crash loses recent entries even with a persistent disk.
+/// Returns true if the restart `start` appears to follow a crash. That is the case if the member had no clean stop and
+/// no disk wipe since the previous notification. A crash loses recent entries even with a persistent disk, because the
+/// notification log is saved only periodically and at shutdown.
 bool hasCrashed(const RepeatedNotification& repeat, const HistoryEvent& start)
 {
     const auto happened = [&](HistoryEventKind kind) {

@@ -1,5 +1,6 @@
-// Diagnoses legitimate repeats: updates and reminders. The sender's own reason counts only if it knew of the previous
-// notification, because each half of a split cluster has a valid reason of its own.
+// Diagnoses legitimate repeats: updates and reminders. The reason that the sender recorded is trusted only if the
+// sender knew of the previous notification. In a split cluster, even a duplicate has a reason that is valid for its own
+// half.
 
 #include "base/durations.h"
 #include "base/human_duration.h"
@@ -94,7 +95,8 @@ Diagnosis checkContentChanged(const RepeatedNotification& repeat)
     const auto [previous, current] = contentsOf(repeat);
     const bool areKnown = !previous.isEmpty() && !current.isEmpty();
     auto description = areKnown ? describeContentChange(previous, current) : describeStatusChange(repeat);
-    // The same alerts count as new if they ended in between and the receiver has send_resolved off.
+    // Fall back to the sender's reason. With send_resolved off, alerts can end and fire again unseen, so identical
+    // content may still be new.
     if (description.empty() && (!areKnown || repeat.previous.isAllResolved != true) && senderHadPreviousEntry(repeat))
         description = describeChangeFromReason(repeat.current.reason);
     if (!description.empty())
@@ -112,8 +114,8 @@ Diagnosis checkReminder(const RepeatedNotification& repeat)
     const auto gap = current.deliveryTime() - repeat.previous.deliveryTime();
     const auto interval = repeat.history.repeatInterval;
     const bool knewPrevious = senderHadPreviousEntry(repeat);
-    // An unconfirmed notification has no recorded reason. Only a reminder repeats content that the sender knows was
-    // sent.
+    // Infer the reason of an unconfirmed notification, which has none recorded. If the sender knowingly repeats the
+    // same content, the notification must be a reminder.
     const bool isRepeated = current.logCheckedAt && current.reason.empty() && knewPrevious &&
         current.isAllResolved == false && !current.alerts.empty() && current.alerts == repeat.previous.alerts;
     const NotificationKind classified = classify({.repeatsPrevious = true,

@@ -20,8 +20,8 @@ struct MissedEntry {
     Duration entryAge{}; ///< Time from the first notification to the second member's check.
 };
 
-/// Returns true if the second sender's log would show the entry's arrival. This needs debug level and an entry that
-/// fits in one packet.
+/// Returns true if the sender of `second` would log the arrival of the notification log entry for `first`. The sender
+/// must log at debug level. The entry must also fit in one packet, which is assumed for up to 40 alerts.
 bool wouldLogEntry(const RepeatedNotification& repeat, const SentNotification& first, const SentNotification& second)
 {
     static constexpr std::size_t alertsMax = 40;

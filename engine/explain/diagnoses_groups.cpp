@@ -11,7 +11,8 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if `member` flushes the group under the configuration that it has at `at`.
+/// Returns true if the group of `history` exists in the configuration that `member` had at time `at`. The evidence is a
+/// flush of the group while that configuration was loaded.
 bool hasGroup(const RepeatedNotification& repeat, const GroupHistory& history, const std::string& member, Time at)
 {
     const auto* loaded = repeat.cluster.lastStartOrReload(member, at);

@@ -16,8 +16,9 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if the previous sender received a resolved alert before the current sender flushed. Any alert counts,
-/// because flushes are logged without fingerprints since 0.33.
+/// Returns true if the previous sender received a resolved alert before the current sender flushed. Only its last
+/// resolved update before notifying is checked. That update may be for any alert, because flushes are logged without
+/// fingerprints since 0.33. Always false if fingerprints show that an alert is firing again.
 bool wasResolvedBeforeFlush(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;
@@ -42,8 +43,8 @@ bool firesAfterResolved(const RepeatedNotification& repeat)
     return firesAgain && !wasResolvedBeforeFlush(repeat);
 }
 
-/// Returns true if the current notification reports an alert as resolved that its sender has received as firing since
-/// the flush.
+/// Returns true if the current notification contains a stale "resolved". This means that the sender received the alert
+/// as firing between flushing and sending. The previous notification must also show the alert as firing.
 bool hasFiredSinceFlush(const RepeatedNotification& repeat)
 {
     const auto& current = repeat.current;
@@ -72,8 +73,8 @@ bool isResolvedFlush(const HistoryEvent& flush)
         !flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertRef::isFiring));
 }
 
-/// Returns the member's previous flush, at least one group_interval earlier, or nullptr if there is none or the timer
-/// was reset since.
+/// Returns the same member's flush before `flush`, for estimating group_interval. Returns nullptr if there is no
+/// earlier flush, or if the group's timer was reset in between.
 const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush)
 {
     const auto& events = repeat.history.events;
@@ -101,7 +102,8 @@ const HistoryEvent* findGroupTimerReset(const RepeatedNotification& repeat)
     return out;
 }
 
-/// Adds to `diagnosis` why the previous sender could flush during the current sender's peer wait.
+/// Explains why the previous sender flushed while the current sender was still in its peer wait. Writes the details and
+/// any advice to `diagnosis`.
 void explainFlushDuringWait(const RepeatedNotification& repeat, Duration wait, Diagnosis& diagnosis)
 {
     static constexpr Duration simultaneousWindow = std::chrono::milliseconds{100};

@@ -14,7 +14,7 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if failed attempts delayed the first sender. No peer timeout is then known to be long enough.
+/// Returns true if failed attempts delayed the first sender. In that case, a longer peer timeout is not a reliable fix.
 bool wasFailing(const RepeatedNotification& repeat, const SenderOrder& order)
 {
     const auto& first = order.first;

@@ -85,8 +85,8 @@ public:
         return out[Certainty::Yes].empty() ? out[Certainty::Unknown] : out[Certainty::Yes];
     }
 
-    /// Returns true if the flush had another attempt for the same integration before `failure` (if `isBefore`) or after
-    /// it.
+    /// Returns true if `flush` has other attempts for the integration of `failure`. With `isBefore`, looks for an
+    /// earlier failed attempt. Otherwise looks for any later outcome.
     bool hasOtherAttempts(const LinkedFlush& flush, const HistoryEvent& failure, bool isBefore) const
     {
         return std::ranges::any_of(outcomes(flush, failure), [&](const HistoryEvent* outcome) {
@@ -113,8 +113,8 @@ private:
         return {event.member, event.target.receiver, event.target.integration, group};
     }
 
-    /// Returns true if the flush could still be running at `failure`. A group flushes again only after its
-    /// notifications end, but after a reload the next flush can be logged before the cancellation.
+    /// Returns true if the flush could still be running at the time of `failure`. Normally a flush ends before the
+    /// group's next flush. A reload is the exception: the cancellation can be logged shortly after the next flush.
     static bool wasInProgress(const LinkedFlush& flush, const HistoryEvent& failure)
     {
         static constexpr Duration loggingDelayMax = std::chrono::seconds{1};
@@ -123,8 +123,8 @@ private:
             (isCanceled && flush.next->at + loggingDelayMax > failure.at);
     }
 
-    /// Returns true if all alerts of the flush were muted. Muting by a time interval lists no alerts and covers them
-    /// all.
+    /// Returns true if all alerts of the flush were muted. A Skipped event without alerts comes from a mute time
+    /// interval, which mutes the whole flush.
     bool isMuted(const LinkedFlush& flush) const
     {
         const auto found = m_muted.find({flush.event->member, flush.event->target.group});
@@ -163,15 +163,15 @@ private:
     ReceiverRoutes m_routes;
 };
 
-/// Keeps only the flushes that match `predicate`, unless none does.
+/// Narrows `flushes` to those that match `predicate`. Leaves the list unchanged if no flush matches.
 template <class Holds> void preferMatching(FlushList& flushes, Holds predicate)
 {
     if (std::ranges::any_of(flushes, predicate))
         std::erase_if(flushes, [&](const LinkedFlush* flush) { return !predicate(flush); });
 }
 
-/// Prefers flushes that timed out at `failure`. The timeout is at least ten seconds, and the group's next flush follows
-/// immediately.
+/// Narrows `flushes` to those that could have timed out at the time of `failure`, if there are any. A flush times out
+/// after at least ten seconds, and the group's next flush follows immediately.
 void preferTimedOut(FlushList& flushes, const HistoryEvent& failure)
 {
     static constexpr Duration timeoutMin = milliseconds{9500}, nextFlushDelayMax = milliseconds{250};
@@ -194,7 +194,9 @@ FlushList candidateFlushes(const FlushIndex& index, const HistoryEvent& failure)
     return out;
 }
 
-/// Failures of one integration whose candidate flushes overlap, and which cannot be matched to them individually.
+/// A set of failed notifications whose groups are inferred together. Their log lines name no group, so each failure has
+/// several candidate flushes. Failures share a batch if they have the same member and integration, and their candidates
+/// overlap.
 struct FailureBatch {
     std::vector<std::pair<HistoryEvent*, FlushList>> failures;
     std::set<const LinkedFlush*> flushes;
@@ -269,8 +271,9 @@ void inferGroupsForKind(ClusterHistory& clusterHistory, FlushIndex& index, Histo
                 markAmbiguous(batch);
 }
 
-/// Gives a final failure the group of the preceding failed attempts, if they all have the same one. This covers 0.28 at
-/// info level, which logs no flushes and names the group only for attempts.
+/// Copies the group from failed attempts to the GaveUp event that follows them. Applies only if all pending attempts of
+/// the integration have the same group. This covers Alertmanager 0.28 at info level, which logs no flushes and names
+/// the group only for attempts.
 void inferGroupsFromAttempts(ClusterHistory& clusterHistory)
 {
     std::map<std::tuple<std::string, std::string, std::string>, std::set<std::string>> tried;

@@ -7,8 +7,9 @@
 
 namespace halab::explain {
 
-/// Sets the group, or else the candidate groups, of each failure that has none. All other events must already have
-/// their groups.
+/// Fills in the group of each failure that was logged without a group. If several groups are possible, sets
+/// HistoryEvent::candidateGroups instead. A failure without any candidate stays unchanged. All other events must
+/// already have their groups.
 void inferFailedGroups(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -7,8 +7,8 @@
 
 namespace halab::explain {
 
-/// Returns true for the files to read from a folder: logs, `nflog` and `silences`, even if rotated or compressed, and
-/// Grafana downloads.
+/// Returns true if a file found in a folder should be read. Accepts logs, Grafana downloads, and the snapshots `nflog`
+/// and `silences`. Rotation and compression suffixes are ignored.
 bool isNamedLikeALog(std::string_view path);
 
 /// Returns "alertmanager-1" for "logs/alertmanager-1.log.2.gz" or "alertmanager-1/data/nflog". Falls back to

@@ -9,9 +9,9 @@ namespace halab::explain {
 
 namespace {
 
-/// Returns `alerts` with their states at the flush. If the flush counts only firing or only resolved alerts, all get
-/// that state, because an alert can expire without an update. Otherwise they keep the states in which they were
-/// received. Returns an empty list if they do not match the flush's counts.
+/// Returns `alerts`, sorted and with their states at the flush. An alert can expire without an update, so its received
+/// state may be stale. If the flush is entirely firing or entirely resolved, every alert gets that state. A mixed flush
+/// keeps the received states. Returns an empty list if the result does not match the flush's counts.
 std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event& flush)
 {
     const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");

@@ -1,7 +1,7 @@
 #pragma once
 
-// Infers which alerts a flush contained, since its trace event only counts them. A received alert belongs to the groups
-// whose labels it has.
+// Infers which alerts a flush contained, because the group.flush trace event only has counts. An alert is assumed to
+// belong to a group if it has all the group's labels.
 
 #include "explain/cluster_history.h"
 #include "host/trace.h"
@@ -17,8 +17,8 @@ class FlushedAlertTracker {
 public:
     /// Records an alert.received event and returns its alert.
     AlertRef onAlertReceived(const Event& event);
-    /// Records a group.flush event and returns its alerts, sorted. The result is empty if the event's counts do not
-    /// match.
+    /// Records a group.flush event and returns the inferred alerts, sorted. Returns an empty list if the inferred
+    /// alerts do not match the event's counts.
     std::vector<AlertRef> onGroupFlush(const Event& event);
 
 private:

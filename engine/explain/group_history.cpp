@@ -61,7 +61,8 @@ struct FlushContext {
 /// Keyed by time, for matching notification log entries.
 using NotificationsByTime = std::multimap<Time, SentNotification>;
 
-/// Returns std::nullopt if there are no alerts or they lack fingerprints, because their state is then unknown.
+/// Returns whether all alerts are resolved. Returns std::nullopt if the list is empty or has no fingerprints, because
+/// the states are then unknown.
 std::optional<bool> areAlertsAllResolved(const std::vector<AlertRef>& alerts)
 {
     if (alerts.empty() || alerts.front().fingerprint.empty())
@@ -97,8 +98,9 @@ void addSentNotification(const HistoryEvent& sent, const FlushContext& context, 
     notifications.emplace(at, std::move(notification));
 }
 
-/// Attaches a notification log entry to the nearest matching notification, or adds a notification if the sender's log
-/// is missing. An entry can appear in several logs and is identified by its timestamp.
+/// Attaches the notification log entry of `event` to the matching notification that is nearest in time. If nothing
+/// matches, the sender's log is probably missing, so a notification is created from the entry. Traces need no such
+/// fallback. An entry that appears in several logs is recognized by its timestamp and attached only once.
 void attachNflogEntry(const HistoryEvent& event, NotificationsByTime& notifications)
 {
     const auto& entry = *event.entry;
@@ -125,8 +127,8 @@ void attachNflogEntry(const HistoryEvent& event, NotificationsByTime& notificati
             entry.at, SentNotification{.member = entry.writer, .at = entry.at, .entry = entry, .source = event.source});
 }
 
-/// Derives repeat_interval from an entry's lifetime, which is twice the interval, capped at the retention (120 hours by
-/// default).
+/// Estimates repeat_interval as half the lifetime of a notification log entry. The estimate is too low if the retention
+/// (120 hours by default) capped the lifetime. Returns std::nullopt if no entry has an expiry time.
 std::optional<Duration> inferRepeatInterval(const std::vector<SentNotification>& notifications)
 {
     for (const auto& notification : notifications)

@@ -23,7 +23,8 @@ struct SentNotification {
     bool isAwaitingResponse = false; ///< The receiver has not responded yet, so `responseTime` is the time so far.
     std::vector<AlertRef> alerts = {}; ///< Sorted by name.
     std::optional<bool> isAllResolved = {};
-    /// Set if it arrived but was not confirmed: the sender's error, or an empty string if the sender was killed.
+    /// Set if the notification arrived but the sender got no confirmation. Holds the sender's error, or an empty string
+    /// if the sender was killed.
     std::optional<std::string> senderError = {};
     std::string receiverNode = {}; ///< Empty if unknown.
     std::string reason = {}; ///< The sender's reason for notifying. Empty if unknown.
@@ -36,7 +37,8 @@ struct SentNotification {
     Time deliveryTime() const { return arrivedAt.value_or(at); }
 };
 
-/// Returns true if the notification is known only from an nflog snapshot, which holds the last one of each group.
+/// Returns true if the notification is known only from an nflog snapshot. A snapshot holds only the last notification
+/// of each group.
 inline bool isFromSnapshotOnly(const SentNotification& notification)
 {
     return !notification.source.file.empty() && notification.source.line == 0;
@@ -80,7 +82,8 @@ ParsedGroupKey parseGroupKey(const std::string& key);
 std::string routeOfGroup(const std::string& key);
 /// Returns the names of the labels that only one group has, or whose values differ.
 std::vector<std::string> differingLabels(const ParsedGroupKey& first, const ParsedGroupKey& second);
-/// Returns true if the label is commonly used to distinguish Prometheus replicas. Alerts should not have such a label.
+/// Returns true if the label name suggests that it distinguishes Prometheus replicas. The name must contain "replica"
+/// or "prometheus", or be "monitor". Alerts should not have such a label.
 bool isReplicaLabel(const std::string& label);
 
 } // namespace halab::explain

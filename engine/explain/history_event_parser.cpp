@@ -121,8 +121,9 @@ void readFailedAttempt(const LogLine& line, HistoryEvent& event)
 
 constexpr std::string_view retryCanceledMarker = ": notify retry canceled";
 
-/// Returns the count in "… notify retry canceled after 7 attempts: …". Corrects it for releases up to 0.28,
-/// recognizable by the missing group, which count one attempt that was never made.
+/// Returns the attempt count in "… notify retry canceled after 7 attempts: …", or 1 if the error has no count. Releases
+/// up to 0.28 report one attempt too many, so their count is reduced. These releases are recognized by the missing
+/// group.
 int parseAttemptCount(const HistoryEvent& failure)
 {
     static constexpr std::string_view countPrefix = "after ", timeoutMarker = "retry canceled after ";

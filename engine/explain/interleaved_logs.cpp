@@ -23,8 +23,8 @@ constexpr std::size_t streamMembersMax = 9;
 /// Flushes of a group within this time come from different members, since one member waits group_interval between
 /// flushes.
 constexpr Duration flushRoundWindow = milliseconds{900};
-/// A notification log entry written within this time of a notification belongs to that notification. The timestamps of
-/// other members' entries differ from it by more.
+/// The maximum time between a notification and its own notification log entry. An entry that is further away is assumed
+/// to come from another member.
 constexpr Duration ownEntryDelayMax = milliseconds{50};
 /// Delays up to this are too short to be a peer wait.
 constexpr Duration peerWaitMin = milliseconds{300};
@@ -42,7 +42,8 @@ Duration distanceToSend(const HistoryEvent& entry, const SentTimes& sent)
 /// Estimates how many members wrote a stream, from patterns that a single member cannot produce.
 class MemberCountEstimator {
 public:
-    /// Adds the next event. `otherSendTimes` holds when members with separate logs sent to the same target.
+    /// Adds the next event of the stream. `otherSendTimes` holds the send times of members outside this stream, for the
+    /// event's target.
     void addEvent(const HistoryEvent& event, const SentTimes& otherSendTimes)
     {
         if (!event.target.group.empty() && !event.target.receiver.empty())
@@ -50,7 +51,8 @@ public:
         if (event.kind == HistoryEventKind::Started || event.kind == HistoryEventKind::ConfigLoaded) {
             m_sendTimes.clear(); // the member may now receive all entries again, including its own
             m_entryCounts.clear();
-            for (auto& [group, rounds] : m_rounds) // and flushes its groups once more
+            // end each round, because a start or reload makes the member flush again
+            for (auto& [group, rounds] : m_rounds)
                 if (!rounds.empty())
                     rounds.back().lastFlushAt = event.at - 2 * flushRoundWindow;
         } else if (event.kind == HistoryEventKind::Sent) {
@@ -81,8 +83,9 @@ private:
         std::size_t flushCount;
     };
 
-    /// Estimates the member count from the most common number of simultaneous flushes of one group. That number is
-    /// divided by the group's number of receivers, because routes with equal matchers share a group key.
+    /// Estimates the member count from simultaneous flushes of the same group. Each round of flushes gives one
+    /// estimate, and the most common estimate wins. A round's flush count is divided by the group's number of
+    /// receivers, because routes with equal matchers share a group key.
     std::size_t countFromFlushes() const
     {
         std::map<std::size_t, int> votes;
@@ -153,8 +156,9 @@ public:
         ++times;
     }
 
-    /// Sets the member and position of every event. `names` is in notification order. Members that notify without
-    /// waiting do not see each other, and all get position 0.
+    /// Sets the member and position of every event. The member with the shortest wait gets the first of `names`, and so
+    /// on. If several members notify without waiting, they evidently do not see each other, so all of them get position
+    /// 0.
     void assignMembers(const std::vector<std::string>& names)
     {
         std::vector<const MemberSlot*> order;
@@ -180,7 +184,8 @@ private:
 
     static Time attemptStart(const HistoryEvent& event) { return event.at - event.duration.value_or(Duration{}); }
 
-    /// Returns the member that flushed most recently and has not yet sent to the event's target.
+    /// Returns the likely sender of `event`. Candidates are the members that flushed before the attempt and have not
+    /// yet sent to its target. The most recent flush wins. Falls back to the first slot.
     MemberSlot& senderOf(const HistoryEvent& event)
     {
         static constexpr Duration inaccuracy = milliseconds{5};
@@ -248,8 +253,9 @@ void splitStream(const std::string& stream, std::size_t memberCount, ClusterHist
         clusterHistory.members[name] = member;
 }
 
-/// Returns a member count estimator for each log stream that names no member. A notification log entry that matches a
-/// send in another member's log is not taken as a sign of a further member in the stream.
+/// Returns a member count estimator for each log stream without a member name. Each estimator has processed all events
+/// of its stream. It was also given the send times from other logs, so that entries written elsewhere do not inflate
+/// its count.
 std::map<std::string, MemberCountEstimator> estimateMemberCounts(const ClusterHistory& clusterHistory)
 {
     std::map<std::string, MemberCountEstimator> out;

@@ -26,8 +26,8 @@ bool endsFlush(const HistoryEvent& event)
         event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::Skipped;
 }
 
-/// Returns the later notification that delivered the alerts of `flush`, or nullptr if there is none or the flush had
-/// nothing new.
+/// Returns the notification that delivered the alerts of `flush` afterwards, or nullptr. Only the next notification is
+/// considered. Also returns nullptr if the same alerts had already been sent before the flush.
 const SentNotification* findReplacementNotification(const GroupHistory& history, const HistoryEvent& flush)
 {
     const auto& notifications = history.notifications;

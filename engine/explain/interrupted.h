@@ -14,8 +14,9 @@ namespace halab::explain {
 /// failures.
 std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp);
 
-/// Returns the presumed sends of members at position 0 that flushed but logged no outcome, because they were killed or
-/// crashed.
+/// Infers sends that were cut short by a crash or by the end of a log. The evidence is a flush with no logged outcome,
+/// followed by a notification with the same alerts. Only members at position 0 count, because they send without
+/// waiting.
 std::vector<SendOutcome> findInterruptedSends(
     const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history);
 

@@ -112,7 +112,8 @@ void LogEventConverter::addLifecycleEvent(const HistoryEvent& historyEvent, std:
     }
 }
 
-/// Alertmanager logs each join and leave twice, so only state changes produce an event.
+/// Adds the trace event for a peer that joined, left or is suspected. Alertmanager logs each join and leave twice, so
+/// the repeated line is ignored.
 void LogEventConverter::addMembershipEvent(const HistoryEvent& historyEvent, std::vector<Event>& out)
 {
     const auto name = m_lookups.peer(historyEvent.peer);
@@ -219,7 +220,8 @@ LogEventConverter::Delivery LogEventConverter::deliveryOf(const HistoryEvent& hi
         .resolved = std::int64_t(alerts.size()) - firingCount};
 }
 
-/// An attempt is logged when it ends, so the send event is backdated by its duration.
+/// Adds the trace events for one successful or failed notification attempt. An attempt is logged when it ends, so the
+/// send event is backdated by the attempt's duration.
 void LogEventConverter::addAttemptEvents(const HistoryEvent& historyEvent, std::vector<Event>& out)
 {
     const auto delivery = deliveryOf(historyEvent);

@@ -33,7 +33,8 @@ public:
         std::function<std::string(const std::string& peer)> peer;
         /// Maps a group key to its receiver, or to an empty string if that is not known yet.
         std::function<std::string(const std::string& group)> receiver;
-        /// Returns a group's last delivery. Set only if receivers are observed; otherwise deliveries are inferred.
+        /// Returns a group's last delivery. This callback is set only if the receivers can be observed. Without it,
+        /// deliveries are inferred from the log.
         std::function<Delivery(const std::string& group)> delivery = {};
     };
 

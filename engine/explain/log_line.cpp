@@ -16,8 +16,8 @@ namespace {
 
 using LogfmtFields = std::vector<std::pair<std::string, std::string>>;
 
-/// Consumes a quoted value, or returns std::nullopt if it is unterminated. Decodes JSON escapes; Go's differ only for
-/// characters that logs do not contain.
+/// Consumes a quoted logfmt value, or returns std::nullopt if it is unterminated. Escapes are decoded as JSON. Go's
+/// escapes differ only for characters that do not normally occur in logs.
 std::optional<std::string> consumeQuotedValue(std::string_view& rest)
 {
     std::size_t end = 1;

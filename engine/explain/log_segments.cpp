@@ -13,8 +13,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Two log segments must overlap by more than this, or by more than half of the shorter one, to count as concurrent. A
-/// clock correction could cause a shorter overlap.
+/// Two log segments count as concurrent if they overlap by more than this. A clock correction could cause a shorter
+/// overlap. For short segments, an overlap of more than half the shorter segment is enough.
 constexpr Duration segmentOverlapMin = std::chrono::seconds{10};
 
 /// The segments attributed to one server.
@@ -25,8 +25,9 @@ struct ProcessLog {
     std::vector<LogSegment*> segments;
 };
 
-/// Names each LogOrigin after its first component that no other origin has. This is typically the pod name, or the host
-/// name if all origins have the same systemd unit.
+/// Derives a short server name from each LogOrigin. The name is the first component that is unique among all origins.
+/// This is typically the pod name, or the host name if all origins have the same systemd unit. Without a unique
+/// component, all components are joined with "/".
 class OriginNames {
 public:
     explicit OriginNames(const std::vector<LogSegment>& segments)
@@ -57,7 +58,9 @@ bool overlapsInTime(const LogSegment& segment, const std::pair<Time, Time>& rang
     return shared > std::min(segmentOverlapMin, shorter / 2);
 }
 
-/// Returns true if the segment does not overlap the process's log in time, or is another copy of it.
+/// Returns true if `process` could have written `segment`. That is the case if their times do not overlap. An
+/// overlapping segment must be another copy of the same log, so at least half of its overlapping events must already be
+/// known.
 bool mayBeSameProcess(const LogSegment& segment, const ProcessLog& process)
 {
     if (std::ranges::none_of(process.timeRanges, [&](const auto& range) { return overlapsInTime(segment, range); }))

@@ -21,7 +21,8 @@ struct LogSegment {
     LogOrigin origin = {}; ///< Derived from the lines' metadata.
     bool isNamedByUser = false;
     bool isFromAlertmanager = false; ///< If false, the lines may be from another program with the same log format.
-    bool isFromPrometheus = false; ///< Both flags are set if the two programs' lines cannot be separated.
+    /// This flag and `isFromAlertmanager` are both set if the segment mixes lines of both programs.
+    bool isFromPrometheus = false;
     bool isDebug = false;
     Time from = zeroTime, until = zeroTime;
     std::deque<PackedEvent> events = {}; ///< in order of time

@@ -85,7 +85,8 @@ model::Labels knownLabels(const GroupHistory& history)
     return labels.labels();
 }
 
-/// Checks for a silence that was active at the last flush. All labels that it matches on must be known.
+/// Checks whether a silence matched the group at its last flush. A silence is ignored if it matches on a label whose
+/// value the logs do not show.
 Diagnosis checkSilenced(const UnnotifiedGroup& group)
 {
     const auto labels = knownLabels(group.history);
@@ -124,7 +125,8 @@ Diagnosis checkResolvedBeforeFlush(const UnnotifiedGroup& group)
         : Diagnosis{.applies = Certainty::No};
 }
 
-/// Checks whether the group predates the logs, as it does if it was flushed before any of its alerts was received.
+/// Checks whether the group already existed before the logs or the selected time range begin. One sign is a first flush
+/// without any earlier receipt of its alerts.
 Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
 {
     const auto found = std::ranges::find(group.history.events, HistoryEventKind::Flushed, &HistoryEvent::kind);
@@ -149,7 +151,8 @@ Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
               I18n::tr("The alerts are older than these logs, so the notification may have been sent before."));
 }
 
-/// Returns true if the member's log continues past the peer wait that follows `flush`.
+/// Returns true if the member's log continues past the peer wait that follows `flush`. Assumes the default peer
+/// timeout, and position 1 if the position is unknown.
 bool logCoversPeerWait(const UnnotifiedGroup& group, const HistoryEvent& flush)
 {
     static constexpr Duration peerTimeout = alertmanager::defaultPeerTimeout;
@@ -158,7 +161,8 @@ bool logCoversPeerWait(const UnnotifiedGroup& group, const HistoryEvent& flush)
         flush.at + peerTimeout * position + std::chrono::seconds{1};
 }
 
-/// Checks whether every member stopped, or its log ends, before its peer wait was over.
+/// Checks whether the logs end too early to show a notification. That is the case if no member's log continues past the
+/// peer wait of any of its flushes.
 Diagnosis checkLogsEndEarly(const UnnotifiedGroup& group)
 {
     const auto* flush = lastUncancelledEvent(group.history, HistoryEventKind::Flushed);

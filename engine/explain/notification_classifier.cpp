@@ -140,7 +140,8 @@ void NotificationClassifier::applySenderReason(Entry& entry, bool isReminder)
     auto& notification = entry.notification;
     entry.hasReason = true;
     entry.facts.senderSaysReminder = isReminder;
-    entry.facts.repeatsPrevious = !isZero(notification.originalAt); // Until now it might have been a reminder.
+    // A repeat is flagged only now, because without the sender's reason it could have been a reminder.
+    entry.facts.repeatsPrevious = !isZero(notification.originalAt);
     notification.kind = classify(entry.facts);
 }
 
@@ -188,7 +189,8 @@ void NotificationClassifier::onAlertEvent(const Event& event)
         alert.isUnresolved = event.kind == kind::alertFiring;
 }
 
-/// A notification identifies alerts only by name and instance, so every matching alert must still be active.
+/// Returns true if at least one known alert matches the notification, and all matching alerts are still active. Several
+/// alerts may match, because a notification identifies alerts only by name and instance.
 bool NotificationClassifier::isStillActive(const Event& notification) const
 {
     const auto names = notification.fieldText("alertname"), instances = notification.fieldText("instances");

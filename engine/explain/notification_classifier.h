@@ -32,9 +32,9 @@ public:
     /// Limits on the tracked state.
     static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
 
-    /// Returns the notification that `event` adds or reclassifies, or std::nullopt. Before Alertmanager 0.32, the
-    /// payload lacks the sender's reason for notifying. The reason is then known only once the sender has a response,
-    /// and may change the classification.
+    /// Processes a trace event. Returns the notification that the event adds or reclassifies, or std::nullopt. Before
+    /// Alertmanager 0.32, the payload lacks the sender's reason for notifying. That reason arrives in a later
+    /// notification.sent event, which may change the classification.
     std::optional<ClassifiedNotification> onEvent(const Event& event);
     /// Returns the last notification that arrived at the node `receiver`, or nullptr.
     const ClassifiedNotification* last(const std::string& receiver) const;
@@ -48,7 +48,8 @@ private:
         NotificationFacts facts = {};
         /// The sender's reason has been applied to the classification.
         bool hasReason = false;
-        bool hasEnded = false; ///< its alerts are resolved, perhaps without a notification
+        /// True for a firing notification whose alerts have since been resolved, even if no "resolved" was sent.
+        bool hasEnded = false;
     };
     using Entries = std::deque<Entry>;
     /// The state of an alert across the Prometheus servers.

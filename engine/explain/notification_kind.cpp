@@ -40,7 +40,8 @@ NotificationKind classify(const NotificationFacts& facts)
         return Outdated;
     if (facts.saysResolved && facts.isAlertStillActive)
         return FalseResolved;
-    // In a split cluster every Alertmanager sends reminders. One that closely follows a peer's is a duplicate.
+    // In a split cluster, every Alertmanager sends reminders. A reminder counts as a duplicate if it closely follows a
+    // peer's notification.
     const bool followsPeer =
         !facts.senderKnewPrevious && facts.sinceSameSender && facts.sincePrevious * 2 < *facts.sinceSameSender;
     constexpr Duration deliveryJitter = std::chrono::seconds{1};

@@ -26,7 +26,8 @@ std::string notificationKindText(NotificationKind kind);
 /// Returns true for notifications that should not have arrived: duplicate, outdated or falsely resolved ones.
 bool isUnwanted(NotificationKind kind);
 
-/// What is known about a notification that has arrived. "Previous" is the last one about its alerts at that receiver.
+/// The input of classify(): facts about one notification that has arrived. "Previous" means the last notification about
+/// the same alerts at the same receiver.
 struct NotificationFacts {
     bool saysResolved = false;
     bool isAlertStillActive = false;

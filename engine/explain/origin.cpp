@@ -130,7 +130,8 @@ void OriginLabels::fillMissingFrom(const OriginLabels& outer)
             m_values.at(kind) = outer.m_values.at(kind);
 }
 
-/// A pod is identified by name and namespace alone, because its node and log files can change.
+/// Returns the names that identify the line's source. A pod is identified by name and namespace alone, because its node
+/// and log files can change.
 LogOrigin OriginLabels::origin() const
 {
     LogOrigin out;

@@ -20,8 +20,8 @@ public:
     /// Adds a label. Accepts the key spellings of various tools, such as pod, podName, kubernetes.pod_name and
     /// _HOSTNAME.
     void add(std::string_view key, std::string_view value);
-    /// Works like add(), but skips fields of the log line itself, such as a peer's `node`, that a parser has mixed into
-    /// the labels.
+    /// Works like add(), but skips keys that are fields of the log line itself. Log tools may mix parsed fields into
+    /// the labels. For example, the field `node` names a gossip peer, not the host that wrote the line.
     void addUnlessLogField(std::string_view key, std::string_view value);
     /// Copies from `outer` the values that are not set here.
     void fillMissingFrom(const OriginLabels& outer);

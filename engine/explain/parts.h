@@ -40,8 +40,8 @@ struct LogPart {
 inline constexpr std::size_t partMemoryMax = std::size_t{48} * 1024 * 1024;
 
 /// Splits the logs into time slices (parts) and calls `onPart` with the report for each, in time order. Each part
-/// includes the earlier membership events. It also overlaps its neighbors by an eighth of `memoryMax`, so a group that
-/// is active at a boundary appears in both reports.
+/// includes the earlier membership events. A part also takes events from each neighbor, worth about an eighth of
+/// `memoryMax`. A group that is active at a boundary therefore appears in both reports.
 void explainInParts(const PackedLogs& logs, const std::function<void(const DiagnosisReport&, const LogPart&)>& onPart,
     std::size_t memoryMax = partMemoryMax);
 

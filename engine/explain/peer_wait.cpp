@@ -30,9 +30,9 @@ std::optional<Duration> responseTimeOf(const RepeatedNotification& repeat, const
         : std::nullopt;
 }
 
-/// Returns the receiver's response time for `notification`. If that cannot be separated from the sender's peer wait,
-/// returns the known response time of the notification closest in time, or std::nullopt if there is none within
-/// flushRoundMax.
+/// Returns the receiver's response time for `notification`. Some logs do not separate the response time from the
+/// sender's peer wait. The value is then borrowed from the closest notification with a known response time. Returns
+/// std::nullopt if there is no such notification within flushRoundMax.
 std::optional<Duration> estimateResponseTime(const RepeatedNotification& repeat, const SentNotification& notification)
 {
     auto out = responseTimeOf(repeat, notification);
@@ -77,7 +77,8 @@ bool senderHadPreviousEntry(const RepeatedNotification& repeat)
     const auto& current = repeat.current;
     const auto checkedAt = current.logCheckedAt.value_or(current.at);
     const auto entryArrival = entryArrivalTime(repeat.history, repeat.previous, current.member);
-    // A member that resumes after a pause checks its log before it reads gossip with the same timestamp.
+    // A gossiped entry with the same timestamp as the check is too late. After a pause, a member checks its
+    // notification log before it reads gossip.
     return entryArrival && (*entryArrival < checkedAt || (*entryArrival == checkedAt && hasSameSender(repeat))) &&
         !repeat.cluster.wasStarted(current.member, *entryArrival, checkedAt);
 }

@@ -17,8 +17,9 @@ constexpr Duration timingTolerance = std::chrono::seconds{1};
 /// Notifications further apart than this are not from the same round of flushes, so no peer wait explains them.
 constexpr Duration flushRoundMax = std::chrono::minutes{5};
 
-/// Two notifications, ordered by their senders' cluster positions. If they are too far apart to come from the same
-/// round of flushes, they are ordered by arrival instead.
+/// The two notifications of a duplicate, in the order in which their senders were meant to notify. `first` is normally
+/// from the sender with the lower cluster position. The order of arrival is used if a position is unknown, or if the
+/// notifications are not from the same round of flushes.
 struct SenderOrder {
     const SentNotification& first;
     const SentNotification& second;

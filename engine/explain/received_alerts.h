@@ -27,8 +27,8 @@ public:
     Updates updatesAfter(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the member's latest update of `alert` before `event`, or nullptr.
     const HistoryEvent* lastUpdateBefore(const HistoryEvent& event, const AlertRef& alert) const;
-    /// Returns the update that put `alert` in the state that it had at `event`, or nullptr if there is none or it
-    /// precedes `since`.
+    /// Returns the update that last changed the state of `alert` before `event`. Resends of the same state are skipped.
+    /// Returns nullptr if there is no update, or if the change happened before `since`.
     const HistoryEvent* lastStateChange(
         const HistoryEvent& event, const AlertRef& alert, const HistoryEvent* since = nullptr) const;
 

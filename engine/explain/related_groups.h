@@ -1,6 +1,6 @@
 #pragma once
 
-// Links the group histories through which one alert reached the same receiver. Alertmanager treats different groups and
+// Finds alert groups that notified the same receiver about the same alert. Alertmanager treats different groups and
 // integrations as independent, but the recipient sees their notifications as duplicates.
 
 #include "explain/group_history.h"
@@ -20,10 +20,12 @@ public:
 
     /// Returns the sets of related histories. Each history is in exactly one set, usually alone.
     std::vector<std::vector<const GroupHistory*>> sets() const;
-    /// Returns the notification of another history that this one duplicates, or nullptr.
+    /// Returns the original if `notification` is a duplicate of a notification in another history. Otherwise returns
+    /// nullptr.
     const NotificationRef* findOriginal(const SentNotification& notification) const;
-    /// Returns a notification sent shortly before the history's first one, on the same route, for a different alert
-    /// with the same name. Returns nullptr if there is none.
+    /// Finds an earlier notification that looks like the first notification of `history`, without being linked as its
+    /// original. The match has the same route and alert name, and was sent shortly before for another group. Returns
+    /// nullptr if there is no match.
     const NotificationRef* findSameNameNotification(const GroupHistory& history) const;
 
 private:
@@ -36,7 +38,9 @@ private:
 
     const std::vector<GroupHistory>& m_histories;
     std::vector<ParsedGroupKey> m_keys; ///< Parallel to m_histories.
-    std::vector<std::size_t> m_parents; ///< Union-find links: for each history, an earlier one in its set, or itself.
+    /// The union-find parent of each history. The parent is an earlier history in the same set, and a root is its own
+    /// parent.
+    std::vector<std::size_t> m_parents;
     /// The results of findOriginal() and findSameNameNotification().
     std::map<const SentNotification*, NotificationRef> m_originals, m_sameNameNotifications;
 };

@@ -29,11 +29,12 @@ private:
         std::uint64_t contentHash = 0, epoch = 0;
         bool isForward = true; ///< This round is later than the previous one.
         bool repeatsPrevious = false;
-        bool isInterrupted = false; ///< Another event has affected its alert or group since.
+        /// True if a later event, such as a notification, has affected this round's alert or group.
+        bool isInterrupted = false;
     };
 
-    /// Adds an event for the alert or group whose hash is `key`. Returns the event ids of the previous Round if it now
-    /// lies between two Rounds identical to it, so that these events can be dropped.
+    /// Adds an event to the series of one alert or group, identified by the hash `key`. Returns the ids of events that
+    /// can now be dropped. After three identical Rounds in a row, these are the events of the middle Round.
     std::vector<std::size_t> addToSeries(
         std::uint64_t key, std::uint64_t contentHash, std::uint64_t epoch, const HistoryEvent& event, std::size_t id);
     void interruptSeries(std::uint64_t key);

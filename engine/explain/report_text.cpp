@@ -118,7 +118,8 @@ void addExplanation(const NotificationExplanation& explanation, TextLines& lines
         lines.push_back("  " + explanation.diagnosis.details);
 }
 
-/// Appends a titled list of the distinct `texts` of the story's unexpected explanations.
+/// Appends a list of notes under `title`, without duplicates. `texts` selects the notes, such as
+/// &NotificationExplanation::ruledOut. Explanations of expected behavior are skipped.
 void addNoteList(const std::string& title, const NotificationStory& story,
     std::vector<std::string> NotificationExplanation::*texts, TextLines& lines)
 {

@@ -53,8 +53,8 @@ std::optional<std::string_view> firstJsonValue(std::string_view text)
     return std::nullopt;
 }
 
-/// Returns the offset after a logcli label prefix such as {level="INFO", pod="am-0"}, which may repeat the line's
-/// fields. Returns 0 if none starts before `limit`.
+/// Returns the offset just after a logcli label prefix such as {level="INFO", pod="am-0"}. The labels may repeat the
+/// fields of the log line. Returns 0 if no such prefix starts before offset `limit`.
 std::size_t endOfLabels(std::string_view line, std::size_t limit)
 {
     const auto brace = line.find('{');
@@ -83,8 +83,8 @@ std::size_t findLogLineStart(std::string_view line)
     return labelsEnd > begin ? firstFrom(labelsEnd) : begin;
 }
 
-/// Decodes an array of byte values, which journalctl writes for a message with colours. Returns std::nullopt for other
-/// arrays.
+/// Converts a JSON array of byte values to a string. journalctl writes a message in this form if it contains colour
+/// codes. Returns std::nullopt for any other array.
 std::optional<std::string> decodeByteArray(const json::Value::Array& items)
 {
     std::string out;

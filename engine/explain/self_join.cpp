@@ -22,7 +22,8 @@ struct StartupJoins {
             joins.push_back(&event);
     }
 
-    /// Overwrites `earlyConnection` with the member's own join, keeping its time.
+    /// Overwrites `earlyConnection` with a copy of the member's self-join, if both exist. The time of `earlyConnection`
+    /// is kept.
     void end() const
     {
         const auto selfJoin =

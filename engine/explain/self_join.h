@@ -10,10 +10,10 @@
 
 namespace halab::explain {
 
-/// Makes each member's own join its first one, and removes all PeerConnected events. If a PeerConnected event precedes
-/// the first join, it is replaced with the member's own join. The own join is the first whose name is logged only once
-/// during startup; a peer from `--cluster.peer` is logged twice, as joined and "rejoined". `events` must be sorted by
-/// time.
+/// Ensures that the first PeerJoined event after a member starts names the member itself. If a PeerConnected event
+/// precedes the first join, that event is overwritten with a copy of the self-join. All other PeerConnected events are
+/// removed. The self-join is the first join whose name is logged only once during startup: a peer from `--cluster.peer`
+/// is logged twice, as joined and "rejoined". `events` must be sorted by time.
 void moveSelfJoinsFirst(std::vector<HistoryEvent>& events);
 
 } // namespace halab::explain

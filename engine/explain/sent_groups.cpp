@@ -41,8 +41,8 @@ public:
         return nullptr;
     }
 
-    /// Returns the latest flush of one of `groups` (of any group if empty), or nullptr. Prefers one that is not in
-    /// `completed`.
+    /// Returns the latest flush of any of `groups`, or nullptr. An empty set means all groups. A recent flush that is
+    /// not in `completed` takes priority; preferChanged() chooses among such flushes.
     const HistoryEvent* findLatest(
         const std::set<std::string>& groups, const std::set<const HistoryEvent*>& completed = {}) const
     {
@@ -68,8 +68,8 @@ public:
     }
 
 private:
-    /// Searches backwards from `last`, for up to one second, for a pending flush whose alerts differ from its group's
-    /// previous flush. Returns that flush, or `*last` if there is none.
+    /// Chooses among nearly simultaneous flushes. Searches up to one second back from `last` for a pending flush whose
+    /// alerts have changed. Returns that flush, or `*last` if there is none.
     template <class Iterator, class IsOpen>
     const HistoryEvent* preferChanged(Iterator last, Iterator end, IsOpen isPending) const
     {
@@ -82,7 +82,8 @@ private:
 
     std::vector<const HistoryEvent*> m_allFlushes; ///< Sorted by time.
     std::map<std::string, const HistoryEvent*> m_lastFlushByGroup;
-    /// By fingerprint, or by name if the log has no fingerprints.
+    /// The groups that each alert was flushed in. The key is the alert's fingerprint, or its name if the log has no
+    /// fingerprints.
     std::map<std::string, std::set<std::string>> m_groupsOfAlerts;
     /// Flushes whose alerts or states differ from the group's previous flush.
     std::set<const HistoryEvent*> m_changedFlushes;
@@ -147,8 +148,8 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHist
     return out;
 }
 
-/// Uses routes to narrow down the groups that a notification to a receiver may belong to. Routes are needed because no
-/// event links a group to its receiver until after the first notification, and the log may end there.
+/// Narrows down which groups a receiver's notification may belong to, using the groups' routes. Events alone are not
+/// enough: they link a group to its receiver only after the first notification, and the log may end there.
 class CandidateGroups {
 public:
     explicit CandidateGroups(const ClusterHistory& clusterHistory)
@@ -166,8 +167,8 @@ public:
                     m_groups[receiver][routes.leadsTo(event.target.group, receiver)].insert(event.target.group);
     }
 
-    /// Returns the likely flush of `outcome`, or nullptr. Prefers a route known to lead to the receiver, and tries
-    /// unknown routes if all those flushes are completed.
+    /// Returns the flush that probably led to `outcome`, or nullptr. Looks first at routes known to lead to the
+    /// receiver. If those routes have no pending flush, tries the routes whose receiver is unknown.
     const HistoryEvent* flushOf(
         const HistoryEvent& outcome, const MemberFlushes& flushes, const std::set<const HistoryEvent*>& completed) const
     {

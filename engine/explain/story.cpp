@@ -49,8 +49,9 @@ NotificationExplanation explainPair(
     return out;
 }
 
-/// Explains a notification by comparing it with the previous one of its own group, or with the one from another group
-/// that it duplicates. Prefers an explanation that reports unexpected behavior.
+/// Explains why `current` was sent. First compares `current` with the previous notification of its group. If that shows
+/// nothing unexpected and `current` duplicates another group's notification, compares those two instead. Also detects
+/// copies of one alert. Returns std::nullopt if there is nothing to explain.
 std::optional<NotificationExplanation> explainNotification(
     const HistoryAnalysis& analysis, const NotificationRef& current, std::size_t index)
 {
@@ -72,8 +73,9 @@ std::optional<NotificationExplanation> explainNotification(
     return out;
 }
 
-/// Adds the explanations for one group's failures. They are attached to the notification that the first failure led to,
-/// or to the next one.
+/// Adds explanations for one group's failed attempts to `story`. They are attached to the first notification at or
+/// after the first failure, or else to the last notification. If the group never notified, explains the missing
+/// notification instead.
 void addFailureExplanations(const HistoryAnalysis& analysis, const GroupHistory& history,
     const std::vector<NotificationRef>& arrivals, NotificationStory& story)
 {
@@ -101,7 +103,8 @@ void addFailureExplanations(const HistoryAnalysis& analysis, const GroupHistory&
     }
 }
 
-/// Checks whether a reload gave the group's route another receiver. Relies on the histories being sorted by group.
+/// Returns an explanation if `first` was sent because a reload changed the receiver of the group's route.
+/// `analysis.histories` must be sorted by group.
 std::optional<NotificationExplanation> explainNewReceiver(const HistoryAnalysis& analysis, const NotificationRef& first)
 {
     const auto groupOf = [](const GroupHistory& history) -> auto& { return history.target.group; };
@@ -151,7 +154,8 @@ NotificationStory buildStory(const HistoryAnalysis& analysis, const std::vector<
     return out;
 }
 
-/// Merges the stories of groups that differ only in their labels, of which a log can have hundreds.
+/// Collapses repeated "two-alerts" stories, because a log can have hundreds. Keeps the first story per receiver,
+/// integration and route, and counts the rest in `similarGroupCount`. A story with any other anomaly is always kept.
 void foldSimilarStories(std::vector<NotificationStory>& stories)
 {
     const auto isTwoAlertsCause = [](const NotificationExplanation& explanation) {

@@ -54,17 +54,18 @@ struct NotificationStory {
     /// Explanations of repeated notifications, failed attempts or a missing notification.
     std::vector<NotificationExplanation> explanations = {};
     int possibleDeliveries = 0; ///< Number of failed attempts that may also have been delivered.
-    /// Covers the unexpected notifications, or all if none was unexpected.
+    /// The events around the unexpected notifications. If no notification was unexpected, the events around all
+    /// notifications.
     std::vector<StoryTimelineEntry> timeline = {};
-    std::map<std::string, int> positions = {}; ///< The members' cluster positions at that time, if known.
+    std::map<std::string, int> positions = {}; ///< The members' cluster positions during the timeline, if known.
     std::size_t omittedCount = 0; ///< Number of timeline entries dropped because of the size limit.
     std::size_t similarGroupCount = 0; ///< Number of further groups with the same diagnosis, folded into this story.
 
     /// Returns true if something is unexpected, such as a duplicate or missing notification.
     bool hasAnomaly() const;
-    /// Returns the index of the best explanation for the notification nearest to `received`, or std::nullopt. Prefers
-    /// the last anomaly since the group was last resolved, then the last reminder, then the notification's own
-    /// explanation.
+    /// Chooses the explanation to show for the notification nearest in time to `received`. Returns an index into
+    /// `explanations`, or std::nullopt. The order of preference is: the last anomaly since the group was last resolved,
+    /// the last reminder, the notification's own explanation.
     std::optional<std::size_t> findExplanationAt(Time received) const;
 };
 

@@ -177,7 +177,8 @@ public:
             addRound(inferred.at, inferred.at);
     }
 
-    /// Selects the events around the first flush of a group that never notified. Later flushes only repeat them.
+    /// Selects the events around the first flush of a group that never notified. Later flushes only repeat the same
+    /// events.
     void addFirstRound(const GroupHistory& history)
     {
         histories.insert(&history);
@@ -265,7 +266,7 @@ void TimelineBuilder::fillTimeline(const Selection& selection, NotificationStory
         const auto* other =
             history == *selection.histories.begin() ? *selection.histories.rbegin() : *selection.histories.begin();
         std::map<std::string, const HistoryEvent*> flushes; // the last one of each member
-        std::set<std::string> waiting; // members whose peer wait is shown, so its end must be too
+        std::set<std::string> waiting; // Members whose peer wait is shown. The end of the wait must be shown too.
         for (const auto* event : history->events) {
             const auto* previousFlush =
                 event->kind == HistoryEventKind::Flushed ? std::exchange(flushes[event->member], event) : nullptr;

@@ -12,7 +12,8 @@ public:
     TimelineBuilder(
         const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const ReceivedAlertIndex& receivedAlerts);
 
-    /// Builds the timeline around the unexpected notifications, or around all if none was unexpected.
+    /// Builds the timeline around the unexpected notifications. If there are none, the timeline covers all
+    /// notifications.
     void build(const std::vector<const GroupHistory*>& histories, NotificationStory& story) const;
     /// Builds the timeline for a single explanation.
     void buildForExplanation(const NotificationExplanation& explanation, NotificationStory& story) const;
@@ -20,8 +21,8 @@ public:
 private:
     class Selection;
 
-    /// Writes all selected events to the timeline, and sets `story.omittedCount` to the number that the caller must
-    /// trim.
+    /// Writes all selected events to the timeline. Sets `story.omittedCount` to the number of entries over the size
+    /// limit. The caller must remove that many entries.
     void fillTimeline(const Selection& selection, NotificationStory& story) const;
     void fillPositions(Time at, NotificationStory& story) const;
     /// Returns the received alert that changed the content of `flush`, or nullptr. `previousFlush` is from the same

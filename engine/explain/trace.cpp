@@ -18,7 +18,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Returns true for an event derived from a real program's output, which has only the details that were logged.
+/// Returns true if the event was derived from a real program's output. Such an event has only the details that were
+/// logged.
 bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
 
 /// Returns std::nullopt if the event has no alert counts.
@@ -29,8 +30,8 @@ std::optional<bool> hasNoFiringAlerts(const Event& event)
     return event.fieldInteger("firing") == 0;
 }
 
-/// Matches the gossiped entries of one target to their notifications. An nflog.merged event has only the forwarding
-/// peer and alert counts.
+/// Finds the notification behind each gossiped nflog entry of one target. This has to be inferred, because an
+/// nflog.merged event has only the forwarding peer and the alert counts.
 class NflogEntryMatcher {
 public:
     void addSent(const Event& sent)
@@ -39,7 +40,8 @@ public:
         m_sentEvents.push_back(&sent);
     }
 
-    /// Returns the notification.sent event for an nflog.merged event, or nullptr if the trace starts after it.
+    /// Returns the notification.sent event behind an nflog.merged event, or nullptr if the notification predates the
+    /// trace.
     const Event* matchMerged(const Event& event)
     {
         const auto peer = m_latestIndexByMember.find(event.fieldText("from"));
@@ -490,7 +492,7 @@ DiagnosisReport explainTrace(std::span<const Event> events)
             if (const auto found = kinds.lower_bound(key); found != kinds.end() && found->first == key)
                 notification.kind = kinds.extract(found).mapped();
         }
-        // Of two that came at the same instant, a story may name the duplicate first.
+        // If two notifications arrived at the same instant, the story may list the duplicate first.
         for (std::size_t i = 1; i < story.notifications.size(); ++i)
             if (auto &before = story.notifications[i - 1], &next = story.notifications[i];
                 before.at == next.at && before.kind == NotificationKind::Duplicate)

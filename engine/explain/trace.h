@@ -26,8 +26,9 @@ struct NotificationCause {
     std::string previousSender; ///< The sender of the notification that it repeats, if any.
 };
 
-/// Returns the cause that the “Why?” page gives for the notification that `sender` delivered at `arrived` to a target
-/// accepted by `targetFilter`. Returns std::nullopt if it needs no explanation.
+/// Returns the cause that the “Why?” page gives for one notification. The notification is identified by its `sender`,
+/// its delivery time `arrived` and a `targetFilter`. Returns std::nullopt if the notification is not found or needs no
+/// explanation.
 std::optional<NotificationCause> findNotificationCause(std::span<const Event> events, const std::string& sender,
     Time arrived, const std::function<bool(const NotificationTarget&)>& targetFilter);
 

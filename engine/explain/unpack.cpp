@@ -24,7 +24,7 @@ constexpr std::size_t ratioExemptBytes = std::size_t{16} * 1024 * 1024;
 struct CompressionFormat {
     std::string_view magic; ///< The first bytes of a file in this format.
     Result<std::string> (*decompress)(std::string_view bytes, std::size_t bytesMax); ///< nullptr if unsupported.
-    std::string_view command = {}; ///< The shell command to suggest for decompressing it.
+    std::string_view command = {}; ///< The shell command to suggest for decompressing such a file.
 };
 
 constexpr std::array compressionFormats{

@@ -44,8 +44,8 @@ Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallb
     return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
 }
 
-/// Replaces a lab's short intervals with production values. A user's own intervals are deliberate, and change only if
-/// they cannot work.
+/// Replaces a lab's short root route intervals with production values. A user's own intervals are deliberate and are
+/// kept. The exception is a repeat_interval that is not shorter than --data.retention, which cannot work.
 Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
 {
     constexpr Duration realisticIntervalMin = std::chrono::hours{1};
@@ -75,8 +75,8 @@ bool yamlContainsText(const yaml::Node& node, std::string_view word)
             node.members, [&](const yaml::Member& member) { return yamlContainsText(member.value, word); });
 }
 
-/// Raises each group_interval in the route's subtree that does not exceed the last member's peer wait. A user's
-/// heartbeat route is left unchanged, because an external service relies on its interval.
+/// Raises group_interval in `route` and its descendants if it is at most `peerWaitMax`, the last member's peer wait. A
+/// user's heartbeat route is left unchanged, because an external service relies on its interval.
 Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlPath& route, Duration peerWaitMax)
 {
     const YamlPath interval = route / "group_interval", list = route / "routes";
@@ -95,7 +95,8 @@ Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlP
     return {};
 }
 
-/// Returns the first webhook URL that points to the lab's receiver, or that receiver's default URL.
+/// Returns a webhook URL that points to the lab's receiver. Looks only at the first webhook of each configured
+/// receiver, and falls back to a default URL.
 std::string labWebhookUrl(const YamlEditor& file, const ExportPlan& plan)
 {
     const yaml::Node* receivers = file.at({"receivers"});
@@ -107,7 +108,8 @@ std::string labWebhookUrl(const YamlEditor& file, const ExportPlan& plan)
     return "http://" + plan.labReceiverHost + ":8080/";
 }
 
-/// Returns whether the heartbeat has a route of its own: one that names it, or that none of the other alerts takes.
+/// Returns true if the heartbeat alert has a dedicated route. Either the routing tree mentions the alert's name, or the
+/// alert matches a child route that no other alert matches.
 bool hasHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan)
 {
     if (yamlContainsText(*file.at({"route"}), plan.heartbeatAlert))
@@ -158,7 +160,7 @@ Status addHeartbeatRoute(YamlEditor& file, const ExportPlan& plan)
         reasons::heartbeat);
 }
 
-/// Points the webhooks that go to the lab's receiver at the user's real notification URL, if one was given.
+/// Redirects webhooks from the lab's receiver to the user's notification URL. Does nothing if the user gave no URL.
 Status replaceLabWebhooks(YamlEditor& file, const ExportPlan& plan)
 {
     const std::size_t count = file.at({"receivers"}) != nullptr ? file.at({"receivers"})->items.size() : 0;

@@ -1,5 +1,4 @@
-// Validates the user's answers to the export questions, because they are written to shell scripts and configuration
-// files.
+// Validates the user's answers to the export questions. The answers end up in shell scripts and configuration files.
 
 #include "base/url.h"
 #include "export/target.h"

@@ -66,8 +66,8 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
     {"cluster.", FlagRule::Action::DropIfLab, true},
 });
 
-/// Chooses the action from the releases that support the flag. Debian 12 and 13 ship Prometheus 2.42 and 2.53, and
-/// Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
+/// Decides how to export a flag, based on which releases support it. Debian 12 and 13 ship Prometheus 2.42 and 2.53,
+/// and Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
 /// support it.
 FlagRule::Action flagActionByRelease(ServerKind kind, std::string_view name)
 {
@@ -124,8 +124,8 @@ std::string flagOmissionReason(const FlagRule& rule, bool isForDebian)
     return {};
 }
 
-/// Converts an --enable-feature value to arguments: the flags that have replaced features, plus one argument for the
-/// remaining features.
+/// Converts an --enable-feature value to arguments for the exported release. A feature that has become a flag is
+/// replaced by that flag. Ignored and unsupported features are dropped. The rest stay in one --enable-feature argument.
 std::vector<std::string> convertFeatureFlags(
     std::string_view value, bool isForDebian, const std::function<void(const std::string& sentence)>& reportOmission)
 {

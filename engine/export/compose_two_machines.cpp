@@ -66,7 +66,8 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
 
 )";
 
-/// Returns the `extra_hosts` entries. Only the first use of each address variable checks that it is set.
+/// Returns the `extra_hosts` entries. The check for an unset variable, ${MACHINE_1:?…}, is written only once per
+/// machine.
 std::string renderExtraHosts(const ExportPlan& plan)
 {
     std::string out;

@@ -1,5 +1,5 @@
-// Comments out the settings that Debian's builds do not support. They are older than most configurations, have fewer
-// discovery mechanisms and integrations, and reject an entire file for one unknown setting.
+// Comments out the settings that Debian's builds do not support. These builds are older than most configurations, and
+// have fewer discovery mechanisms and integrations. One unknown setting makes them reject the entire file.
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/traits.h"
@@ -34,13 +34,13 @@ constexpr auto debianDiscoveryKeys =
 constexpr auto debianIntegrationKeys = std::to_array<std::string_view>(
     {"discord_configs", "email_configs", "opsgenie_configs", "pagerduty_configs", "pushover_configs", "slack_configs",
         "sns_configs", "telegram_configs", "victorops_configs", "webex_configs", "webhook_configs", "wechat_configs"});
-/// Configuration keys that Debian's builds lack and that debianDiscoveryKeys and debianIntegrationKeys do not rule out.
-/// Includes service discovery keys that our own parser skips.
+/// Further keys that Debian's builds lack, which the two allowlists above do not catch. Includes service discovery keys
+/// that our own parser skips.
 constexpr auto otherUnsupportedKeys = std::to_array<std::string_view>({"azuread", "google_iam", "label_selector",
     "health_filter", "proxy_from_environment", "no_proxy", "http_headers", "proxy_connect_header", "jira_api_url",
     "mattermost_webhook_url", "mattermost_webhook_url_file", "rocketchat_api_url", "rocketchat_token",
     "rocketchat_token_file", "rocketchat_token_id", "rocketchat_token_id_file"});
-/// The keys missing from Debian 12 that Debian 13 supports.
+/// The keys that Debian 13 supports but Debian 12 does not.
 constexpr auto debian13OnlyKeys = std::to_array<std::string_view>(
     {"kubernetes_sd_configs", "linode_sd_configs", "msteams_configs", "msteamsv2_configs", "rocketchat_configs",
         "http_headers", "no_proxy", "proxy_from_environment", "proxy_connect_header"});
@@ -58,8 +58,8 @@ struct YamlElement {
     const yaml::Node* parent = nullptr;
 };
 
-/// Searches recursively for the first map entry whose key matches. If it is the only entry of a list item, returns the
-/// item.
+/// Searches recursively for the first map entry whose key matches. If that entry is the only one in a list item,
+/// returns the whole item. Does not search inside free-form maps such as `labels`.
 std::optional<YamlElement> findElementByKey(
     const yaml::Node& node, const std::function<bool(const yaml::Node& key)>& matches)
 {

@@ -30,7 +30,7 @@ subjects:
 )yaml";
 
 struct DiscoveryPermissions {
-    /// Resources of the core API group, and others as "group/resource".
+    /// Core resources are plain names, such as "pods". Resources of other API groups have the form "group/resource".
     std::set<std::string> coreResources, groupedResources;
     /// The service account token is used, presumably to scrape kubelets or the API server.
     bool scrapesClusterComponents = false;

@@ -22,8 +22,8 @@ bool dnsNameResolvesTo(const Deployment& deployment, const std::string& name, co
         });
 }
 
-/// Returns the quoted, comma-separated addresses of the exported servers that a dns_sd_configs list finds. Returns an
-/// empty string if any name resolves to none of them.
+/// Resolves a dns_sd_configs list to the exported servers. Returns their addresses, quoted and comma-separated. Returns
+/// an empty string if any DNS name matches no exported server.
 std::string resolveDnsTargets(const Deployment& deployment, const ExportPlan& plan, const yaml::Node& dnsConfigs)
 {
     std::string out;

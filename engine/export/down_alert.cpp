@@ -60,7 +60,8 @@ std::multimap<std::string, model::Labels> upSeriesByAddress(const yaml::Node& co
     return out;
 }
 
-/// Holds `up` series in which all targets are up, until one goes down at `outageStart`.
+/// Evaluates PromQL expressions against a simulated outage. All targets start with `up` = 1. The target at
+/// `stoppedAddress` drops to 0 at `outageStart`.
 class OutageSimulation {
 public:
     OutageSimulation(const std::multimap<std::string, model::Labels>& series, const std::string& stoppedAddress)
@@ -122,7 +123,8 @@ bool reachesIntegration(
     });
 }
 
-/// Returns the name of the first alert that the outage fires and that notifies somebody, or an empty string.
+/// Returns the name of the first alert that would notify somebody of the simulated outage, or an empty string. Ignores
+/// alerts whose `for` exceeds `maxDownAlertFor`.
 std::string firstNotifyingAlert(const ExportPlan& plan, const OutageSimulation& simulation, const ConfigFiles& files)
 {
     for (const ExportedFile& file : files) {

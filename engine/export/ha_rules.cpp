@@ -86,7 +86,8 @@ constexpr std::string_view alertDeliveryRulesTemplate = R"(  - alert: Prometheus
 constexpr std::array<std::string_view, 14> severitiesByUrgency{"page", "critical", "crit", "emergency", "disaster",
     "fatal", "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
 
-/// Returns the severities that rules set or routes match, except "none", "info" and templates.
+/// Returns the severity values used in rule labels and in the routes' equality matchers. Skips "none", "info" and
+/// templated values.
 std::set<std::string> collectSeverities(const Deployment& deployment)
 {
     std::set<std::string> out;

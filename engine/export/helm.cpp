@@ -102,9 +102,9 @@ AnnotatedLines escapeHelmTemplates(AnnotatedLines lines)
 
 void appendValueLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
 
-/// Rule group that alerts when a Prometheus stops. It counts the running servers, because the chart discovers them and
-/// a missing pod has no `up` series that could be 0. It filters by endpoint, because the chart scrapes each pod's
-/// config reloader under the same job.
+/// Rule group that alerts when a Prometheus stops. The chart discovers its servers, so a missing pod has no `up` series
+/// that could be 0. The rule therefore counts the running servers. The endpoint filter excludes each pod's config
+/// reloader, which the chart scrapes under the same job.
 constexpr std::string_view chartPrometheusDownRule = R"yaml(    - name: servers
       rules:
       - alert: PrometheusDown

@@ -326,8 +326,8 @@ std::string configVolumeSource(const std::vector<std::string>& secrets, bool isP
     return out;
 }
 
-/// Returns the --web.external-url for the pods: the user's shared URL if there is one. Otherwise returns a per-pod URL
-/// if the servers run under a path prefix, which requires the flag, or an empty string.
+/// Returns the --web.external-url value for the pods, or an empty string if the flag is not needed. Prefers the user's
+/// shared URL. Without that URL, servers under a path prefix get a per-pod URL, because the prefix requires the flag.
 std::string podExternalUrl(const ServerGroup& group)
 {
     std::string url = sharedExternalUrl(group);

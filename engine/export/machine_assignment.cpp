@@ -12,8 +12,9 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns the server's machine and zone, with sanitized names, if a lab's design specifies them. Otherwise returns an
-/// empty placement. Placements in other deployments are ignored, because the export is meant to improve on them.
+/// Returns the machine and zone that a lab's design gives this server, with sanitized names. Returns an empty placement
+/// if the server is not placed by a design. Placements in other deployments are ignored, because the export is meant to
+/// improve on them.
 ServerPlacement designedPlacement(const PlannedServer& member)
 {
     const bool isDesigned =
@@ -39,8 +40,8 @@ void addDesignedMachines(ExportPlan& plan)
     std::ranges::sort(plan.machinePlacements, {}, sortKey);
 }
 
-/// Gives each member a separate machine, preferably the one that it has in the lab's design. Appends to `machines` if
-/// needed.
+/// Assigns each member of the group to a different machine. A member keeps its machine from the lab's design if
+/// possible. Appends to `machines` if no suitable machine is free.
 void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
 {
     std::set<std::size_t> taken;

@@ -22,7 +22,8 @@ public:
 
     /// Returns the externalLabels and replicaExternalLabelName fields.
     std::string externalLabelsYaml() const;
-    /// Returns the scrapeInterval, scrapeTimeout and evaluationInterval fields that the configuration sets.
+    /// Returns the scrapeInterval, scrapeTimeout and evaluationInterval fields that the configuration sets. A timeout
+    /// of 10s is the operator's default, and is omitted unless `includeDefaultTimeout` is true.
     std::string intervalsYaml(bool includeDefaultTimeout) const;
 
     /// One entry of scrape_configs.
@@ -50,7 +51,7 @@ AnnotatedLines targetFileEntries(const ServerGroup& prometheus);
 AnnotatedLines collectRuleGroups(const ServerGroup& prometheus, bool includeGeneratedRules);
 
 /// Returns the group's flags as the externalUrl, routePrefix and additionalArgs fields of a Prometheus or Alertmanager
-/// resource.
+/// resource. Omits the retention flags and the flags that the operator sets itself.
 std::string operatorFlagsYaml(const ServerGroup& group);
 /// Returns the `secrets` field that mounts the secret files, or an empty string if `names` is empty.
 std::string operatorSecretsYaml(const std::vector<std::string>& names);

@@ -94,7 +94,8 @@ void reportVersionChanges(
     }
 }
 
-/// Appends all non-empty scalars under `node`, any of which may name a file. `key` is the key of `node`.
+/// Collects the values that might be file paths: all non-empty scalars under `node`, except those of `*_file` keys.
+/// `key` is the mapping key that `node` belongs to.
 void collectPathCandidates(const yaml::Node& node, std::string_view key, std::vector<std::string>& out)
 {
     // Files named by password_file and similar keys are not exported.
@@ -171,7 +172,8 @@ std::string exportedRelativePath(const PlatformTraits& platform, const ServerFil
 
 namespace {
 
-/// Returns the name of the user's heartbeat alert. Of several, one with a well-known name is preferred.
+/// Returns the name of the user's heartbeat alert, or std::nullopt. If there are several heartbeat alerts, prefers a
+/// well-known name.
 std::optional<std::string> findHeartbeat(const ServerGroup& group)
 {
     const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;

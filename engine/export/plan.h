@@ -25,7 +25,9 @@ struct PlatformTraits {
     /// Returns a server's host name in the exported configuration files. `number` starts at 1.
     std::function<std::string(ServerKind kind, const std::string& name, std::size_t number)> makeHostName;
     bool isKubernetes = false; ///< Servers are numbered pods, and all pods of a kind share their files.
-    std::size_t minAlertmanagers = 0; ///< A cluster of two or more Alertmanagers is enlarged to this size.
+    /// A smaller Alertmanager cluster is enlarged to this size, if its timings allow it. A single Alertmanager stays
+    /// single.
+    std::size_t minAlertmanagers = 0;
     std::string alertmanagerFolder = "/etc/alertmanager"; ///< Alertmanager's configuration folder.
     std::string secretsFolder = "secrets/"; ///< Relative to each program's configuration folder.
     std::string secretsSourceFolder = "conf/secrets/"; ///< Where the user must create the secret files.
@@ -70,8 +72,8 @@ struct ServerGroup {
     std::string flagValue(std::string_view flag, std::string_view fallback) const;
 };
 
-/// The text written in place of a secret that the servers cannot read from a file. The user must replace it with the
-/// real value.
+/// Replaces a secret in the export if the servers cannot read that secret from a file. The user must fill in the real
+/// value.
 inline constexpr std::string_view secretPlaceholder = "REPLACE-ME";
 
 /// Everything that an export target needs to write its files.
@@ -111,8 +113,8 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
 
 // The steps of makeExportPlan().
 
-/// Fills `group.arguments` with the flags that all members share and that the target's releases support. `isLab` means
-/// that the cluster timings were shortened for teaching. See arguments.cpp.
+/// Fills `group.arguments` with the flags to export. A flag is exported only if all members have it and the target's
+/// releases support it. `isLab` means that the cluster timings were shortened for teaching. See arguments.cpp.
 void planArguments(
     ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes);
 /// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
@@ -129,9 +131,11 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan);
 /// Returns whether the longest peer wait in a cluster of this size is shorter than every group_interval of
 /// `alertmanager`.
 bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize);
-/// Reports services that the files refer to but the export lacks, and `localhost` addresses whose meaning changes.
+/// Adds notes about references that the export breaks: services that are not exported, and `localhost` addresses whose
+/// meaning changes.
 void reportUnexportedServices(const Deployment& deployment, ExportPlan& plan);
-/// Returns the prometheus.yml `text` with DNS discovery of exported servers replaced by static targets.
+/// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
+/// prometheus.yml, and returns the edited text.
 std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text);
 /// Replaces secret settings by their `_file` variants, and points existing `_file` settings at the export's secrets
 /// folder. `ownFolder` is the server's folder if servers have separate files, otherwise empty. `displayName` names the
@@ -155,7 +159,8 @@ DistinguishingLabels findDistinguishingLabels(
 /// Returns the servers that have the same site labels as the first one.
 std::vector<const DeployedServer*> serversOfFirstSite(
     const Deployment& deployment, const std::vector<const DeployedServer*>& servers);
-/// Returns the name of an alert in `files` that fires when any one Prometheus stops, or an empty string.
+/// Returns the name of an alert in `files` that notifies somebody when a Prometheus stops. Simulates the outage of each
+/// server in turn. Returns an empty string if any of these outages goes unnoticed.
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files);
 /// Returns a PromQL selector for the `up` series of all Prometheus servers under this configuration.
 std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& configuration);
@@ -167,7 +172,8 @@ struct HaRuleOptions {
 };
 /// Returns the rule file with which the servers monitor each other. Omits the Watchdog if the user has a heartbeat.
 std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
-/// Returns the severity that the deployment uses for alerts that page someone, for example "critical".
+/// Guesses the severity that pages someone, for example "critical". Picks the most urgent value that the deployment
+/// uses, or "page" if it uses none.
 std::string findPagingSeverity(const Deployment& deployment);
 
 // Helpers shared by the steps.
@@ -199,8 +205,8 @@ struct PlaceholderValue {
     std::string_view name;
     std::string text;
 };
-/// Replaces the @NAME@ placeholders in `text`. If a placeholder is alone on its line, a value that is empty or ends
-/// with a newline replaces the entire line.
+/// Replaces the @NAME@ placeholders in `text`. The entire line is replaced if the placeholder stands alone on it and
+/// the value is empty or ends with a newline. An empty value thus removes the line.
 std::string fillPlaceholders(std::string_view text, const std::vector<PlaceholderValue>& values);
 
 } // namespace halab::deploy

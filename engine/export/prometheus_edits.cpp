@@ -55,8 +55,8 @@ bool isProbeJob(const yaml::Node& job)
         [](const yaml::Node& rule) { return scalarOf(memberOf(&rule, "target_label"), {}).value == "__address__"; });
 }
 
-/// Returns whether the exported servers can be added to this target list: its job has no extra labels, relabelling, TLS
-/// or authentication.
+/// Returns true if the exported servers can be added to this target list. The list must have no extra labels. Its job
+/// must have only basic settings: no relabelling, TLS or authentication.
 bool isPlainTargetList(const YamlEditor& file, const YamlPath& list)
 {
     static const std::set<std::string> plainKeys{
@@ -75,8 +75,8 @@ const YamlPath externalLabelsPath{"global", "external_labels"};
 
 } // namespace
 
-/// Loopback addresses need translating too: in a container they reach no other server, and on a machine the exported
-/// servers listen only on the machine's own address.
+/// Loopback addresses need translating too. In a container, a loopback address reaches no other server. On a machine,
+/// the exported servers listen only on the machine's own address.
 std::string PrometheusConfigEditor::translateAddress(const std::string& address) const
 {
     const auto [host, port] = lint::parseHostAndPort(address);

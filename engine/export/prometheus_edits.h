@@ -46,8 +46,8 @@ private:
     /// Returns the addresses of the group's members that are not in `listedAddresses`.
     std::vector<std::string> missingAddresses(
         const ServerGroup& group, const std::set<std::string>& listedAddresses) const;
-    /// Returns the target list with the most exported servers, among the plain jobs that scrape `metricsPath`. Returns
-    /// nullptr if none of these lists has any.
+    /// Chooses the target list that missing exported servers should be added to. Considers only plain jobs that scrape
+    /// `metricsPath`. Returns the list that already has the most exported servers, or nullptr if no list has any.
     const YamlPath* findListWithMostServers(const std::vector<YamlPath>& lists, const std::string& metricsPath) const;
     /// Returns whether an external label uses variables to distinguish replicas.
     bool isReplicaLabel(const std::string& label, const std::string& value) const;

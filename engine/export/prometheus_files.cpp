@@ -16,8 +16,8 @@
 
 namespace halab::deploy {
 
-/// If the export moves the files of a glob into the folder of prometheus.yml, they are listed individually. In that
-/// folder the glob would also match prometheus.yml.
+/// An absolute glob is replaced with individual file names if its files end up next to prometheus.yml. In that folder,
+/// the glob would also match prometheus.yml.
 Status PrometheusConfigEditor::rewriteRuleFilePaths(const ServerFile& main)
 {
     const YamlPath ruleFilesPath{"rule_files"};
@@ -104,7 +104,8 @@ void migrateHoltWinters(AnnotatedLines& lines, ExportPlan& plan)
         }
 }
 
-/// Returns the number of exported Alertmanagers or, if there are none, of the external ones that `file` lists.
+/// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
+/// `file`. An entry without static targets counts as one.
 std::size_t countConfiguredAlertmanagers(const YamlEditor& file, const ExportPlan& plan)
 {
     std::size_t out = plan.alertmanager.size();
@@ -124,7 +125,8 @@ void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
         notes.push_back(note);
 }
 
-/// Reports the alert labels and relabelling rules that the operator added and the exported files lack.
+/// Adds notes about operator behaviour that the export loses: the `prometheus` label on alerts, and additional alert
+/// relabelling rules.
 void reportLostOperatorLabels(const DeployedServer& server, ExportPlan& plan)
 {
     if (!server.isOperatorManaged || !server.prometheus)

@@ -23,8 +23,8 @@ std::string markdownBulletList(const std::vector<std::string>& items)
     return out;
 }
 
-/// Returns a note with the file and line number of a changed line, for use when its text cannot be quoted. Finds the
-/// line by suffix, because a manifest indents it further.
+/// Describes a change by file and line number, for use when the changed line cannot be quoted. The line is matched by
+/// suffix, because a manifest indents it further.
 std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult& exported)
 {
     const auto isSameLine = [&](const AnnotatedLine& candidate) { return candidate.text.ends_with(line.text); };
@@ -34,8 +34,8 @@ std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult
     return "A long line has changed";
 }
 
-/// Adds notes about the changed lines of the user's files, grouped by reason. Skips labs, whose values the user did not
-/// choose.
+/// Adds notes about the changed lines of the user's files, grouped by reason. Does nothing for a lab, because the user
+/// did not choose the lab's values.
 void addChangeNotes(const ExportPlan& plan, ExportResult& exported)
 {
     constexpr std::size_t maxExamples = 3, maxQuotedLength = 100;

@@ -50,7 +50,8 @@ struct SecretSetting {
 /// Kubernetes mounts this folder into each pod itself.
 constexpr std::string_view serviceAccountSecretsPath = "/var/run/secrets/kubernetes.io/";
 
-/// Returns the last key of `path`, or the one `levelsUp` above it, skipping list indexes. Empty if there is none.
+/// Returns the last mapping key in `path`, ignoring list indexes. With `levelsUp` = 1, returns the parent key, and so
+/// on. Returns an empty string if there is no such key.
 std::string mappingKeyOf(const YamlPath& path, std::size_t levelsUp = 0)
 {
     const auto isNumber = [](const std::string& segment) {
@@ -69,8 +70,9 @@ bool isNonSecretFileKey(std::string_view key)
     return std::ranges::find(known, key) != known.end();
 }
 
-/// Collects the settings that are secret as a whole or name a file. Aliases and anchored values stay where they are,
-/// because other settings may share them; redactRemainingSecrets() replaces them.
+/// Collects the settings whose entire value is a secret, and the `_file` settings for credentials and certificates.
+/// Skips aliases and anchored values, because other settings may share them. redactRemainingSecrets() handles those
+/// later.
 void collectSecretSettings(const YamlEditor& file, const yaml::Node& node, const YamlPath& path,
     const redact::ConfigField& field, std::vector<SecretSetting>& out)
 {
@@ -114,8 +116,9 @@ std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
 
 std::string inBackticks(const std::string& word) { return "`" + word + "`"; }
 
-/// Returns whether a webhook's URL has no secret and should stay readable: that of Slack's public API, of the lab's
-/// receiver, or of another service in the deployment.
+/// Returns true if a receiver's URL can be exported as it is. The URL must contain no recognized secret. It must also
+/// point to the lab's receiver, to another service in the deployment, or to a public API such as Slack's (an `api_url`
+/// with a path under /api/).
 bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
 {
     const auto url = parseUrl(secret.value);

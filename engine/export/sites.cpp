@@ -69,7 +69,7 @@ std::string externalLabelValue(const ScrapeProfile& profile, const std::string& 
     return found == profile.labels.end() ? std::string() : found->second;
 }
 
-/// Returns whether the server's alert relabelling already removes `label`.
+/// Returns true if the server's alert relabelling already removes `label`, or drops a test alert that has the label.
 bool isDroppedFromAlerts(const ScrapeProfile& profile, const std::string& label)
 {
     if (!profile.server->prometheus || externalLabelValue(profile, label).empty())
@@ -126,7 +126,8 @@ public:
     }
 
 private:
-    /// Returns whether each value of `label` is used by several servers, which another label must then distinguish.
+    /// Returns true if every value of `label` is used by at least two servers. Such a label cannot identify a single
+    /// server.
     bool isEveryValueShared(const std::string& label) const
     {
         std::map<std::string, int> counts;
@@ -134,7 +135,8 @@ private:
             ++counts[externalLabelValue(profile, label)];
         return std::ranges::all_of(counts, [](const auto& entry) { return entry.second > 1; });
     }
-    /// Returns whether another differing label has "replica" in its name while this one does not.
+    /// Returns true if another label is more likely to be the replica label. That is the case if the other label has
+    /// "replica" in its name and `label` does not.
     bool hasBetterReplicaLabel(const std::string& label) const
     {
         const auto mentionsReplica = [](const std::string& name) { return name.find("replica") != std::string::npos; };

@@ -47,8 +47,8 @@ std::vector<lint::CheckFinding> lintExport(const ExportResult& exported)
     return lint::checkDeployment(readDeployment(std::move(texts)));
 }
 
-/// Adds the behaviours to test to `out.trialPlan`: those that the verification steps demonstrate, and those that apply
-/// to the exported number of servers.
+/// Chooses the promises that the trial will test, and adds them to `out.trialPlan`. Includes the promise of each
+/// verification step. Further promises depend on which servers are exported.
 void addPromises(const ExportPlan& plan, ExportResult& out)
 {
     auto& promises = out.trialPlan.promises;

@@ -27,9 +27,10 @@ struct ExportOptions {
     std::string heartbeatUrl; ///< Dead man's switch that receives the heartbeat. If empty, the lab's receiver is used.
 };
 
-/// Returns an error if `address` is not a usable machine address. The message does not repeat the value.
+/// Returns an error unless `address` is an IPv4 address. The message does not repeat the value.
 Status validateMachineAddress(const std::string& address);
-/// Returns an error if `url` is not usable for notifications or the heartbeat. The message does not repeat the value.
+/// Returns an error unless `url` is an http or https URL without whitespace, quotes or backslashes. The message does
+/// not repeat the value.
 Status validateReceiverUrl(const std::string& url);
 
 struct ExportedFile {

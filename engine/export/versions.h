@@ -1,7 +1,7 @@
 #pragma once
 
-// The image and chart versions that exports use. They are pinned, because with "latest" two replicas could end up on
-// different versions after one of them pulls again.
+// The pinned image and chart versions that exports use. With "latest", two replicas could end up on different versions
+// after one replica pulls again.
 
 #include <string_view>
 

@@ -45,9 +45,10 @@ std::string retentionTime(const ServerGroup& group);
 /// Returns the member's --web.external-url, for example that of a proxy. Returns an empty string if it is unset or only
 /// names the server's own host.
 std::string customExternalUrl(const ServerGroup& group, std::size_t member);
-/// Returns the customExternalUrl() of all members, or an empty string if they differ.
+/// Returns the customExternalUrl() that all members share, or an empty string if their URLs differ.
 std::string sharedExternalUrl(const ServerGroup& group);
-/// Reports per-server external URLs as omitted, for targets on which all servers of a kind share their flags.
+/// Adds an omission note for each --web.external-url that the servers do not share. Called by targets that give all
+/// servers of a kind the same flags.
 void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out);
 /// Formats the group's flags, except those that the target writes itself. Each quoted flag replaces @A@ in a copy of
 /// `lineTemplate`.

@@ -23,8 +23,8 @@ public:
     /// Advances to the point at which `branch` diverges. Called with increasing numbers. The resulting state must not
     /// depend on which earlier branches were visited.
     virtual void advanceToBranch(std::size_t branch) = 0;
-    /// Runs the branch to its end and returns its serialized result. This is the last call, and all side effects are
-    /// lost.
+    /// Runs the branch to its end and returns its serialized result. The trunk must not be used afterwards. Side
+    /// effects may be lost, because the call can run in a forked process.
     virtual std::string finishBranch(std::size_t branch) = 0;
 };
 
@@ -35,7 +35,8 @@ struct BranchRunSpec {
     std::size_t count = 0; ///< Number of branches. They are numbered from 0, in the order in which they diverge.
     /// Creates a trunk in its initial state. May be called on several threads at once.
     std::function<std::unique_ptr<SimulationTrunk>()> makeTrunk = {};
-    /// Called on the caller's thread, in any order. An error describes how the branch's process ended without a result.
+    /// Receives each branch's result, or an error if the branch's process ended without a result. Called on the
+    /// caller's thread, in any order.
     std::function<void(std::size_t branch, Result<std::string>)> onBranchDone = {};
     /// Polled on the caller's thread, also while waiting. Once it returns true, no more branches are started or
     /// reported.

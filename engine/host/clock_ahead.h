@@ -6,8 +6,9 @@
 
 namespace halab {
 
-/// Returns how far the clock of the program at `peer` is ahead of the world's clock. This is non-zero for programs
-/// outside a lab that was paused, slowed down or sped up, and constant while both clocks run at the same speed.
+/// Returns how far the clock of the program at `peer` is ahead of the world's clock. Pausing a lab or changing its
+/// speed creates such an offset for programs outside the lab. The offset stays constant while both clocks run at the
+/// same speed.
 Duration clockAhead(const Network& network, const SocketAddress& peer);
 
 } // namespace halab

@@ -6,9 +6,9 @@
 
 namespace halab {
 
-/// Returns the first name from a reverse lookup of this machine's address, with a trailing dot if it contains a dot.
-/// Falls back to the plain host name if there is no result within two seconds. Prometheus derives its scrape offsets
-/// from this name (util/osutil/hostname.go).
+/// Returns this machine's fully qualified domain name, found by a reverse lookup of its address. A name with a dot gets
+/// a trailing dot: "mon1.example.org.". Falls back to the plain host name if there is no result within two seconds.
+/// Prometheus derives its scrape offsets from this name (util/osutil/hostname.go).
 std::string machineFqdn();
 
 } // namespace halab

@@ -20,8 +20,8 @@ struct ProgramSpec {
     std::vector<std::string> arguments{}; ///< Excludes the program name.
     std::map<std::string, std::string> environment{};
     std::string diskHost{}; ///< The host whose disk the program uses. Empty means its own host.
-    /// Folders, such as "/etc/prometheus", that come from the disk of the host that runs the program, even if
-    /// `diskHost` names another host.
+    /// Folders that `diskHost` does not apply to, such as "/etc/prometheus". They always come from the program's own
+    /// host.
     std::vector<std::string> ownFolders{};
     std::vector<std::uint16_t> publishedPorts{}; ///< Ports that must also be reachable from the real machine.
     /// Called for each line of standard output and standard error.

@@ -17,7 +17,8 @@ public:
     virtual std::uint64_t steps() const = 0;
 };
 
-/// Returns the number of events that `world` has executed, or 0 if it is not reproducible and does not count them.
+/// Returns the number of events that `world` has executed. Returns 0 for a world that is not reproducible, because such
+/// a world does not count events.
 std::uint64_t executedSteps(const World& world);
 
 } // namespace halab

@@ -35,8 +35,8 @@ struct EvictionDecision {
     bool isAllowed = true;
     /// The budgets that cover the pod. If there are several, eviction is always rejected.
     std::vector<const PodDisruptionBudget*> budgets = {};
-    /// How many pods must stay healthy. It is std::nullopt unless exactly one budget covers the pod, and that budget
-    /// sets minAvailable or maxUnavailable.
+    /// How many pods must stay healthy. Set only if exactly one budget covers the pod and that budget has minAvailable
+    /// or maxUnavailable.
     std::optional<int> desiredHealthy = {};
     int currentHealthy = 0;
 };

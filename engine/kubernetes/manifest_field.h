@@ -61,7 +61,7 @@ public:
 
 private:
     bool hasTag(std::string_view tag) const;
-    /// Returns whether the value has this YAML tag. Reports an error if it is set and has another one.
+    /// Returns whether the value has this YAML tag. Reports an error if the value is set but has a different tag.
     bool expectTag(std::string_view tag, const std::string& typeDescription) const;
 
     /// nullptr if the field is missing.

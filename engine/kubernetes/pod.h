@@ -36,7 +36,8 @@ struct SeparationRule {
 
 struct SchedulingRules {
     std::vector<SeparationRule> antiAffinity = {}, spread = {};
-    /// nodeSelector and required nodeAffinity. A node must match one of these, unless there are none.
+    /// The nodeSelector and the required nodeAffinity. A node must match at least one term. An empty list allows every
+    /// node.
     std::vector<KubernetesSelector> nodeTerms = {};
     std::string nodeName = {}; ///< Bypasses the scheduler.
     std::vector<int> hostPorts = {};

@@ -13,8 +13,8 @@ struct ProbeTiming {
     Duration initialDelay{}, period = std::chrono::seconds{10};
     int failureThreshold = 3;
 
-    /// Returns the time of the first run. The real kubelet picks any moment within the first period; the model uses the
-    /// latest.
+    /// Returns the time of the first run. The real kubelet picks any moment within the first period. The model uses the
+    /// end of that period, or `initialDelay` if that is later.
     Duration firstRun() const;
     /// Returns the first run of a liveness or readiness probe that had to wait for the startup probe.
     Duration firstRunAfterStartup(Duration startupPassed) const;

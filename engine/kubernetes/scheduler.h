@@ -27,11 +27,12 @@ struct ClusterState {
     KubernetesNode& addNode(const std::string& name);
     /// Returns whether a new pod may be bound to the node.
     bool canSchedule(const Pod& pod, const std::string& node) const;
-    /// Counts the pods on the node that the pod's rules select, whether they are required or only preferred.
+    /// Measures how much `pod` should avoid `node`. Counts the pods on the node that match an anti-affinity or spread
+    /// rule of `pod`, once per matching rule. Both required and preferred rules count.
     int countAvoidedPods(const Pod& pod, const std::string& node) const;
 };
 
-/// Reads everything but the host ports from the `spec` of a pod, or of a resource of the Prometheus operator.
+/// Reads the scheduling rules from the `spec` of a pod or of a Prometheus operator resource. Leaves `hostPorts` empty.
 SchedulingRules readSchedulingRules(const ManifestField& spec);
 
 } // namespace halab::k8s

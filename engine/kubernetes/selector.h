@@ -32,8 +32,9 @@ struct KubernetesSelector {
     bool matches(const Labels& labels) const;
     /// Treats this as a namespaceSelector. The model knows only the label that holds the namespace's name.
     bool matchesNamespace(const std::string& name) const;
-    /// Returns whether the result of matchesNamespace() is reliable. It is not if the selector tests a label other than
-    /// the namespace's name, or tests the name while `name` is empty (unknown).
+    /// Returns whether the result of matchesNamespace() is reliable. Returns false if the selector tests any label
+    /// other than the namespace's name. Also returns false if the selector tests the name but `name` is empty
+    /// (unknown).
     bool canDecideNamespace(const std::string& name) const;
 
     bool operator==(const KubernetesSelector&) const = default;

@@ -31,7 +31,8 @@ void normalizeTopology(Pod& pod)
     }
 }
 
-/// Returns the values of a node label to which the pod is limited, or an empty set if it has no such limit.
+/// Returns the values of the node label `key` that the pod accepts, at most `maxNamedValues`. Returns an empty set if
+/// the pod is not limited to a list of values.
 std::set<std::string> allowedValues(const Pod& pod, const std::string& key)
 {
     if (key == hostnameLabel && !pod.scheduling.nodeName.empty())
@@ -94,7 +95,8 @@ public:
     }
 
 private:
-    /// Returns the zones that the pods name, and further ones if their rules need more.
+    /// Returns the zones of the assumed cluster. Starts with the zones named by the pods. Adds "zone-a", "zone-b" and
+    /// so on if the pods' rules need more zones.
     std::vector<std::string> chooseZones() const
     {
         std::set<std::string> named;

@@ -1,8 +1,8 @@
 #pragma once
 
-// Computes the worst-case pod placement in a cluster whose nodes are unknown, for `halab check` and the drill. Assumes
-// that there are enough nodes, that they have any other labels that a pod requires, and that all but one may be
-// cordoned.
+// Computes the worst-case pod placement for `halab check` and the drill. The cluster's nodes are unknown, so the model
+// makes three assumptions. There are enough nodes. Apart from hostname and zone, the nodes have every label that a pod
+// requires. All nodes but one may be cordoned.
 
 #include "kubernetes/pod.h"
 

@@ -33,8 +33,8 @@ struct SavedRun {
     int score() const;
 };
 
-/// Captures the progress of a running lab. The result has no steps if none is finished yet, or if the exercise is
-/// complete.
+/// Captures the progress of a running lab. The result has no steps if there is nothing to resume: no step is finished
+/// yet, or the whole exercise is.
 SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
 
 std::string toJson(const SavedRun& run);

@@ -23,7 +23,8 @@ void writeSilenceFields(json::Writer& out, const json::Value& silence)
     out.endArray().field("startsAt", silence["startsAt"].text());
 }
 
-/// Returns why `silence` is invalid, or an empty string if it is valid.
+/// Returns an error text if `silence` lacks a required field, or an empty string otherwise. Does not check the fields'
+/// values.
 std::string silenceValidationError(const json::Value& silence)
 {
     if (!silence.object())

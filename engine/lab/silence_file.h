@@ -16,7 +16,7 @@ namespace halab::lab {
 inline constexpr std::size_t silenceFileBytesMax = 4 << 20;
 inline constexpr std::size_t silencesInFileMax = 1000;
 
-/// Follows an Alertmanager's name in a “ui.opened” event, to record that its silences were saved to a file.
+/// Appended to an Alertmanager's name in a “ui.opened” event, to record that its silences were saved to a file.
 inline constexpr char silencesSavedSuffix[] = "/silences/saved";
 
 /// Converts a response of /api/v2/silences into the file's content, omitting expired silences.

@@ -29,8 +29,8 @@ StorageOptions agentStorage(const Options& options);
 /// normally. `path` excludes the route prefix.
 std::optional<http::Response> agentModeResponse(std::string_view path);
 
-/// Returns the oldest timestamp to retain in an agent's write-ahead log, in Unix milliseconds. `sent` is the timestamp
-/// up to which all remote endpoints have the samples.
+/// Returns the oldest timestamp to retain in an agent's write-ahead log, in Unix milliseconds. All remote endpoints
+/// have received the samples up to the timestamp `sent`.
 std::int64_t oldestRetainedTimestamp(const AgentOptions& options, std::int64_t sent, Time now);
 
 void declareAgentMetrics(exposition::Registry& metrics, const tsdb::Head& head);

@@ -33,8 +33,8 @@ class QueryLog {
 public:
     QueryLog(Host& host, exposition::Registry& metrics, const Traits& traits);
 
-    /// Starts appending to `file`, or disables the log if it is empty. Called at every reload, so that a rotated file
-    /// is created again.
+    /// Starts appending to `file`. An empty path disables the log. Called at every reload, so that a rotated file is
+    /// created again.
     Status open(const std::string& file);
     bool isOpen() const { return m_file != nullptr; }
 

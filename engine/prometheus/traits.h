@@ -28,8 +28,9 @@ struct Traits {
 
     const promql::Semantics* semantics; ///< the release's PromQL semantics
     bool isVerified; ///< whether the emulation was compared with the real program
-    /// True for the entry that represents all releases after the newest emulated one. It has the newest one's name and
-    /// behaviours, accepts the announced additions, and skips unknown keys (Config::unknownKeys).
+    /// True for the entry that stands in for all releases newer than newestRelease(). This entry has the name and
+    /// behaviours of newestRelease(). It also accepts the announced additions, and skips unknown keys
+    /// (Config::unknownKeys).
     bool isFutureRelease;
 
     // Scrapes
@@ -48,15 +49,15 @@ struct Traits {
     /// count as duplicates in the next scrape.
     bool resetsDuplicatesAfterFailure;
     /// Since 3.0 (Debian's builds): if a scraped series has the same label twice, a target label of that name replaces
-    /// only the first.
+    /// only the first occurrence.
     bool replacesFirstDuplicateLabel;
 
     // Sending alerts
     bool drainsAlerts; ///< Since 2.54: the server sends its queued alerts before it stops.
     /// The default limit on alerts per request to an Alertmanager: 64 before 3.4, and 256 since then.
     std::size_t alertsPerRequestMax;
-    /// Since 3.3: alerts count as dropped if, in any `alertmanagers` block, no Alertmanager accepted them. Having no
-    /// discovered Alertmanager does not count as a drop.
+    /// Since 3.3: drops are determined per `alertmanagers` block. Alerts count as dropped if every Alertmanager of some
+    /// block failed to accept them. Having no discovered Alertmanager does not count as a drop.
     bool countsDropsByBlock;
     /// Since 3.0: a reload keeps the discovered Alertmanagers of unchanged `alertmanagers` blocks.
     bool keepsKnownAlertmanagers;
@@ -129,9 +130,9 @@ const Traits& newestVerifiedRelease();
 bool isFutureReleaseNumber(int number);
 /// Returns true if `like` names a release that is newer than every emulated one, such as "3.17".
 bool isFutureReleaseName(std::string_view like);
-/// Returns the emulated release to use for a server of release `number`. It picks the oldest one that is at least as
-/// new, because that accepts all of the server's configuration keys, but never maps 2.x to 3.x. If `number` is newer
-/// than all emulated releases, returns the newest one's traits with `isFutureRelease` set.
+/// Returns the emulated release to use for a server of release `number`. Rounds up to the next emulated release, which
+/// accepts all of the server's configuration keys. A 2.x release is never mapped to 3.x, so 2.55 gives 2.53. If
+/// `number` is newer than all emulated releases, returns the newest traits with `isFutureRelease` set.
 const Traits& closestRelease(int number);
 /// Returns the --like value that selects closestRelease(number): its name, or for example "3.17" for a future release.
 std::string likeFlagValue(int number);

@@ -41,8 +41,8 @@ struct Semantics {
 
     // Evaluation
     bool dropsNameOfAtan2 = false; ///< Since 2.47: atan2 drops the metric name.
-    /// Since 2.51: rate() limits its extrapolation to half a sample interval before it clamps it to the counter's zero
-    /// point.
+    /// Since 2.51: rate() applies its two extrapolation limits in a new order. The limit of half a sample interval
+    /// comes first, then the limit at which the counter would be zero.
     bool limitsExtrapolationFirst = false;
     bool usesKahanSummation = false; ///< Since 2.55: sum and avg compensate for rounding errors.
     /// Since 3.0: the standard deviation of a single infinity or NaN is NaN instead of 0.
@@ -55,15 +55,15 @@ struct Semantics {
     /// Since 2.53: topk overwrites the worst element of its heap with a better one, and NaN never counts as better.
     bool topkReplacesInPlace = false;
     bool labelJoinAllowsDuplicates = false; ///< Only 2.53: label_join may return two series with the same labels.
-    /// Since 3.0: in stdvar_over_time and stddev_over_time, the compensation term of a sum that overflowed does not
-    /// make the result NaN.
+    /// Since 3.0: in stdvar_over_time and stddev_over_time, a sum that overflows stays infinite. In earlier releases,
+    /// the compensation for rounding errors turns such a sum into NaN.
     bool preservesInfiniteSums = false;
     bool validatesTopkLazily = false; ///< Only 3.5: topk(NaN, x) is an error only at steps at which x has elements.
 
     // Annotations and messages
     bool hasAnnotations = false; ///< Since 2.48: queries return warnings and infos.
-    /// Only 2.53: rate() adds its annotation about a metric name that does not look like a counter even if the range
-    /// has only one sample, and so gives no result.
+    /// Only 2.53: rate() adds its "might not be a counter" annotation even if it returns no result because the range
+    /// has only one sample.
     bool annotatesWithoutResult = false;
     bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
     bool separatesInfos = false; ///< Since 2.54: infos are returned separately from warnings.
@@ -78,8 +78,8 @@ struct Semantics {
     bool rejectsFilteredDuplicates = false;
     /// Whether duration expressions may call functions: x[max_of(step(), 5m)], x[range()].
     bool allowsDurationFunctions = false;
-    /// Whether annotations warn about sort in a range query, give the position of a subquery, and omit an empty metric
-    /// name.
+    /// Enables three changes to query annotations. sort() in a range query gets a warning. Annotations give the
+    /// position of a subquery. An empty metric name is omitted.
     bool hasRevisedAnnotations = false;
 
     static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;

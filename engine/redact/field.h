@@ -8,8 +8,9 @@
 
 namespace halab::redact {
 
-/// A position in a configuration. It decides from the keys above a value whether that value is a secret. A
-/// default-constructed ConfigField is the root of a document. The items of a list share the field of their list.
+/// A position in a configuration file, used to decide whether the value there is a secret. The decision is based on the
+/// enclosing keys. A default-constructed ConfigField is the root of a document. The items of a list share the field of
+/// their list.
 class ConfigField {
 public:
     /// Returns the field at a dotted path, such as "receivers.0.slack_configs.0.api_url".
@@ -20,7 +21,8 @@ public:
 
     /// Returns whether the keys below this field are the server's settings, and not names that the user chooses.
     bool holdsSettings() const { return m_childKind == ChildKind::Settings; }
-    /// Returns whether the field holds a URL that lets anybody who knows it post messages.
+    /// Returns whether the field holds a webhook URL. Such a URL is a secret, because anybody who knows it can post
+    /// messages.
     bool holdsWebhookUrl() const;
     /// Returns whether the field holds a name or an expression, which would break if it were redacted by mistake.
     bool holdsCode() const;

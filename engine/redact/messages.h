@@ -17,7 +17,8 @@ RedactionPolicy messagePolicy();
 /// Returns the secrets in `files`, which maps file names to their contents.
 SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files);
 
-/// Removes `secrets`, the parts of them that a parser's error quotes, and the credentials of any URL.
+/// Returns `message` with `secrets` and the credentials of URLs redacted. Also redacts the fragments of secrets that
+/// Go's URL and YAML parsers quote in their errors.
 std::string redactMessage(std::string_view message, const SecretSet& secrets = {});
 
 /// Redacts lines that are quoted from a file. Their enclosing keys are unknown, so suspected secrets are removed, too.

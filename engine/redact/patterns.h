@@ -24,14 +24,16 @@ bool suggestsSecret(std::string_view name);
 /// Returns whether the text starts like the tokens of a well-known service, such as "xoxb-".
 bool hasTokenPrefix(std::string_view text);
 
-/// Returns whether the text has a run of at least `minLength` characters that mixes letters and digits.
+/// Returns whether the text looks like a generated token. That is the case if it has a known token prefix, or a run of
+/// at least `minLength` characters that mixes letters and digits.
 bool looksGenerated(std::string_view text, std::size_t minLength);
 
 /// Returns whether the value is unlikely to occur by chance: it is neither short nor made of ordinary words and
 /// numbers.
 bool isDistinctive(std::string_view value);
 
-/// Returns whether the whole value stands for another one: "${PASSWORD}", "{{ .Token }}", "<secret>".
+/// Returns whether the whole value is a variable, template or placeholder, such as "${PASSWORD}", "{{ .Token }}" or
+/// "<secret>".
 bool isReference(std::string_view value);
 
 /// Returns whether a comment consists of ordinary words, none of which is about credentials.

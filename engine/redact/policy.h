@@ -11,7 +11,7 @@ enum class RedactionScope {
     /// Redacts only values that are known to be secret from their field or their format. Used for files that must keep
     /// their meaning, such as exports.
     Recognized,
-    /// Also values that might be secret: unknown headers, and words or URL parts that look generated.
+    /// Also redacts values that might be secret: unknown headers, and words or URL parts that look generated.
     Suspected,
 };
 
@@ -25,10 +25,10 @@ enum class CommentHandling {
 struct RedactionPolicy {
     RedactionScope scope = RedactionScope::Suspected;
     CommentHandling comments = CommentHandling::Remove;
-    /// Replaces each secret. If it is empty, the replacements are values with which the servers still start:
-    /// `removed`, a hash of that word, numbered URL paths, and a stand-in key pair.
+    /// The text that replaces each secret. If empty, secrets are replaced by stand-ins that still let the servers
+    /// start: `removed`, a hash of that word, numbered URL paths, and a stand-in key pair.
     std::string placeholder = {};
-    /// Comments that occur in this text are public already, and are kept.
+    /// Text that is already public. A comment that occurs in this text is kept unchanged.
     std::string publishedText = {};
 
     bool usesStandIns() const { return placeholder.empty(); }

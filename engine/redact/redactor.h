@@ -30,8 +30,8 @@ public:
     /// Returns the file in UTF-8 without its secrets. Line numbers are preserved, unless a PEM block in a non-YAML file
     /// is replaced by a stand-in of a different length.
     std::string redactFile(const std::string& name, const std::string& content);
-    /// Returns `value` without its secrets. `source` names the file or node that it comes from. `path` is a flag, a
-    /// label or a dotted path such as "global.smtp_auth_password"; it is empty for free text.
+    /// Returns `value` without its secrets. `source` names the file or node that the value comes from. `path` is a
+    /// flag, a label or a dotted path such as "global.smtp_auth_password". Pass an empty `path` for free text.
     std::string redactValue(const std::string& source, const std::string& path, const std::string& value);
     /// Redacts a command-line argument of the form "--name=value".
     std::string redactArgument(const std::string& source, const std::string& argument);

@@ -12,11 +12,10 @@
 
 namespace halab::redact {
 
-/// The values that a Redactor has removed. It finds their copies in other texts, such as events and API responses,
-/// also if they are escaped for JSON, YAML or a URL, or encoded in Base64.
-///
-/// A distinctive value (see isDistinctive()) is found anywhere. A password such as "monitoring" could also be a name,
-/// so it is only found as a whole word, and not at all if it has fewer than four bytes or is in use as a name.
+/// The secrets that a Redactor has removed, kept to find their copies in other texts, such as events and API responses.
+/// Copies are also found if they are escaped for JSON, YAML or a URL, or encoded in Base64. A distinctive value (see
+/// isDistinctive()) is found anywhere. Any other value, such as "monitoring", could also be a name, so it is found only
+/// as a whole word. Such a value is ignored if it is shorter than four bytes or is in use as a name.
 class SecretSet {
 public:
     /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node

@@ -1,7 +1,7 @@
 #pragma once
 
-// A placeholder certificate and key that replace those of a configuration, because the servers check that they can be
-// loaded. The pair was generated only for this file: nothing trusts it, and it protects nothing.
+// The placeholder certificate and key for redacted configurations. They must be a valid pair, because the servers check
+// that they can be loaded. The pair was generated only for this file: nothing trusts it, and it protects nothing.
 
 namespace halab::redact {
 

@@ -57,7 +57,8 @@ std::string_view lineBefore(std::string_view text, std::size_t offset)
     return before.substr(before.rfind('\n') + 1);
 }
 
-/// Returns the end of a YAML value whose key is in `column`: its line, and the lines that are nested below the key.
+/// Returns the end offset of the YAML value that starts at `from`. The value covers the rest of its line and all lines
+/// nested below its key. `column` is the key's column.
 std::size_t findBlockEnd(std::string_view text, std::size_t from, std::size_t column)
 {
     auto end = findOrEnd(text, "\n", from);
@@ -154,8 +155,8 @@ bool isToken(std::string_view text, TextRange word, Strictness strictness)
     return !isHost && looksGenerated(name, minTokenLength) && !camelCaseName.matches(name); // Http5xxErrorRateTooHigh
 }
 
-/// Returns whether `offset` follows a key such as "url:". Without the enclosing keys, any such URL may be that of a
-/// webhook.
+/// Returns whether `offset` follows a key such as "url:". In unstructured text the enclosing keys are unknown, so any
+/// such URL may be a webhook URL.
 bool followsWebhookKey(std::string_view text, std::size_t offset)
 {
     static const Regex key = *Regex::compile(R"((?:^|\W|api_|webhook_)url["']?: *["']?$)");

@@ -37,17 +37,19 @@ public:
     std::string redactValue(const ConfigField& field, std::string_view value);
     /// Redacts URLs, PEM blocks, tokens and assignments such as "password=…".
     std::string redactText(std::string_view text, Strictness strictness);
-    /// Redacts suspected secrets, but does not collect them: a guess about a comment must not change other text.
+    /// Redacts suspected secrets in a comment. They are not added to secrets(), because a guess about a comment must
+    /// not change other text.
     std::string redactComment(std::string_view comment) const;
-    /// Redacts user information, path and query. The path and query of a webhook's URL are secret whatever they look
-    /// like.
+    /// Redacts the secrets in a URL's user information, path and query. If `isWebhook` is true, even a harmless-looking
+    /// path and query are normally redacted. They may be kept for a host name without a dot, such as a lab node.
     std::string redactUrl(std::string_view url, bool isWebhook, Strictness strictness);
 
     /// Returns the end of the URL whose "://" is at `separator`.
     static std::size_t findUrlEnd(std::string_view text, std::size_t separator);
 
 private:
-    /// Records `secret` in secrets() and returns its replacement.
+    /// Records `secret` in secrets() and returns its replacement. With RedactionScope::Recognized, a reference such as
+    /// "${PASSWORD}" is returned unchanged.
     std::string replaceSecret(std::string_view secret);
     /// Redacts text without PEM blocks, word by word.
     std::string redactWords(std::string_view text, Strictness strictness);

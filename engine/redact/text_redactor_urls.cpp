@@ -29,8 +29,8 @@ bool isKnownWebhook(const std::string& host, const std::string& path)
     return false;
 }
 
-/// Returns whether `host` has no dot and is no IPv6 address. Such a host is a lab node or a service next to the
-/// servers.
+/// Returns whether `host` has no dot and is not an IPv6 address. Such a host is assumed to be a lab node or a service
+/// on the servers' own network.
 bool isLocalHost(const std::string& host) { return host.find_first_of(".[") == std::string::npos; }
 
 bool isSecretPath(const std::string& host, const std::string& path, bool isWebhook, bool includesSuspected)

@@ -54,8 +54,8 @@ private:
     std::pair<int, int> m_position{1, 1};
 };
 
-/// Returns the range of the scalar that starts at `begin`, without the header of a block scalar, which may have a
-/// comment.
+/// Returns the byte range of the scalar that starts at `begin`. The header line of a block scalar is excluded, because
+/// that line may contain a comment.
 std::pair<std::size_t, std::size_t> findScalarContent(
     const std::string& text, std::size_t begin, const yaml::SyntaxNode& node)
 {
@@ -73,8 +73,9 @@ std::pair<std::size_t, std::size_t> findScalarContent(
     return {begin, end};
 }
 
-/// Edits the YAML `source` of a scalar by replacing each line of its old value `before` with the corresponding line of
-/// `after`. Returns std::nullopt if the line counts differ, or if an old line does not occur verbatim in `source`.
+/// Changes a scalar's value from `before` to `after` while keeping its YAML layout. `source` is the scalar as written
+/// in the file, and is edited line by line. Returns std::nullopt if the two values have different line counts, or if a
+/// line of `before` does not occur verbatim in `source`.
 std::optional<std::string> editScalarSource(std::string source, const std::string& before, const std::string& after)
 {
     const auto oldLines = splitAt(before, '\n'), newLines = splitAt(after, '\n');
@@ -258,7 +259,8 @@ private:
                                                                               : stripComment(comment);
     }
 
-    /// Redacts the comments in `text`. It lies between two scalars, so each "#" after white space starts a comment.
+    /// Redacts the comments in `text`. Each "#" at the start or after white space is taken as the start of a comment.
+    /// That is exact if `text` lies between two scalars.
     std::string redactComments(std::string_view text)
     {
         std::string out;

@@ -114,8 +114,8 @@ private:
         addFailure(alert, "goes to " + formatList(alert.expectedReceivers), formatList(got), std::move(reasons));
     }
 
-    /// Checks inhibition and silencing. An alert with expected receivers must not be suppressed, unless that is
-    /// expected, too.
+    /// Checks whether the alert is inhibited and silenced as expected. If the alert has expected receivers, both
+    /// expectations default to false.
     void checkSuppression(const TestAlert& alert)
     {
         const auto shouldCheck = [&](const std::optional<bool>& expected) {
@@ -224,8 +224,8 @@ private:
                 {m_routing.describeRoute(*actual.route), m_routing.describeGroupBy(*actual.route)});
     }
 
-    /// Records a failure and returns true if the case has no `at`, although a route of a firing alert has time
-    /// intervals.
+    /// Reports a case that needs `at` but does not set it. A case needs `at` if a firing alert takes a route with time
+    /// intervals. Returns true if a failure was recorded.
     bool reportMissingStartTime()
     {
         return std::ranges::any_of(m_simulation.alerts, [&](const auto& alert) {

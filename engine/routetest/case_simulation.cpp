@@ -22,7 +22,8 @@ constexpr std::size_t workMax = 2'000'000;
 /// Limit on the total size of the rendered notifications of one case.
 constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
 
-/// Passes the message that the wrapped notifier would send to a callback, and reports success without sending it.
+/// A notifier that renders messages without sending them. The wrapped notifier renders each message, and a callback
+/// receives the result. Every send reports success.
 class DryRunNotifier : public am::Notifier {
 public:
     using DraftCallback = std::function<void(const am::MessageContext&, const am::Alerts&, Result<Draft>)>;
@@ -58,7 +59,8 @@ private:
     DraftCallback m_onDraft;
 };
 
-/// Returns a host on which each secret file of `config` exists, with placeholder content that is valid for its setting.
+/// Returns a host with a placeholder file for each `*_file` setting of the integrations in `config`. Each file's
+/// content is valid for its setting.
 HostSpec hostWithStandInSecrets(const am::Config& config)
 {
     HostSpec spec{.name = "alertmanager"};

@@ -79,7 +79,8 @@ public:
     std::string inhibitionReason(const model::Labels& alert, Time now) const;
     /// Describes what silences the alert at `now`. Returns an empty string if it is not silenced.
     std::string silenceReason(const model::Labels& alert, Time now) const;
-    /// Returns, for each inhibit rule, the reason why it does not inhibit the alert.
+    /// Explains why the alert is not inhibited. Returns one reason for each inhibit rule whose target matches the
+    /// alert. If no target matches, returns the mismatch of each rule.
     StringList explainNotInhibited(const model::Labels& alert) const;
 
 private:

@@ -9,7 +9,7 @@ namespace halab::running {
 
 namespace {
 
-/// Returns a possibly invalid URL without its user information and query, for error messages.
+/// Prepares a URL for an error message by removing its user information and query. `text` need not be a valid URL.
 std::string stripUserInfoAndQuery(std::string_view text)
 {
     const auto scheme = text.find("://");

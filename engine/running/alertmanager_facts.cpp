@@ -126,8 +126,9 @@ std::optional<GossipFacts> extractGossipFacts(const ObservedServer& alertmanager
         .updatesReceived = first->sumBy("msg_type", messagesReceivedMetric)["update"],
         .pings = first->sum(pingCountMetric),
         .uptime = requestedAt - readTime(alertmanager.responseJson("/api/v2/status")["uptime"]).value_or(Time{})};
-    // A probe that also fails over TCP raises the health score: then the peer is down, and UDP is not the cause. An
-    // update that has arrived since the first request was merely in flight.
+    // Use the follow-up metrics to rule out causes other than unanswered UDP. A raised health score means that a probe
+    // also failed over TCP, so the peer is down. A higher count of received updates means that an update was merely in
+    // flight at the first request.
     const auto later = parseServerMetrics(alertmanager,
         {memberCountMetric, pingCountMetric, healthScoreMetric, messagesReceivedMetric}, followUpMetricsPath);
     if (later && later->sum(pingCountMetric) == out.pings && later->sum(memberCountMetric) == out.members &&

@@ -27,9 +27,9 @@ deploy::ServerFile makeMountedFile(const std::string& path, const std::string& t
     return {.path = path, .document = deploy::makeDocument(text, location), .mountLocation = location};
 }
 
-/// Returns the path to assume for a Prometheus' configuration file. If --config.file is relative, the file is assumed
-/// to be directly in the server's working directory, because Prometheus reports the paths in the file relative to that
-/// directory.
+/// Returns the assumed path of a Prometheus' configuration file. An absolute --config.file is returned unchanged. For a
+/// relative path, the file is placed directly in the server's working directory. The reason is that Prometheus reports
+/// the paths inside the configuration relative to that directory.
 std::string configurationPath(const PrometheusFacts& facts)
 {
     const auto configFlag = facts.flags.find("config.file");
@@ -91,8 +91,8 @@ void applyAlertmanagerFacts(const ObservedServer& observed, const AlertmanagerFa
     server.alertmanager = deploy::readAlertmanagerSetup(server.files.front().document, server.alertmanagerRelease());
 }
 
-/// Returns the host of the address if the server was reached directly on its own port. Returns an empty string for a
-/// loopback address, a forwarded port or a proxy.
+/// Infers the server's machine from the address at which the server was reached. Returns the host of that address.
+/// Returns an empty string for a loopback address, or if the port or path suggests port forwarding or a proxy.
 std::string inferMachine(const ObservedServer& observed, const DeployedServer& server)
 {
     const bool isDirect =
@@ -109,9 +109,11 @@ void markPortUnknownIfNonDefault(const ObservedServer& observed, DeployedServer&
         server.flags.push_back({.name = "web.listen-address", .value = {.value = {}, .location = {}, .known = false}});
 }
 
-/// Groups all Alertmanagers into one resource, regardless of their configurations. The replica count comes from their
-/// peer lists. `mayHaveOthers` is true if one has failed peers or is embedded in another program, or if a Prometheus
-/// sends to several.
+/// Groups all Alertmanagers into one resource, regardless of their configurations. The replica count is the number of
+/// Alertmanagers or the length of the longest peer list, whichever is larger. A count of 1 is treated as unknown if an
+/// Alertmanager is unavailable or `mayHaveOthers` is true. Set `mayHaveOthers` if there are signs of more
+/// Alertmanagers: failed peers, a server embedded in another program, or a Prometheus that sends to several
+/// Alertmanagers.
 void addAlertmanagerResource(const ClusterObservation& observation, bool mayHaveOthers, deploy::Deployment& deployment)
 {
     std::size_t count = deployment.serversOfKind(ServerKind::Alertmanager).size();

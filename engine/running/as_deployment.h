@@ -1,7 +1,7 @@
 #pragma once
 
-// Converts an observation of a running cluster to the Deployment that the linter and the cluster builder take. Its
-// source locations are the servers' web pages that show the same data: "http://prometheus-1:9090/config".
+// Converts an observation of a running cluster to a Deployment, for the linter and the cluster builder. Source
+// locations in the Deployment point to the servers' web pages, such as "http://prometheus-1:9090/config".
 
 #include "deploy/deployment.h"
 #include "running/discovery.h"

@@ -158,8 +158,8 @@ private:
         }
     }
 
-    /// Returns when the alert started firing according to an Alertmanager, or std::nullopt if none has it. Prometheus
-    /// only reports when an alert became active.
+    /// Returns when the alert started firing according to an Alertmanager, or std::nullopt if no Alertmanager has the
+    /// alert. Prometheus only reports when an alert became active.
     std::optional<Time> findFiringTime(const WatchedAlert& alert) const
     {
         for (const auto& server : m_transitions)
@@ -200,8 +200,8 @@ private:
             const auto sent = addEvent(server, kind::alertPost, "/metrics", zeroTime, fields).id;
             addEvent(server, kind::alertPostFailed, "/metrics", zeroTime, fields).cause = sent;
         }
-        // With separate queues, one Alertmanager may lag a request behind another, so alerts count as lost only if none
-        // accepted any.
+        // With separate queues, one Alertmanager may be a request behind another. Alerts therefore count as lost only
+        // if no Alertmanager accepted any alert since the previous poll.
         const auto lostForAll = totalAccepted == 0 ? maxPosted : 0;
         if (const auto lost = now.hasPerAlertmanagerQueues ? lostForAll : increase(before.dropped, now.dropped);
             lost > 0)
@@ -228,8 +228,9 @@ private:
                 addReceivedAlertEvent(server, fingerprint, alert, false);
     }
 
-    /// Returns whether `sender` is a Prometheus that sends to the Alertmanager `to`, and has or had a firing alert
-    /// whose labels are a subset of those of `alert`.
+    /// Returns whether `sender` may have sent `alert` to the Alertmanager `to`. The sender must be a Prometheus that
+    /// lists `to` as an Alertmanager. In either poll, the sender must have a firing alert whose labels are a subset of
+    /// the labels of `alert`.
     bool isSender(const ServerTransition& sender, const std::string& to, const WatchedAlert& alert) const
     {
         if (sender.now.kind != deploy::ServerKind::Prometheus ||

@@ -20,8 +20,8 @@ struct ClusterPoll {
     std::map<std::string, WatchedServer> servers; ///< Keyed by server name.
 };
 
-/// Returns the events between two polls. Event IDs and causes are local to the returned list, and start at 1. The state
-/// of a server that responds for the first time yields no events, because it is new only to the observer.
+/// Returns the events between two polls. Event IDs and causes are local to the returned list, and start at 1. When a
+/// server responds for the first time, its existing state yields no events. That state is new only to the observer.
 std::vector<Event> changesBetween(
     const ClusterPoll& before, const ClusterPoll& now, const ServerNameResolver& resolver);
 

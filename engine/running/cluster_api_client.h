@@ -22,9 +22,9 @@ namespace halab::running {
 /// environment, as amtool and promtool do.
 outbound::ClientConfig defaultClientConfig();
 
-/// Loads the file of `--http.config.file` as amtool and promtool do, with the same errors. Relative paths in it are
-/// resolved against its directory, or else against the parent directory, which releases before promtool 3.13 and amtool
-/// 0.34 use.
+/// Loads the file of `--http.config.file` as amtool and promtool do, with the same errors. A relative path in the file
+/// is resolved against the file's directory. If the path exists only in the parent directory, the parent is used, as it
+/// was before promtool 3.13 and amtool 0.34.
 Result<outbound::ClientConfig> loadHttpConfigFile(const Disk& disk, const std::string& path);
 
 struct ClusterApiClientOptions {

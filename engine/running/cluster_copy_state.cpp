@@ -50,9 +50,10 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
     }
 }
 
-/// Makes the lab's simulated receiver for the integration type `kind` fail if the real receiver does. Alertmanager's
-/// counters identify only the type, so the failure is copied only if exactly one integration has that type and it fails
-/// on all members. Returns a note for the user, or an empty string if nothing fails.
+/// Reproduces a failing integration type, such as "slack", by making the lab's stand-in receiver refuse notifications.
+/// Alertmanager's counters identify only the type. The failure is therefore copied only if exactly one integration has
+/// the type `kind`, and that integration fails on all members. Returns a note for the user, or an empty string if
+/// nothing fails.
 std::string copyReceiverFailure(
     const std::string& kind, const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
 {

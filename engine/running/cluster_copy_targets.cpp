@@ -1,5 +1,5 @@
-// Rewrites prometheus.yml so that a cluster copy has the same Alertmanagers and scrape targets as the real server, and
-// fails to reach the same ones.
+// Rewrites prometheus.yml so that a cluster copy has the same Alertmanagers and scrape targets as the real server.
+// Addresses that the real server cannot reach are unreachable in the copy, too.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/cluster/server_node.h"
@@ -69,7 +69,8 @@ std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
     return targets;
 }
 
-/// Finds the Alertmanager that a static target names.
+/// Returns an iterator to the element of `addresses` that matches the static target `value`, or end() if there is no
+/// match.
 auto findTargetAddress(const std::string& value, const std::vector<ServerAddress>& addresses)
 {
     return std::ranges::find_if(addresses, [&](const ServerAddress& address) {

@@ -30,11 +30,12 @@ bool isIntegrationFailing(const AlertmanagerFacts& facts, const std::string& int
 
 /// How long HA Lab waits for a ping to be answered over UDP. By default, an Alertmanager sends one per second.
 inline constexpr Duration udpPingTimeout = std::chrono::seconds{5};
-/// Returns whether unanswered pings would prove that UDP is blocked. This is the case if the Alertmanager has peers,
-/// and either its pings were answered frequently so far, or it has received less than half as many gossip updates as it
-/// has sent.
+/// Returns whether unanswered pings can be taken as proof that UDP is blocked. The Alertmanager must have peers, and
+/// one of two conditions must hold. Either its pings have been answered frequently so far, or it has received less than
+/// half as many gossip updates as it has sent.
 bool isUdpCheckConclusive(const GossipFacts& gossip);
-/// Returns whether gossip reaches this Alertmanager only over TCP.
+/// Returns whether the metrics show that gossip reaches this Alertmanager only over TCP. Returns false if they are
+/// inconclusive.
 bool isUdpGossipBlocked(const AlertmanagerFacts& facts);
 
 } // namespace halab::running

@@ -50,9 +50,9 @@ std::set<std::string> queriedGossipNames(const ClusterObservation& observation)
     return out;
 }
 
-/// Returns whether every peer that an Alertmanager lists is in `knownNames`, the gossip names of the queried
-/// Alertmanagers. In addition, the number of those names plus the number of unavailable servers must be at least
-/// `activeCount`, the number of Alertmanagers that a Prometheus sends to.
+/// Returns whether all Alertmanagers appear to have been queried. `knownNames` holds the gossip names of the queried
+/// Alertmanagers, and must contain every listed peer. `activeCount` is the number of Alertmanagers that a Prometheus
+/// sends to. That count must not exceed the number of known names plus the number of unavailable servers.
 bool wereAllAlertmanagersQueried(
     const ClusterObservation& observation, const std::set<std::string>& knownNames, std::size_t activeCount)
 {

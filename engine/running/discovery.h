@@ -15,14 +15,14 @@ struct DiscoveredServer {
     ServerAddress address{};
     deploy::ServerKind kind = deploy::ServerKind::Other;
     std::string discoveredBy{}; ///< The name of the first server that refers to it.
-    /// True if scheme, port and path were copied from the Alertmanager that lists it as a peer. Alertmanager reports
-    /// only the gossip addresses of its peers.
+    /// True if only the host of `address` is known, because the server was found in an Alertmanager's peer list. That
+    /// list has only gossip addresses, so scheme, port and path were copied from the listing Alertmanager.
     bool isAddressGuessed = false;
 };
 
-/// Returns the servers that have not been queried yet, in order of discovery. The Alertmanagers of a Prometheus are
-/// skipped if all cluster members were queried, because these may have been reached under another name or a forwarded
-/// port.
+/// Returns the servers that have not been queried yet, in order of discovery. If all members of the Alertmanager
+/// cluster were queried, the Alertmanager URLs of a Prometheus are ignored. The user may have reached the same members
+/// under other names or through forwarded ports.
 std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observation);
 
 /// Returns the gossip addresses of the peers that were not queried. Their web ports are unknown.
@@ -32,8 +32,9 @@ std::vector<std::string> unqueriedPeerAddresses(const ClusterObservation& observ
 /// unqueriedPeerAddresses().
 std::vector<std::string> unavailableAlertmanagers(const ClusterObservation& observation);
 
-/// Merges entries whose addresses lead to the same process. The first one stays, and lists the other address in
-/// `aliasAddresses` if the user gave it. Also removes unavailable servers whose address was guessed.
+/// Merges servers whose addresses lead to the same process, keeping the first. If the user gave a duplicate's address,
+/// that address is added to `aliasAddresses` of the kept server. Also removes unavailable servers whose address was
+/// guessed.
 ClusterObservation withoutDuplicateServers(ClusterObservation observation);
 
 /// Parses the URL to which a Prometheus posts alerts, and strips the API path. Returns an error if the URL is invalid.

@@ -85,7 +85,8 @@ struct GossipFacts {
     double updatesSent = 0, updatesReceived = 0;
     double pings = 0; ///< The number of pings that were answered over UDP.
     Duration uptime{};
-    /// How long HA Lab saw no ping answered over UDP, while all peers passed the fallback probe over TCP.
+    /// How long pings over UDP went unanswered while HA Lab watched. Zero if a peer also failed the fallback probe over
+    /// TCP.
     Duration udpUnansweredFor{};
 };
 
@@ -137,7 +138,9 @@ struct RecentNotifyFailures {
 struct PrometheusFacts {
     /// The loaded prometheus.yml. The API omits empty values from relabel rules, but they are restored here.
     std::string configuration{};
-    std::map<std::string, std::string> flags{}; ///< The flags that differ from the defaults of the release.
+    /// The flags that differ from the defaults of the release. Flags whose value is empty, "false", "0s" or "0B" are
+    /// omitted.
+    std::map<std::string, std::string> flags{};
     std::string workingDirectory{};
     std::vector<ReconstructedRuleFile> rules{};
     bool areRulesKnown = false;

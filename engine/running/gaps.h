@@ -1,6 +1,7 @@
 #pragma once
 
-// Lists what an observation of a running cluster could not determine, as gaps of the deployment.
+// Lists what an observation of a running cluster could not determine. Each piece of missing information becomes a
+// deploy::Gap.
 
 #include "deploy/gaps.h"
 #include "running/discovery.h"

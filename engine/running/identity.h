@@ -14,8 +14,9 @@ inline constexpr char runtimeInfoPath[] = "/api/v1/status/runtimeinfo";
 inline constexpr char alertmanagerStatusPath[] = "/api/v2/status";
 inline constexpr char healthPath[] = "/-/healthy";
 
-/// Returns the name of another program that implements Prometheus' API, such as "VictoriaMetrics", based on
-/// `buildInfoPath`. Returns an empty string for Prometheus itself, or if the endpoint is missing.
+/// Detects a program that implements Prometheus' API but is not Prometheus. Returns its name, such as
+/// "VictoriaMetrics", based on the response for `buildInfoPath`. Returns an empty string for Prometheus itself, or if
+/// the endpoint is missing.
 std::string detectCompatibleProgram(const ObservedServer& server);
 
 /// Returns whether the responses for `buildInfoPath` and `alertmanagerStatusPath` look like those of a starting

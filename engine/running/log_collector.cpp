@@ -119,7 +119,8 @@ std::vector<Event> LogCollector::takeEvents()
             if (fact.source.line <= m_lastTakenSequence)
                 continue;
             std::ranges::move(m_eventConverter.convert(fact), std::back_inserter(out));
-            // An nflog entry that arrives during the member's peer wait decides its flush. No log line reports this.
+            // If an nflog entry arrives during a member's peer wait, the entry determines the outcome of that flush. No
+            // log line reports the outcome.
             if (fact.kind == explain::HistoryEventKind::EntryReceived)
                 if (auto decision = m_eventConverter.closeFlush(fact.member, fact.target.group, fact.at))
                     out.push_back(std::move(*decision));

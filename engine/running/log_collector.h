@@ -27,7 +27,7 @@ public:
     static constexpr std::size_t historyEventsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
     /// Limit on the raw log lines that are buffered between two calls of takeEvents().
     static constexpr std::size_t pendingLinesMax = 2'000;
-    /// A longer incomplete line is discarded, because it is not from an Alertmanager.
+    /// Limit on the size of an incomplete line. A longer line is discarded, because it cannot be from an Alertmanager.
     static constexpr std::size_t lineBytesMax = 256 * 1024;
 
     LogCollector(OwnerResolver resolveOwner, explain::LogEventConverter::Lookups lookups);
@@ -56,7 +56,8 @@ private:
     /// In order of arrival. `source.line` holds the sequence number.
     std::deque<explain::HistoryEvent> m_historyEvents;
     std::deque<Event> m_pendingLines; ///< Raw log lines that takeEvents() has not returned yet.
-    /// The sequence numbers of the newest history event, and of the newest one that takeEvents() has processed.
+    /// m_lastSequence is the sequence number of the newest history event. m_lastTakenSequence is the highest sequence
+    /// number that takeEvents() has processed.
     int m_lastSequence = 0, m_lastTakenSequence = 0;
 };
 

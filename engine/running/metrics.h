@@ -26,7 +26,8 @@ public:
     /// Returns whether the response was parsed without an error.
     bool isComplete() const { return m_isComplete; }
     const std::vector<Sample>& samplesOf(const std::string& name) const;
-    /// Returns the value of a metric without labels, or std::nullopt if it is missing.
+    /// Returns the value of the metric's first series, or std::nullopt if the metric is missing. Meant for metrics
+    /// without labels.
     std::optional<double> firstValue(const std::string& name) const;
     double sum(const std::string& name) const; ///< Returns the sum of all series of the metric, or 0 if there are none.
     /// Returns the sums of the metric `name`, grouped by the value of `label`.

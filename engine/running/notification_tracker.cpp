@@ -12,7 +12,8 @@ namespace halab::running {
 
 namespace {
 
-/// Limit on the notifications, and on the failures, of one integration that are reported individually per poll.
+/// Limit on the notifications that get their own events, per integration and poll. The same limit applies separately to
+/// failures.
 constexpr int notificationsPerPollMax = 20;
 /// Added to the expected peer wait, because a member may flush later than its peer. The wait itself assumes the default
 /// --cluster.peer-timeout.
@@ -32,8 +33,8 @@ double failureCount(const NotificationCounters& counters)
     return counters.attempts ? counters.attempts->failed : counters.failed;
 }
 
-/// Returns whether `receiver` has an integration of type `kind` (any, if empty) that would send such a notification.
-/// Returns true if the configuration is unknown.
+/// Returns whether `receiver` has an integration of type `kind`. An empty `kind` matches any type. If `isResolved` is
+/// true, the integration must also send resolved notifications. Returns true if the configuration is unknown.
 bool mayReceive(const WatchedAlertmanager& facts, const std::string& receiver, std::string_view kind, bool isResolved)
 {
     return facts.integrations.empty() ||
@@ -124,7 +125,8 @@ void NotificationTracker::addFailureEvents(const std::string& serverName, const 
     addEvent(serverName, kind::notificationFailed, fields);
 }
 
-/// Records on the last event of `kind` by how much `count` exceeds notificationsPerPollMax.
+/// Records how many events were omitted if `count` exceeds notificationsPerPollMax. The number is added as a field to
+/// the last event of `kind`.
 void NotificationTracker::recordOmittedCount(std::string_view kind, int count)
 {
     if (count > notificationsPerPollMax)
@@ -155,8 +157,9 @@ void NotificationTracker::addCounterEvents(
     }
 }
 
-/// Sets a deadline for each peer of `sender` that has the same alerts in `group`. The deadline is the time by which
-/// that peer would also send a notification, unless it deduplicates it.
+/// Starts waiting to see whether the peers of `sender` deduplicate its notification for `group`. Each peer with the
+/// same alerts in the group gets a deadline. Without deduplication, the peer would send its own notification by that
+/// deadline.
 void NotificationTracker::startPeerWaits(const std::string& sender, const GroupKey& group, const ClusterPoll& now)
 {
     const auto& alerts = m_members[sender].currentAlerts[group];

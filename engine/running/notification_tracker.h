@@ -1,8 +1,8 @@
 #pragma once
 
-// Derives notification events from the Alertmanagers' counters. These show that a webhook accepted two notifications,
-// but not what they were about. If the changed groups are unambiguous, the group is inferred, and so is the
-// deduplication by the peers. Logs give exact results (log_collector.h).
+// Derives notification events from the Alertmanagers' counters. A counter shows how many notifications an integration
+// type delivered, but not for which alert groups. If the changes to the groups are unambiguous, the tracker infers the
+// notified group and the deduplication by the peers. Logs give exact results (log_collector.h).
 
 #include "host/trace.h"
 #include "running/changes.h"
@@ -33,7 +33,8 @@ private:
     struct MemberState {
         /// The alerts of each group now, and at its last notification.
         std::map<GroupKey, Fingerprints> currentAlerts, notifiedAlerts;
-        /// For each group that a peer has notified about, the time by which this member would have notified, too.
+        /// The groups that a peer has notified about, each with a deadline. If this member has sent nothing by the
+        /// deadline, it is assumed to have deduplicated the notification.
         std::map<GroupKey, Time> peerWaitDeadlines;
     };
 

@@ -37,7 +37,8 @@ enum class UnavailableReason {
     UnknownService, ///< The response is from neither a Prometheus nor an Alertmanager.
 };
 
-/// Requests an Alertmanager's metrics again while HA Lab waits for a UDP ping. The response is optional.
+/// The path for rereading an Alertmanager's metrics while HA Lab waits for a UDP ping. A poll may have no response for
+/// this path.
 inline constexpr char followUpMetricsPath[] = "/metrics?later";
 /// An optional Prometheus query for recent notification failures:
 ///   sum by(instance,integration)(increase(alertmanager_notification_requests_failed_total[10m]))

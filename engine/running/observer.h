@@ -36,12 +36,13 @@ public:
     ClusterObserver(const ClusterObserver&) = delete;
     ClusterObserver& operator=(const ClusterObserver&) = delete;
 
-    /// Adds an address that the user gave, or approved after the server `discoveredBy` referred to it. Returns false
-    /// without adding it if it is already present or `serversMax` is reached.
+    /// Adds a server to poll. The user must have given or approved `address`. For a discovered address, `discoveredBy`
+    /// names the server that referred to it. Returns false and does nothing if the address is already present or
+    /// `serversMax` is reached.
     bool add(const ServerAddress& address, const std::string& discoveredBy = {}, bool isAddressGuessed = false);
 
-    /// Retains only the first of the addresses that led to the same process in the last poll. Must not be called during
-    /// a poll.
+    /// Removes servers that turned out in the last poll to be the same process as an earlier server. Also removes
+    /// unavailable servers whose address was guessed. Must not be called during a poll.
     void removeDuplicateServers();
 
     /// Queries all servers concurrently. `done` is called once and asynchronously, unless this object is destroyed

@@ -166,8 +166,8 @@ void readAlertDelivery(const ObservedServer& server, PrometheusFacts& facts, Ser
 }
 
 /// Returns a lower bound on the number of alerts that no Alertmanager accepted. Prometheus queues each alert for every
-/// Alertmanager, so the bound is the highest total for any one Alertmanager minus the sum of the alerts that each
-/// accepted.
+/// Alertmanager, so the highest `total` is taken as the number of alerts. The alerts that each Alertmanager accepted
+/// are subtracted from that number.
 double droppedByAll(const std::map<std::string, AttemptCounts>& alerts)
 {
     double maxPosted = 0, totalAccepted = 0;

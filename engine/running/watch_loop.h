@@ -19,7 +19,7 @@ namespace halab::running {
 /// An Alertmanager log file to follow.
 struct WatchedLogFile {
     std::string path;
-    /// The name of the server that writes it. If empty, it is inferred from the lines or the file name.
+    /// The name of the server that writes the log. If empty, the name is inferred from the log lines or the file name.
     std::string server;
 };
 

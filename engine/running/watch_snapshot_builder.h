@@ -19,7 +19,8 @@ inline constexpr char watchedRuntime[] = "watched";
 
 class WatchSnapshotBuilder {
 public:
-    /// Builds the snapshot for the poll `now`. `before` is the previous poll, or the same one for the first poll.
+    /// Builds the snapshot for the poll `now`. `before` is the previous poll. For the first poll, pass `now` as
+    /// `before`.
     lab::Snapshot build(const ClusterObservation& observation, const ClusterPoll& before, const ClusterPoll& now,
         const ServerNameResolver& resolver);
 
@@ -33,11 +34,12 @@ private:
         const ServerNameResolver& resolver);
     void addGossipLinks(const std::string& name, const WatchedServer& facts, const ServerNameResolver& resolver);
     void addNotificationLinks(const std::string& name, const WatchedServer& before, const WatchedServer& facts);
-    /// Adds a node that is not watched itself, unless one of this name exists.
+    /// Adds a node for something that is not watched, such as a receiver. Does nothing if the snapshot already has a
+    /// node with this name.
     void addGuestNode(const std::string& name, lab::NodeKind kind, const std::string& stateText);
     void addLink(const std::string& from, const std::string& to, lab::LinkLayer layer);
-    /// Marks the most recently added link as cut if its failure count has increased. It stays cut until a request
-    /// succeeds.
+    /// Marks the most recently added link as cut if its failure count has increased, or if all its requests have
+    /// failed. The link stays cut until a poll shows new requests and no new failures.
     void updateLastLinkFailure(lab::LinkLayer layer, const AttemptCounts& before, const AttemptCounts& now);
     void storeResponses(const ClusterObservation& observation);
 

@@ -17,8 +17,8 @@ std::string formatClusterStateJson(const ClusterWatcher& watcher);
 /// status 429".
 std::vector<std::string> formatReadErrors(const ClusterPoll& poll);
 
-/// Returns a line with the event and where it was observed, or that it was inferred. Returns std::nullopt for low-level
-/// events that are not printed.
+/// Formats an event as one line of text. The line ends with where the event was observed, or with a note that it was
+/// inferred. Returns std::nullopt for low-level events that are not printed.
 std::optional<std::string> formatWatchEvent(const Event& event, std::size_t nameWidth);
 std::string formatWatchEventJson(const Event& event);
 /// Returns the length of the longest server name, for formatWatchEvent().

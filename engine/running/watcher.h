@@ -20,8 +20,9 @@ class ClusterWatcher {
 public:
     ClusterWatcher();
 
-    /// Appends a chunk of an Alertmanager's log. Its lines become events with the next poll. `logName` is the file path
-    /// or "-". `server` names the server that wrote it; if empty, it is inferred from the lines or `logName`.
+    /// Appends a chunk of an Alertmanager's log. The lines become events with the next poll. `logName` is the file path
+    /// or "-". `server` names the server that wrote the log. If `server` is empty, the name is inferred from the lines
+    /// or `logName`.
     void addLog(const std::string& logName, const std::string& server, std::string_view chunk);
     /// Processes a poll that finished at `time`. The first call must precede addLog(), because log lines are attributed
     /// to the polled servers.
@@ -42,8 +43,8 @@ private:
     /// Returns the new log events, except those that the server's API reports more reliably.
     std::vector<Event> takeLogEvents();
     bool isStartAlreadyLogged(const Event& event, const ClusterPoll& before) const;
-    /// Numbers and queues `events`. Drops those from before the first poll, and adjusts timestamps so that none
-    /// precedes an event that was already queued.
+    /// Assigns IDs to `events` and queues them for takeEvents(). Events from before the first poll are dropped.
+    /// Timestamps never decrease: an event older than the last queued event gets that event's time.
     void addEvents(std::vector<Event> events);
 
     ClusterPoll m_lastPoll;

@@ -34,8 +34,8 @@ std::string formatJournalValue(const json::Value& value)
     return value.number() ? json::Writer().number(*value.number()).take() : "true";
 }
 
-/// Formats an entry with the journal's own field names, so that nothing is hidden: "00:12.0  stop
-/// node=alertmanager-1".
+/// Formats a journal entry as "00:12.0  stop  node=alertmanager-1". Arguments are printed under their journal field
+/// names, so that the user sees what is shared. Only `step`, `event` and `timeout` are omitted.
 std::string formatJournalEntry(const json::Value& entry)
 {
     const auto toDuration = [](const json::Value& value) {

@@ -81,7 +81,7 @@ ShareLink makeStepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const s
 
 ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std::uint64_t seed)
 {
-    // By then the nodes have loaded their files, so the digest covers that.
+    // The replay runs this long, so that the trace digest covers the nodes loading their files.
     constexpr std::chrono::seconds startupTime{1};
     return {.kind = ShareLinkKind::Cluster,
         .files = files,

@@ -13,7 +13,7 @@ namespace halab::links {
 
 /// Loads the files that the lab in `folder` uses, with its texts in the user's language.
 Result<lab::RecordedLab> loadLabFromFolder(const std::string& folder, const std::string& timing);
-/// Returns the lab from the link's own files or, if it has none, the exercise in `labsFolder` that it names.
+/// Returns the lab that is embedded in the link. If the link has no files, loads the named exercise from `labsFolder`.
 Result<lab::RecordedLab> loadLinkLab(const ShareLink& link, const std::string& labsFolder);
 
 /// Writes the lab's files below `folder`. Returns the lab's folder, whose path isFromLink() recognizes.

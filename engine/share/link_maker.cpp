@@ -127,9 +127,9 @@ void LinkMaker::applyReplayResult(const LinkReplayResult& replay)
     link.journal.entries = std::move(entries);
 }
 
-/// Starts a second replay without the journal's read-only entries, or returns false if there are none. Most journal
-/// entries only record that the GUI polled a node. They are left out of the link if the second replay produces the same
-/// trace.
+/// Starts a second replay without the journal's read-only entries, to see whether the link can be shortened. Most
+/// entries only record that the GUI polled a node. The link omits these entries if the second replay produces the same
+/// trace. Returns false if there are no read-only entries.
 bool LinkMaker::startReplayWithoutReads()
 {
     auto shorter = m_result.link;

@@ -115,8 +115,9 @@ Result<bool> LinkPlayer::replayBatch()
     return false;
 }
 
-/// Runs one batch of simulation steps towards `position`, and returns whether it is reached. A replay may need fewer
-/// steps than the original run, so the position also counts as reached when nothing more is scheduled up to its time.
+/// Runs one batch of simulation steps towards `position`, and returns whether the position is reached. A replay may
+/// need fewer steps than the original run. The position therefore also counts as reached once no more steps are
+/// scheduled up to `position.at`.
 bool LinkPlayer::advanceTowards(const lab::journal::JournalPosition& position)
 {
     auto& world = m_session->world();

@@ -18,8 +18,8 @@ std::string encodePayload(std::string_view payload);
 
 /// Returns whether `text` contains the start of a link, with or without a URL before it. The link may be truncated.
 bool containsLink(std::string_view text);
-/// Returns the still encoded fragment in `text`. Removes what mail and chat programs add: line breaks, quote markers,
-/// percent-encoding and surrounding text.
+/// Extracts the link's URL fragment from `text`, without unpacking it. Removes what mail and chat programs add: line
+/// breaks, quote markers, percent-encoding and surrounding text.
 Result<std::string> extractFragment(std::string_view text);
 /// Decodes the link in `text`, and enforces the limits of link.h that can be checked without a replay. The error has a
 /// message for the user.

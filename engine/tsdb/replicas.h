@@ -24,9 +24,10 @@ struct ReplicaDedupOptions {
     bool isDisabled() const { return replicaLabel.empty() && interval <= 0; }
 };
 
-/// Merges the time-ordered samples of two replicas. It follows one replica, and switches to the other only if samples
-/// are missing for more than twice the distance between the last two samples. If `isCounter` is true and a replica's
-/// value at a switch is below the last merged value, the difference is added to that replica's samples from then on.
+/// Merges the time-ordered samples of two replicas into one series. The merge follows one replica until that replica
+/// has a gap, and then switches. A gap must be longer than twice the distance between the last two merged samples. If
+/// `isCounter` is true, a switch must not look like a counter reset: a replica whose value is below the last merged
+/// value is raised by the difference from then on.
 std::vector<model::Sample> mergeReplicas(
     const std::vector<model::Sample>& a, const std::vector<model::Sample>& b, bool isCounter);
 

@@ -1,4 +1,5 @@
-// Tests that the debug log lines about alerts match those of each real Alertmanager release.
+// Tests the debug log lines about alerts and silences for each emulated Alertmanager release. The expected patterns
+// follow the logs of the real releases.
 
 #include "alertmanager/server_world.h"
 

@@ -1,5 +1,5 @@
-// Tests loading one configuration as different Alertmanager releases: older ones reject newer keys with a hint. The
-// oracle tests compare the messages with upstream's.
+// Tests loading and printing configurations as different Alertmanager releases. An older release must reject a newer
+// key with a hint. The oracle tests compare the messages with upstream's.
 
 #include "alertmanager/config/config.h"
 #include "support/registry.h"
@@ -66,7 +66,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Lists the errors of 0.33 for invalid files. Upstream crashes on the last few.
+    /// Lists invalid configurations and the errors that we report for them as release 0.33. The real Alertmanager
+    /// crashes on the last few.
     void rejectsInvalidConfigs_data()
     {
         QTest::addColumn<QString>("yaml");

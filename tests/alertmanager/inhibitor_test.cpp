@@ -1,4 +1,5 @@
-// Tests which alerts an inhibition rule mutes, and that the status reported by the API follows.
+// Tests which alerts an inhibition rule mutes. Also checks `inhibitedBy` in the Marker, which provides the alert status
+// for the API.
 
 #include "alertmanager/inhibit/inhibitor.h"
 #include "host/world.h"

@@ -1,5 +1,5 @@
-// Tests the requests that integrations send as release 0.33: those added after 0.25, and changes to the older ones. The
-// oracle test of receivers compares them with upstream's bytes.
+// Tests the requests that integrations send when emulating release 0.33. Covers the integrations added after 0.25, and
+// changes to older integrations. The oracle test of receivers compares the requests with upstream's, byte by byte.
 
 #include "alertmanager/notify_world.h"
 #include "base/hash.h"
@@ -12,8 +12,8 @@ using halab::test::notify::NotifyWorld;
 class NotifyLaterTest : public QObject {
     Q_OBJECT
 
-    /// Returns a line "METHOD TARGET BODY" for each request, with ' in place of " and KEY in place of the group key's
-    /// SHA-256.
+    /// Returns a line "METHOD PATH BODY" for each request. In the body, double quotes become single quotes, and the
+    /// SHA-256 of the group key becomes KEY.
     static QString formatRequests(const NotifyWorld& world)
     {
         QStringList lines;
@@ -126,8 +126,8 @@ private Q_SLOTS:
         QCOMPARE(world.requests.at(0).headers.value("X-User-Id"), std::string("i"));
     }
 
-    /// An app token is sent to the API in the Authorization header. The response identifies the message, which a later
-    /// notification can update.
+    /// Checks that a Slack app token is sent in the Authorization header. Also checks that `update_message` sends to
+    /// chat.update if the channel and timestamp of an earlier message are known.
     void slackUpdatesExistingMessage()
     {
         NotifyWorld app("slack_configs: [{app_url: 'http://service/api', app_token: xoxb, channel: c}]", {}, "0.33");
@@ -239,8 +239,8 @@ private Q_SLOTS:
         }
     }
 
-    /// With wont_fix_resolution, the query of 0.28 misses open issues. That release also fails to resolve without a
-    /// transition.
+    /// Checks two Jira bugs of 0.28 that 0.33 does not have. With wont_fix_resolution, the search query of 0.28 misses
+    /// open issues. 0.28 also reports an error when an alert resolves and no resolve_transition is configured.
     void jiraResolutionHandlingMatchesRelease()
     {
         const std::string yaml = "jira_configs: [{api_url: 'http://service/rest/api/2', project: OPS, issue_type: Bug, "

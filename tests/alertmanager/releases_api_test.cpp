@@ -198,7 +198,8 @@ private Q_SLOTS:
         QCOMPARE(checked ? QString() : QString::fromStdString(checked.error().message), complaint);
     }
 
-    /// With an invalid configuration, 0.33 does not join the cluster or write any files, unlike earlier releases.
+    /// Every release fails to start with an invalid configuration. Earlier releases still write the silences file, but
+    /// 0.33 does not.
     void failsToStartWithInvalidConfig()
     {
         for (const auto* like : releases) {

@@ -83,7 +83,8 @@ private Q_SLOTS:
         QCOMPARE(formatArrivalTimes(fixture), arrivals);
     }
 
-    /// Two members, the second with a peer wait of 15 s. repeat_interval is twice group_interval.
+    /// Lists which member sends the first and the repeated notification in each release, and at which second. The
+    /// second member has a peer wait of 15 s. repeat_interval is twice group_interval.
     void repeatSenderDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");

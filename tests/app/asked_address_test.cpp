@@ -84,7 +84,8 @@ private Q_SLOTS:
         QVERIFY(parsed.warnings.front().startsWith(QStringLiteral("Only the first")));
     }
 
-    /// A query that the app writes parses without warnings and gives the same values.
+    /// Formats the parameters of random queries. Each formatted query must parse without warnings and format to the
+    /// same text again.
     void formattedQueryRoundTrips()
     {
         const QStringList pieces{"&", "&", "=", "%", "%26", "+", "lab=", "my-lab", "silence-sync", "language=", "de",

@@ -69,7 +69,8 @@ public:
         return m_entries[m_currentIndex].title;
     }
     QString notice() const { return m_navigation->notices().text(); }
-    /// Fast-forwards the open lab, if any, until the notice contains `part`. Returns whether it does.
+    /// Fast-forwards the open lab, if any, until the notice contains `part`. Returns whether the notice contains `part`
+    /// in the end.
     bool waitForNotice(const QString& part)
     {
         student().hurryUntil([&] { return notice().contains(part) || !window().controller().isOpen(); });

@@ -126,8 +126,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page().guide()->width(), guideWidth, test::waitTimeoutMs);
     }
 
-    /// Esc closes the completion popup. An extra Esc must not move the focus to the topology view, where letter keys
-    /// stop nodes.
+    /// Repeated Esc presses must leave the focus in the configuration editor. Users press Esc to close the completion
+    /// popup. If the focus moved to the topology view, the next letters typed would stop nodes.
     void escapeKeepsFocusInEditor()
     {
         Fixture fixture;
@@ -228,7 +228,8 @@ private Q_SLOTS:
         QVERIFY(!QSettings().value(QStringLiteral("details")).toBool());
     }
 
-    /// A finished step can also be reopened from the progress bar.
+    /// The guide keeps showing a finished step until the student clicks the button for the next step. A finished step
+    /// can also be reopened from the progress bar.
     void showsFinishedStepUntilStudentContinues()
     {
         Fixture fixture;
@@ -252,7 +253,8 @@ private Q_SLOTS:
 
     void completesExercise_data() { addWindowSizeRows(); }
 
-    /// Also saves screenshots of the main step and the final page.
+    /// Runs an exercise to its final page, which must appear only after the result of the last step. Saves screenshots
+    /// along the way.
     void completesExercise()
     {
         QFETCH(QSize, size);

@@ -1,5 +1,5 @@
-// Tests that CardList lays out changed cards immediately. On a slow machine the next update arrives before the event
-// loop has caught up, so these tests do not run it after an update.
+// Tests that CardList lays out changed cards immediately. On a slow machine, the next update arrives before the event
+// loop has caught up. These tests therefore check the layout without running the event loop.
 
 #include "app/painted_texts.h"
 #include "app/waiting.h"

@@ -175,7 +175,8 @@ private Q_SLOTS:
         QTEST(seatViewOf(seat, {.lab = "a"}, LessonCache(), zeroTime).points, "shownPoints");
     }
 
-    /// Covers a built-in lab that the student's installation lacks, then one from the teacher's custom labs folder.
+    /// A student receives and opens a lab that the student's installation lacks. Covers a built-in lab, and a lab from
+    /// the teacher's custom labs folder.
     void sendsLabsThatStudentLacks()
     {
         QVERIFY(test::writeTeachersLab(userLabsFolder() + QStringLiteral("/night")));
@@ -274,8 +275,8 @@ private Q_SLOTS:
             QCOMPARE(packLabForClass(lab.folder).problem, QString());
     }
 
-    /// The teacher is warned about a secret before the class opens, sees who lacks the lab, and can return to the
-    /// class, even after a crash.
+    /// The teacher is warned about a secret in the lab before the class opens. The class page counts the students who
+    /// have not opened the lab. The teacher can return to the class from the start page, even after a crash.
     void showsTeacherWarningsAndClassStatus()
     {
         QVERIFY(test::writeTeachersLab(
@@ -340,7 +341,8 @@ private Q_SLOTS:
         QCOMPARE(desk.lesson().title, QStringLiteral("Our pager"));
     }
 
-    /// The two windows share their settings, as two browser tabs do.
+    /// A second student on the same machine gets a separate seat and does not inherit the first student's points. The
+    /// two windows share their settings, as two browser tabs do.
     void separatesSeatsAndPointsOnSharedMachine()
     {
         ClassHost desk;

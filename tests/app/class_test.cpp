@@ -108,8 +108,8 @@ private Q_SLOTS:
         QVERIFY(!other.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}));
     }
 
-    /// A request from this machine does not prove that students can connect. Firewall advice appears if no request
-    /// arrives.
+    /// The reachability check shows firewall advice if no request arrives in time. A request from the teacher's own
+    /// machine gets a separate message, because it does not prove that students can connect.
     void checksReachabilityAndGivesAdvice()
     {
         OpenClassDialog dialog(QStringLiteral("Exercise"),
@@ -146,7 +146,8 @@ private Q_SLOTS:
         QVERIFY2(desk.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}), "the class needs the same port");
     }
 
-    /// Uses two real windows. The student joins with the class code.
+    /// A student joins with the class code. The teacher sends a hint, watches and pauses the student's lab, and moves
+    /// the student to another step. Uses two real windows.
     void teacherCanHintWatchAndPauseStudent()
     {
         ClassHost desk;
@@ -225,7 +226,8 @@ private Q_SLOTS:
         QVERIFY(!lab.window().teaching().studentSession()->isInClass());
     }
 
-    /// The second exercise opens in the student's window, and both appear in the results.
+    /// The teacher starts a second exercise, which opens in the student's window. The student's results then contain
+    /// both exercises.
     void continuesWithSecondExercise()
     {
         test::LabWindow teacherWindow, studentWindow;
@@ -262,7 +264,8 @@ private Q_SLOTS:
         studentWindow.window().teaching().studentSession()->leave();
     }
 
-    /// The lab state comes from another machine, so control and bidi characters in names must be escaped.
+    /// Converts a lab snapshot to the preview that a watching teacher receives, and back. The preview comes from
+    /// another machine, so newlines and bidi characters in node names must not survive.
     void watchedLabRoundTripsWithSanitizedNames()
     {
         const auto sample = test::sampleSnapshot();
@@ -445,7 +448,8 @@ private Q_SLOTS:
             QVERIFY(student->waitForFinished(test::waitTimeoutMs));
     }
 
-    /// Uses a scripted half-hour lesson in which some students are stuck, some are done and one is disconnected.
+    /// Checks the class page's status line, its filter for stuck students, and the line count of the CSV export. Uses a
+    /// scripted half-hour lesson in which some students are stuck, some are done and one is disconnected.
     void displaysAndExportsSampleClass()
     {
         ClassHost desk;

@@ -96,7 +96,8 @@ private Q_SLOTS:
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
-    /// A plain alertmanager.yml becomes a pair of Alertmanagers, with a stand-in for its chat receiver.
+    /// Dropping a plain alertmanager.yml on the window starts a lab with at least one Alertmanager. The file stays
+    /// unchanged, and the lab's network reach is Reach::Lab.
     void startsClusterFromDroppedFile()
     {
         const UserConfigFolder folder;
@@ -122,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
-    /// The page stays open and shows the parser's message with file and line.
+    /// Lists invalid files with a part of the expected error. The cluster page must stay open and show that error.
     void reportsInvalidFile_data()
     {
         QTest::addColumn<QByteArray>("text");

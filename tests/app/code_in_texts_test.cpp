@@ -1,5 +1,5 @@
-// Tests the rendering of code in lab texts: code blocks keep their line breaks, and identifiers are not split across
-// lines.
+// Tests the rendering of code in lab texts. Code blocks keep their line breaks. An identifier is split across lines
+// only if it is too long for one line.
 
 #include "exercise/code_blocks.h"
 #include "gui/kit/widgets/display_text.h"

@@ -248,7 +248,8 @@ private Q_SLOTS:
             QCOMPARE(QString::fromStdString(flagsToArguments({*flag}).front()), meant);
     }
 
-    /// An address at which no Alertmanager accepts alerts is valid configuration, but still gets a warning.
+    /// An Alertmanager address with the gossip port or an unknown host is valid configuration, but still gets a
+    /// warning.
     void warnsAboutWrongAlertmanagerAddresses()
     {
         using enum lab::NodeKind;
@@ -268,7 +269,7 @@ private Q_SLOTS:
         QVERIFY2(twice[0].replacement.isEmpty(), qPrintable(twice[0].replacement));
     }
 
-    /// `|` is the cursor.
+    /// Lists partly typed files and the first completion that each must offer. `|` marks the cursor.
     void offersCompletionsAtCursor_data()
     {
         QTest::addColumn<lab::NodeKind>("kind");
@@ -310,7 +311,8 @@ private Q_SLOTS:
         QTEST(found.candidates.isEmpty() ? QString() : found.candidates.front().text, "first");
     }
 
-    /// `|` is the cursor, which may be in the key or in its value.
+    /// Lists configuration texts and the first line of the expected key help. `|` marks the cursor, which may be in the
+    /// key or in its value.
     void describesKeyAtCursor_data()
     {
         QTest::addColumn<QString>("text");
@@ -389,7 +391,8 @@ private Q_SLOTS:
         QCOMPARE(draft.files().front().edited, QStringLiteral("a: 1\n"));
     }
 
-    /// A draft is discarded after the lab has applied its own solution.
+    /// discardEdits() resets the draft to the node's current files and flags, and clears the undo history. The app
+    /// discards a draft after the lab has applied its own solution.
     void discardingDraftRevertsToNodeSettings()
     {
         NodeConfigDraft draft;

@@ -43,7 +43,7 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    /// Removes a target and reloads using only the keyboard, then undoes it using only the mouse.
+    /// Removes a scrape target and reloads, using only the keyboard. Then undoes the change with the mouse.
     void reloadAppliesEditedConfig()
     {
         openConfigOf("prometheus-1");
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(waitForStatus("In use since"));
     }
 
-    /// Help appears on hover, and on F1 for the key at the cursor. Elsewhere F1 opens the window's help.
+    /// Help for a configuration key appears on hover, and on F1 for the key at the cursor.
     void showsHelpForConfigKey()
     {
         openConfigOf("prometheus-1");
@@ -169,7 +169,8 @@ private Q_SLOTS:
         QToolTip::hideText();
     }
 
-    /// Ctrl+Z restores the previous text. Binary files are rejected.
+    /// Dropping a text file on the editor replaces the editor's text, and Ctrl+Z restores the previous text. A binary
+    /// file is rejected.
     void droppedFileReplacesText()
     {
         openConfigOf("prometheus-1");
@@ -204,7 +205,8 @@ private Q_SLOTS:
             banner ? qPrintable(banner->text()) : "nothing is said");
     }
 
-    /// Uses the node's rules file rather than its main file.
+    /// Clicking the gutter next to an edited line reverts that line. Uses the node's rules file rather than its main
+    /// file.
     void gutterClickRevertsLine()
     {
         openConfigOf("prometheus-2");
@@ -232,7 +234,8 @@ private Q_SLOTS:
         m_student->click(page().fileTabs()->button(QStringLiteral("/etc/prometheus/prometheus.yml")));
     }
 
-    /// A receiver has flags but no files. Invalid flags are reported, and the node keeps running.
+    /// Edits a flag of the webhook receiver, which has flags but no files. An invalid value is reported. Restart
+    /// applies a valid value, and Undo removes the flag again.
     void restartAppliesEditedFlags()
     {
         openConfigOf("webhook");
@@ -290,7 +293,8 @@ private Q_SLOTS:
         QVERIFY(waitForStatus("In use since"));
     }
 
-    /// Adds a second --cluster.peer.
+    /// A flag can be given more than once: adds a second --cluster.peer, and checks that the node has both after a
+    /// restart.
     void supportsRepeatedFlag()
     {
         openConfigOf("alertmanager-2");
@@ -318,7 +322,8 @@ private Q_SLOTS:
         QVERIFY(page().editor()->isVisible() && !page().flags()->isVisible());
     }
 
-    /// A button that becomes disabled must not pass the focus to one that leaves the lab.
+    /// When the focused Restart button becomes disabled, the focus must stay in the inspector. Otherwise the focus
+    /// could land on a button that leaves the lab.
     void focusStaysInInspectorWhenButtonIsDisabled()
     {
         openConfigOf("alertmanager-2");

@@ -73,7 +73,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Covers its buttons, the arrow keys, + and −, and digits.
+    /// Changes a Stepper's value with its two buttons, the Up key, the + and − keys, and digit keys. The value must
+    /// stay within its range.
     void stepperRespondsToMouseAndKeys()
     {
         QWidget window;
@@ -208,7 +209,8 @@ private Q_SLOTS:
         presets->hidePopup();
     }
 
-    /// If the selected entry were placed over the button, the first entries would be cut off at the top of the screen.
+    /// A combo box opens its list below the button. If the selected entry were placed over the button, the first
+    /// entries would be cut off at the top of the screen.
     void popUpListsOpenBelowTheirButton()
     {
         ComboBox choice;
@@ -262,7 +264,7 @@ private Q_SLOTS:
         QVERIFY2(lines.front().startsWith(QStringLiteral("00:")), qPrintable(lines.front()));
     }
 
-    /// A single key press must not discard points.
+    /// Ctrl+R asks for confirmation before restarting the exercise, because a single key press must not discard points.
     void startingOverNeedsConfirmation()
     {
         LabWindow lab;

@@ -167,7 +167,8 @@ private Q_SLOTS:
         QCOMPARE(parseTimeOfDay(text), time);
     }
 
-    /// Selects, reorders and saves exercises by mouse, then starts them one by one from the class page.
+    /// Selects exercises, inserts a break and saves the day plan. Then starts the plan's items one by one from the
+    /// class page.
     void plansDayAndRunsItsItems()
     {
         LabWindow lab;
@@ -228,7 +229,7 @@ private Q_SLOTS:
         teacher.click(teacher.find(QStringLiteral("no"), warning));
     }
 
-    /// The wall display shows only how to join and what to work on.
+    /// The wall display shows the number of students and the current and next plan items, but no student names.
     void wallDisplayShowsNoStudentNames()
     {
         for (const int count : {3, 30}) {
@@ -314,7 +315,8 @@ private Q_SLOTS:
         QVERIFY(!SavedSeat::load().canRejoin(QDateTime::currentDateTime()));
     }
 
-    /// Answers that the lab fills in are not reported as the student's.
+    /// A step that the teacher skips for a student earns no points. Answers that the lab fills in are not reported as
+    /// the student's.
     void stepsSkippedByTeacherEarnNoPoints()
     {
         ClassHost desk;
@@ -335,7 +337,8 @@ private Q_SLOTS:
         lab.window().teaching().studentSession()->leave();
     }
 
-    /// The backup survives a crash of the teacher's program, but is deleted when the class is closed.
+    /// An open class is backed up automatically, and another ClassHost can restore the backup, as after a crash. The
+    /// backup is ignored on the next day, and is deleted when the class is closed.
     void storesClassBackupUntilClosed()
     {
         const auto now = fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch());
@@ -375,7 +378,8 @@ private Q_SLOTS:
         QVERIFY(csvFile.open(QIODevice::ReadOnly) && csvFile.readLine().startsWith("seat,name,exercise,"));
     }
 
-    /// A half-day certificate fits on one page, and the PDF text can be extracted.
+    /// Saves one PDF certificate per student and a class report. A half-day certificate must fit on one page. If
+    /// pdftotext is installed, also checks the text of the PDFs.
     void exportsCertificateForEachStudent()
     {
         ClassHost desk;

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QTEST(stored.isPassed(), "isPassed");
     }
 
-    /// The first release stored no timestamp.
+    /// Progress saved by the first release of HA Lab still loads, although it has no timestamp.
     void loadsProgressSavedByFirstRelease()
     {
         QSettings settings;
@@ -179,8 +179,8 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("course-done"));
     }
 
-    /// Users refer to exercises 1 to 24 by number and may have finished them all, so additions must not change their
-    /// numbers or completion.
+    /// Adding labs to the course must not change the numbers or the completion of exercises 1 to 24. Users refer to
+    /// these exercises by number, and may have finished them all.
     void originalExercisesKeepTheirNumbers()
     {
         const CourseFolder course;
@@ -252,7 +252,8 @@ private Q_SLOTS:
         QVERIFY(lab.window().homePage()->trackLabIds().isEmpty());
     }
 
-    /// An item that has already started stays in the plan and is not added twice.
+    /// Choosing a track replaces the day plan's items with those of the track. An item that has already started stays
+    /// in the plan and is not added twice.
     void trackPrefillsDayPlan()
     {
         DayPlan plan;
@@ -279,7 +280,8 @@ private Q_SLOTS:
         test::saveScreenshot(dialog, QStringLiteral("course-plan-from-a-way"));
     }
 
-    /// Also saves screenshots of the real course.
+    /// Checks that the start page lists as many exercises as there are lab folders. Also saves screenshots of the real
+    /// course.
     void listsEveryBuiltInLab()
     {
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);
@@ -404,8 +406,8 @@ private Q_SLOTS:
         QCOMPARE(savedStepCount(), std::size_t{1});
     }
 
-    /// A timing profile passed to openLab(), such as "workshop", takes precedence over the one selected on the start
-    /// page.
+    /// A lab opens with the timing profile selected on the start page, unless openLab() is given a profile, such as
+    /// "workshop".
     void usesTimingSelectedOnStartPage()
     {
         LabWindow lab({1440, 900}, m_course->path());
@@ -514,7 +516,7 @@ private Q_SLOTS:
         QCOMPARE(listedExerciseIds(again).split(u' ').size(), 24);
     }
 
-    /// Uses two course labs and one that course.yaml does not name.
+    /// A lab that course.yaml does not name is listed last, under "More exercises".
     void listsUnknownLabUnderMoreExercises()
     {
         const CourseFolder few(2);
@@ -545,7 +547,8 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("course-mistake"));
     }
 
-    /// The sizes correspond to windows of 1440×900 and 1024×640 at 200% text size.
+    /// The start page must not be cut off on the right in a narrow window. The sizes correspond to windows of 1440×900
+    /// and 1024×640 at 200% text size.
     void fitsNarrowWindows()
     {
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);

@@ -1,4 +1,4 @@
-// Tests that configurations, expressions and messages use a decimal point even in a locale with a decimal comma.
+// Tests that `halab test rules` parses and prints numbers with a decimal point, even in a locale with a decimal comma.
 
 #include "app/waiting.h"
 #include "support/registry.h"

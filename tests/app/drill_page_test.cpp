@@ -40,7 +40,7 @@ class DrillPageTest : public QObject {
         });
     }
 
-    /// Returns true if the current configuration of prometheus-1 also lists alertmanager-2.
+    /// Returns true if any current file of prometheus-1 mentions alertmanager-2.
     bool sendsToBothAlertmanagers()
     {
         std::optional<bool> listsSecond;

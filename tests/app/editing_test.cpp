@@ -107,7 +107,7 @@ private Q_SLOTS:
         QTEST(reindentPastedYaml(text, before), "after");
     }
 
-    /// `^` is the cursor.
+    /// Lists partly typed rules, the first completion offered, and the text after accepting it. `^` marks the cursor.
     void completesPromQl_data()
     {
         QTest::addColumn<QString>("text");
@@ -259,7 +259,8 @@ private Q_SLOTS:
         QCOMPARE(editor.text(), text);
     }
 
-    /// A second click can arrive before the linter has run again.
+    /// Applying the same fix twice changes the text only once. A second click can arrive before the linter has run
+    /// again.
     void appliesRepairOnlyOnce()
     {
         FileEditor editor;

@@ -213,7 +213,8 @@ private Q_SLOTS:
         QVERIFY(waitForStatus("In use"));
     }
 
-    /// The linter reports the problem that the step checks for, but does not give away the solution.
+    /// The linter reports the problem that the student must repair in this step. Its note includes the solution only
+    /// after the step's last hint has been shown.
     void hidesLinterFixUntilLastHint()
     {
         openConfigOf(QStringLiteral("prometheus-1"));
@@ -246,7 +247,8 @@ private Q_SLOTS:
         m_student->click(find("configurationGiven"));
     }
 
-    /// The node runs with the old flags until it restarts. Invalid flags are not sent to it.
+    /// Reload stores the edited flags in the node's settings, and the guide then asks for a restart to apply them.
+    /// Invalid flags are not stored.
     void reloadStoresFlagsForNextRestart()
     {
         openConfigOf(QStringLiteral("alertmanager-1"));
@@ -354,8 +356,8 @@ private Q_SLOTS:
         dialog->reject();
     }
 
-    /// If the exercise defines no silence, the form proposes an alert from its rules. Status messages from the previous
-    /// lab are cleared.
+    /// Opening another lab clears the status message of the silence tools. If the new exercise defines no silence, the
+    /// silence form proposes an alert from the exercise's rules.
     void resetsSilenceToolsForNextLab()
     {
         auto* tools = m_lab->page().inspector()->findChild<SilenceTools*>();

@@ -104,7 +104,8 @@ private Q_SLOTS:
         QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
     }
 
-    /// Tab and Shift+Tab must each visit every focusable widget before isAtEndOfTabChain() returns true.
+    /// Lists the pages on which to walk the tab order in both directions. isAtEndOfTabChain() must be true only at the
+    /// last widget before the focus wraps around.
     void detectsBothEndsOfTabOrder_data()
     {
         QTest::addColumn<bool>("embedded");

@@ -47,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(model.wholeSince(), model.eventAt(0)->at - std::chrono::seconds{1});
     }
 
-    /// After hours of gossip probes with occasional decisions, all decisions are still present.
+    /// Overfills the model with gossip probes and occasional decisions. All decisions must still be present.
     void evictsProbesBeforeDecisions()
     {
         EventModel model;

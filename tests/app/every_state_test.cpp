@@ -1,5 +1,5 @@
-// Tests that nothing is clipped in any state of the window, in each language, at the size of a small laptop with normal
-// and large text. Saves a screenshot of each state as LANGUAGE-TEXTSCALE-STATE.
+// Takes the window through its main pages and dialogs, and tests that nothing is clipped. Runs in each language, at the
+// size of a small laptop, with normal and large text. Saves a screenshot of each state as LANGUAGE-TEXTSCALE-STATE.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -112,7 +112,8 @@ class EveryStateTest : public QObject {
         tour.inspectDialog(QStringLiteral("start-over"), [&] { tour.lab.page().confirmRestart(); });
     }
 
-    /// Visits every inspector tab of each kind of node, and of the cluster.
+    /// Visits every inspector tab of a Prometheus, an Alertmanager, a receiver and the cluster. Also opens the silence
+    /// dialog.
     static void visitInspectorTabs(LayoutTour& tour)
     {
         auto& page = tour.lab.page();

@@ -44,7 +44,8 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// The lab is paused while the export page is open.
+    /// Uses the keyboard to choose an export target, preview and copy a file, and leave the page. The lab is paused
+    /// while the export page is open.
     void supportsKeyboardNavigation()
     {
         LabWindow lab;
@@ -71,8 +72,8 @@ private Q_SLOTS:
         QVERIFY(!lab.window().controller().isPaused());
     }
 
-    /// Files are written byte for byte. Replacing an earlier export needs confirmation, and unrelated files are left
-    /// alone.
+    /// Saves an export, in which rules.yml must equal the lab's file. Saving over an earlier export, or into a folder
+    /// with other files, must open a dialog instead of writing.
     void writesFilesAndAsksBeforeOverwriting()
     {
         const QTemporaryDir folder;
@@ -112,7 +113,8 @@ private Q_SLOTS:
         QCOMPARE(QDir(occupiedFolder).entryList(QDir::Files).size(), 1);
     }
 
-    /// An invalid value is marked with the reason, and the file preview ignores it.
+    /// An invalid notification URL marks its field as wrong. The error message stays until both the notification URL
+    /// and the heartbeat URL are valid.
     void marksInvalidInput()
     {
         LabWindow lab;

@@ -99,7 +99,8 @@ private Q_SLOTS:
         QVERIFY2(out.contains(prints) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
     }
 
-    /// A mistyped command does not end the run, and replaying the journal restores the faults.
+    /// Typed faults are recorded, so they are still in effect when the recording is resumed. A mistyped command does
+    /// not end the run.
     void typedCommandsAreRecorded()
     {
         const auto firstOutput =
@@ -110,7 +111,8 @@ private Q_SLOTS:
             qPrintable(resumedOutput));
     }
 
-    /// Each command waits for the previous one to finish, even if that restarts the run.
+    /// Plays a whole exercise with commands from stdin. Each command waits for the previous command to finish, even for
+    /// `again`, which restarts the run.
     void playsExerciseFromStandardInput()
     {
         const auto out =

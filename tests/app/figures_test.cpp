@@ -168,7 +168,9 @@ private Q_SLOTS:
             wide->setChecked(false);
     }
 
-    /// Uses synthetic events, because ten members would take too long to run. One Prometheus is down for a while.
+    /// Checks the table and marks that show when a silence reached each of ten Alertmanagers. Uses synthetic events,
+    /// because ten real members would take too long to run. The Prometheus outage in these events is only for the
+    /// screenshot.
     void showsPropagationAcrossTenMembers()
     {
         auto lab = std::make_shared<lab::Snapshot>();

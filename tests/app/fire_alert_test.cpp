@@ -169,7 +169,9 @@ private Q_SLOTS:
                                    << "";
     }
 
-    /// The forecast uses the Alertmanager's own routing tree. At position 1 it adds one peer timeout.
+    /// Checks the forecast of an alert's group, receiver, muting and notification time. The forecast uses the
+    /// Alertmanager's own routing tree. The Alertmanager is at position 1, so "after 45 s" is group_wait (30 s) plus
+    /// one peer timeout (15 s).
     void forecastsRoutingAndTiming()
     {
         QFETCH(QString, labels);

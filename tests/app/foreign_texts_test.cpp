@@ -1,4 +1,5 @@
-// Tests that untrusted text is displayed literally wherever the program shows text.
+// Tests that untrusted text cannot inject markup or control characters into terminal output, reports, logs, the
+// receiver page or the GUI.
 
 #include "app/lab_window.h"
 #include "app/untrusted_lab.h"
@@ -87,7 +88,8 @@ private Q_SLOTS:
         QCOMPARE(page.count(sanitizedUntrustedText.toHtmlEscaped().section(u'>', 0, 0)), 5);
     }
 
-    /// Emphasis, code and lists are rendered. HTML tags and images are not, and a link becomes plain text with its URL.
+    /// Bold text and inline code in a lab's Markdown are rendered. HTML tags and images are not. A link becomes plain
+    /// text with its URL.
     void restrictsMarkdownInLabText()
     {
         QLabel label;
@@ -201,8 +203,9 @@ private:
         return out + err;
     }
 
-    /// Describes the first text in `top` or its descendants that would be rendered as markup or contains a control
-    /// character. Returns an empty string if there is none.
+    /// Searches `top` and its descendants for unsanitized text, and describes the first case. It looks for control
+    /// characters, and for "<h1>red" or "<img" in a label that may render HTML. Returns an empty string if nothing is
+    /// found.
     static QString findUnsafeText(const QWidget& top)
     {
         auto widgets = top.findChildren<QWidget*>();

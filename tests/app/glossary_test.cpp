@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(linkGlossaryTerms(html, {}), html);
     }
 
-    /// An underline would hide the underscore in group_wait.
+    /// A glossary link is underlined in prose, but not in code. An underline would hide the underscore in group_wait.
     void doesNotUnderlineCodeTerms()
     {
         const auto code = labTextAsHtml("`group_wait`"), prose = labTextAsHtml("A silence.");
@@ -126,7 +126,7 @@ private Q_SLOTS:
             linkGlossaryTerms(prose, findGlossaryTerms(prose)).contains(QStringLiteral("text-decoration:underline")));
     }
 
-    /// Checks the tooltip and the accessible description.
+    /// A TermLabel shows a glossary term's definition in its tooltip and in its accessible description.
     void explainsATerm()
     {
         TermLabel label;

@@ -53,7 +53,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text(), command, test::waitTimeoutMs);
     }
 
-    /// The invisible character that joins a flag's hyphens to its name must not trigger a fallback font.
+    /// A flag such as --cluster.peer must not change a label's height. An invisible character joins the hyphens to the
+    /// name, and that character could trigger a fallback font.
     void flagDoesNotChangeLineHeight()
     {
         const auto heightOf = [](const QString& code) {
@@ -65,7 +66,8 @@ private Q_SLOTS:
         QCOMPARE(heightOf(addBreakHints(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
     }
 
-    /// If the hint button lost the focus, a repeated key press could activate the button that solves the step.
+    /// The hint button keeps the focus when it is pressed repeatedly. Otherwise a further key press could activate the
+    /// button that solves the step.
     void hintButtonKeepsFocus()
     {
         LabWindow lab;
@@ -103,7 +105,8 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return button("Stop") != nullptr; }), student.story());
     }
 
-    /// The lab replays the completed steps and restores the points.
+    /// The Continue button on the start page resumes a saved run. The lab replays the completed steps and restores the
+    /// points.
     void continueResumesSavedRun()
     {
         const auto id = QStringLiteral("lose-one-prometheus");

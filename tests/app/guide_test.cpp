@@ -217,7 +217,8 @@ class GuideTest : public QObject {
     };
 
 private Q_SLOTS:
-    /// Activating the number of a finished step expands or collapses that step, which is shown above the current step.
+    /// In compact mode, a finished step is shown only as its number. Clicking the number or pressing Enter on it
+    /// expands the step. The Left key collapses the step again.
     void smallPanelCollapsesFinishedStepsToNumbers()
     {
         PanelFixture window({316, 420});
@@ -392,8 +393,8 @@ private Q_SLOTS:
         QCOMPARE(repairCommand, std::string("heal app prometheus-1"));
     }
 
-    /// An obstacle is a problem that blocks the step, such as a stopped node. Its card appears above the step, and the
-    /// student may have scrolled to the bottom.
+    /// The guide scrolls a new obstacle into view, even if the student has scrolled to the bottom. An obstacle is a
+    /// problem that blocks the step, such as a stopped node. The obstacle's card appears above the step.
     void scrollsToNewObstacle()
     {
         PanelFixture window({290, 300});
@@ -480,7 +481,8 @@ private Q_SLOTS:
         QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
     }
 
-    /// The student did the next step's work before answering, so both steps pass together.
+    /// If two steps pass at once, the simplified view still shows each step in turn. This happens when the student does
+    /// the next step's work before answering a question.
     void showsStepThatPassedImmediately()
     {
         PanelFixture window;
@@ -569,7 +571,8 @@ private Q_SLOTS:
         QCOMPARE(headerText(), QStringLiteral("Step 2 of 4 · 100 points"));
     }
 
-    /// During a replay, the guide receives only some of the intermediate states.
+    /// After a step is restarted by replaying the run, the guide shows that step and not an earlier one. The guide
+    /// receives only some of the replay's intermediate states.
     void showsRestartedStepAfterReplay()
     {
         PanelFixture window;
@@ -618,7 +621,8 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    /// The result's button can appear under the pointer just after an answer was clicked.
+    /// The "next exercise" button ignores clicks for a moment if it appears under the pointer. That can happen just
+    /// after the student has clicked an answer.
     void resultIgnoresClickRightAfterAppearing()
     {
         PanelFixture window({316, 860});

@@ -79,7 +79,8 @@ private Q_SLOTS:
         QCOMPARE(found ? found->id : QString(), page);
     }
 
-    /// The tabs come from the snapshot, so no running lab is needed.
+    /// The inspector's tabs change with the selected node. The tabs come from the snapshot, so no running lab is
+    /// needed.
     void tabsFollowSelectedNode()
     {
         LabController controller;
@@ -104,7 +105,8 @@ private Q_SLOTS:
         QVERIFY(panel.tabs()->isHidden());
     }
 
-    /// The whole window shows time since the lab's start. The absolute time is in the tooltip.
+    /// Silence and target cards show times relative to the lab's start, like the rest of the window. The absolute time
+    /// is in the tooltip.
     void cardsShowLabTime()
     {
         const auto snapshot = test::sampleSnapshot(); // began at 2026-01-01T00:00:00Z

@@ -44,8 +44,8 @@ private Q_SLOTS:
         }
     }
 
-    /// A receiver node that is scraped but never notified represents an application, so its pages do not mention
-    /// notifications.
+    /// actsAsScrapeTarget() is true for a receiver node that has a scrape link but no notification link. Such a node
+    /// represents an application, so the GUI hides its notification pages.
     void receiverThatIsOnlyScrapedIsAnApp()
     {
         lab::Snapshot lab;
@@ -64,7 +64,8 @@ private Q_SLOTS:
         for (const auto& fault : lab::faults())
             QTest::newRow(fault.keyword.data()) << QString::fromUtf8(fault.keyword.data());
     }
-    /// The description is a sentence such as "You stopped alertmanager-1."
+    /// Each fault must produce an event with a timeline mark. Except for a reload, each fault must also have a
+    /// description, such as "You stopped alertmanager-1."
     void eachFaultHasTimelineMarkAndDescription()
     {
         QFETCH(const QString, word);

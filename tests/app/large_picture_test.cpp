@@ -1,4 +1,5 @@
-// Tests TopologyView with clusters of every size: no overlaps, and working zoom, navigation and drag and drop.
+// Tests TopologyView with small and large clusters: layout without overlaps, zoom, navigation, drag and drop, and image
+// export.
 
 #include "app/lab_window.h"
 #include "app/synthetic_cluster.h"
@@ -135,8 +136,8 @@ std::string findClippedName(const TopologyView& view)
     return {};
 }
 
-/// Describes the first link label that overlaps something or leaves the scene. Returns an empty string if there is
-/// none.
+/// Describes the first link label that overlaps one of `occupiedBoxes`, overlaps another label or leaves the scene.
+/// Returns an empty string if there is no such label.
 std::string findLinkLabelProblem(
     const TopologyView& view, const std::vector<std::pair<std::string, Box>>& occupiedBoxes)
 {
@@ -486,7 +487,8 @@ private Q_SLOTS:
         QCOMPARE(topology.cardRect("alertmanager-2"), before);
     }
 
-    /// If the view shrinks for the inspector on mouse press, the node has moved by the time of the release.
+    /// Pressing a node opens the inspector, which shrinks the view and moves the node. The mouse release then lands on
+    /// the background, but must not select the cluster.
     void aNodeThatMovesUnderThePointerStaysSelected()
     {
         TopologyView view;

@@ -1,6 +1,6 @@
-// Presents every exercise in the simulated world, and tests that Space alone reaches the end and that the text is
-// readable from the back of a room. HALAB_LESSONS="ghost watchdog" (or "all") saves a screenshot of each moment
-// (slide).
+// Tests presenting a lesson in the simulated world. In every exercise, Space alone must reach the end, and the text
+// must be large enough for the back of a room. HALAB_LESSONS="ghost watchdog" (or "all") saves a screenshot of each
+// LessonMoment (pause point).
 
 #include "app/lab_window.h"
 #include "gui/teach/present/lesson_notes.h"
@@ -111,8 +111,9 @@ class LessonTest : public QObject {
         return QFontMetricsF(font).height() / QFontMetricsF(Theme::font()).height() * Theme::letter();
     }
 
-    /// Describes any text that is too small for the back of the room, or returns an empty string. The minimum is 1/30
-    /// of the screen height, slightly less for the widest topology.
+    /// Checks that the topology and the question are readable from the back of a room. Returns a description of the
+    /// first font that is too small, or an empty string. The minimum font size is 1/30 of the screen height, or 1/33
+    /// for the widest topology.
     static QString findTooSmallText(const LessonFixture& lecture)
     {
         const auto* moment = lecture.currentMoment();
@@ -149,8 +150,8 @@ class LessonTest : public QObject {
                                               : QStringList();
     }
 
-    /// Verifies that the lesson's current pause point reports no problem, and is the one that the teacher's notes
-    /// announced. At speed 1, also verifies that the projected text is large enough.
+    /// Verifies the lesson's current pause point. It must report no problem, and its text must match the preview in the
+    /// teacher's notes. At speed 1, also verifies that the projected text is large enough.
     static void checkMoment(LessonFixture& lecture, double speed)
     {
         constexpr int pressesMax = 120;

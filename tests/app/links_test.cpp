@@ -178,7 +178,8 @@ private Q_SLOTS:
         QVERIFY2(columnText.contains("bad link to alertmanager-2"), qPrintable(columnText));
     }
 
-    /// Each change triggers a relayout, which costs more than all other drawing in an idle lab.
+    /// Each dataChanged signal triggers a relayout of the table. In an idle lab, that costs more than all other
+    /// drawing.
     void nodeTableUpdatesOnlyChangedRows()
     {
         NodeTable table;

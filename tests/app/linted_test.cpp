@@ -59,7 +59,8 @@ class EditorLintTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Lint rules find nothing in an unparsable file, which must not count as a successful repair.
+    /// Lint rules find nothing in an unparsable file. Without an "unreadable" finding, breaking the file would count as
+    /// repairing it.
     void reportsInvalidConfigAsUnreadable()
     {
         const auto unreadableAfter = [](const std::function<void(EditedNode&)>& change) {
@@ -80,7 +81,7 @@ private Q_SLOTS:
             "prometheus-1:");
     }
 
-    /// Each file is valid on its own. The error is that they differ.
+    /// Each Prometheus configuration is valid on its own. The error is that the two differ in the label `replica`.
     void findsInconsistencyBetweenNodes()
     {
         const auto findings = allFindings(lintEditedNodes(labFolder(), originalNodes()));
@@ -121,7 +122,8 @@ private Q_SLOTS:
         QVERIFY(note->geometry().bottom() <= editor.cursorRect().top());
     }
 
-    /// The editor reports none of the lab's four planted mistakes, but does report one that the student adds.
+    /// The lab contains planted mistakes. The editor shows no finding for the original file of prometheus-1, but
+    /// reports a mistake that the student adds.
     void hidesFindingsThatStudentMustDiscover()
     {
         LabWindow lab;
@@ -136,7 +138,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return anyFindingContains(editor->findings(), "gossip port"); }));
     }
 
-    /// The repair is a single undo step, and is skipped if the line has changed since.
+    /// A repair is a single undo step. The editor skips a repair if the line has changed since it was linted.
     void editorAppliesRepair()
     {
         FileEditor editor;

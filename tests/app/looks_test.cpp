@@ -39,7 +39,8 @@ private Q_SLOTS:
             QTest::addRow("%d", levels) << levels;
     }
 
-    /// The height must be right on the first paint after the window narrows.
+    /// After the window narrows, one call of flushLayoutRequests() must give the label its full height, so that the
+    /// first paint is correct.
     void wrappedLabelGetsRequiredHeight()
     {
         QFETCH(int, levels);

@@ -6,11 +6,13 @@ class QCoreApplication;
 
 namespace halab::test {
 
-/// QAbstractItemModelTester walks all rows after every change, so it is detached from a model that exceeds this size.
+/// Largest row count for which a model keeps its QAbstractItemModelTester. The tester walks all rows after every
+/// change, which is too slow for larger models.
 inline constexpr int maxTestedRows = 200;
 
-/// Attaches a QAbstractItemModelTester to the model of every item view that is shown from now on, and to the source
-/// models behind it. A model that breaks Qt's contract then fails the test function that is running.
+/// Makes the running test fail if an item model breaks Qt's model contract. Whenever an item view is shown, attaches a
+/// QAbstractItemModelTester to the view's model and its source models. Skips models outside the halab namespace, and
+/// models with more than maxTestedRows rows.
 void installModelTesters(QCoreApplication& application);
 
 } // namespace halab::test

@@ -190,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(tab.history(), "(), [lab=lose-one-prometheus]");
     }
 
-    /// Edits are restored even without a finished step, and also when the lab is reopened from the list.
+    /// Edits are restored when the lab is reopened from the start page, even though no step was finished.
     void restoresEditsMadeInFirstStep()
     {
         BrowserTab tab("lab=half-a-reload");

@@ -221,7 +221,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The list of kinds comes from the loader's error message.
+    /// The test obtains the valid step kinds from the error that `halab lint` prints for an unknown kind.
     void manualDocumentsEachStepKind()
     {
         QCOMPARE(runHalab({"new", "./a"}).exitCode, 0);

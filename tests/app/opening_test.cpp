@@ -1,5 +1,5 @@
-// Tests the consent dialog for external labs. It lists what the lab will start, and nodes may connect outside the lab
-// only if the student agrees.
+// Tests the consent dialog for external labs. The dialog must list what the lab will start. The lab's network reach is
+// extended beyond its own nodes only if the student agrees.
 
 #include "app/lab_window.h"
 #include "gui/shell/lab_consent_dialog.h"

@@ -72,7 +72,8 @@ steps:
         QCOMPARE(good.exitCode, 0);
     }
 
-    /// Prints one lab per line in course order, for scripts. A terminal also gets chapter headings.
+    /// In a pipe, `halab labs` prints only the labs, for use in scripts. On a terminal, it also prints chapter
+    /// headings.
     void listsLabsForPipesAndTerminals()
     {
         auto piped = runShell(QStringLiteral("$HALAB labs | cat"));
@@ -92,7 +93,8 @@ steps:
         QCOMPARE(labTempFolders(), QStringList());
     }
 
-    /// The old report is kept until the new one is complete.
+    /// A failed write leaves the old report intact. Writing through a symbolic link replaces the target and keeps the
+    /// link.
     void replacesReportAtomically()
     {
         const QByteArray old = "<old/>\n";
@@ -222,7 +224,8 @@ steps:
         QCOMPARE(labTempFolders(), QStringList());
     }
 
-    /// A killed process cannot clean up. The next run removes its folder, but not folders that are in use.
+    /// A killed process cannot remove its temporary folder. The next `halab run` removes that folder, and keeps the
+    /// folders of running labs.
     void removesOrphanedTempFolders()
     {
         auto killed = start(QStringLiteral("halab run silence-sync"));

@@ -108,7 +108,8 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-3"); }), student.story());
     }
 
-    /// Uses menus and dragging. The header and the findings update, and Undo reverts each change.
+    /// Moves a node and adds a zone through menus. The header or the findings must update, and Undo must revert both
+    /// changes. Finally moves a node by dragging.
     void editsMachinesAndZones()
     {
         LabWindow lab;
@@ -166,7 +167,7 @@ private Q_SLOTS:
     }
 
     /// The Compose file puts both servers on one machine, which causes the finding "one-machine". Moving one server to
-    /// a second machine clears it.
+    /// a second machine clears the finding.
     void updatesFindingsWhenPlacementChanges()
     {
         const UserConfigFolder folder;
@@ -215,7 +216,8 @@ private Q_SLOTS:
         QCOMPARE(dragged, 4);
     }
 
-    /// Insert and Enter add a node. The last item of its context menu removes it.
+    /// Insert focuses the tiles that add nodes, and Enter adds a node. M opens the node's menu, in which F removes the
+    /// node.
     void addsAndRemovesNodeByKeyboard()
     {
         LabWindow lab;
@@ -269,7 +271,8 @@ private Q_SLOTS:
         QCOMPARE(UserConfigFolder::read(configuration), before);
     }
 
-    /// A configuration file alone does not contain the server's flags.
+    /// A configuration file alone does not contain the server's flags, so the cluster panel must say that not
+    /// everything was checked.
     void reportsWhatWasNotChecked()
     {
         const UserConfigFolder folder;
@@ -290,7 +293,7 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("cluster-not-checked"));
     }
 
-    /// The cluster is saved as a plain-text lab and reopens with the same nodes.
+    /// The cluster is saved as a plain-text lab. A node that was added before saving must run again after reopening.
     void savesExportsAndReopensCluster()
     {
         const UserConfigFolder folder;

@@ -91,7 +91,8 @@ WidgetBuilder questionBuilder(bool isMultiSelect)
     };
 }
 
-/// Verifies that every control is in the tree with a name, that IDs are unique, and that the focused element exists.
+/// Verifies the accessibility tree of the open windows. Every focusable button, combo box and slider must be present.
+/// Elements need unique IDs and, except for structural roles such as rows, a name. The focused element must exist.
 void verifyTreeIsComplete()
 {
     static const QStringList mayBeUnnamed{
@@ -105,7 +106,7 @@ void verifyTreeIsComplete()
         ids << item.id;
     }
     QVERIFY(ids.contains(tree.focusedId));
-    // No focusable control may be omitted because it lacks a name.
+    // Catches controls that the tree has omitted for lack of a name.
     for (auto* widget : QApplication::allWidgets()) {
         const bool isControl = qobject_cast<QAbstractButton*>(widget) || qobject_cast<QComboBox*>(widget) ||
             qobject_cast<QAbstractSlider*>(widget);

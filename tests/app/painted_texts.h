@@ -121,8 +121,8 @@ inline QString visibleWidgetTexts(const QWidget& root)
     return out;
 }
 
-/// Returns the word that is split between `first` and `second` on the next line, e.g. "Benachrichtigun|g", or an empty
-/// string. The joined word must occur in `fullTexts`.
+/// Detects a word that is broken across two consecutive lines, `first` and `second`. Returns the word with the break
+/// marked, e.g. "Benachrichtigun|g", or an empty string. A break counts only if the joined word occurs in `fullTexts`.
 inline QString findSplitWord(const PaintedText& first, const PaintedText& second, const QString& fullTexts)
 {
     const double lineHeight = first.bounds.height(), verticalOffset = second.bounds.top() - first.bounds.top();
@@ -138,8 +138,8 @@ inline QString findSplitWord(const PaintedText& first, const PaintedText& second
     return areLetters && fullTexts.contains(begin + end) ? begin + u'|' + end : QString();
 }
 
-/// Returns the texts that may be clipped: those in input fields and horizontally scrolling editors, and table headers,
-/// which narrow columns still cut off.
+/// Returns the texts that are exempt from the clipping check, separated by newlines. Input fields and editors without
+/// line wrap are exempt because they scroll. Table headers are exempt because narrow columns still cut them off.
 inline QString textsAllowedToClip(const QWidget& root)
 {
     QString out;

@@ -120,13 +120,13 @@ private Q_SLOTS:
         // A selection in the sequence view reaches the table.
         m_lab->page().history()->showPage(QStringLiteral("sequence"));
         auto* lanes = m_lab->page().rewind()->sequence()->view();
-        // it may be just outside the view
+        // Scroll to the notification's arrow, which may be just outside the view.
         rewind().playhead().goTo(findEvent(kind::notificationSend, "alertmanager-1")->at);
         QVERIFY(m_student->waitFor([&] { return findSequenceItem(kind::notificationSend) != nullptr; }));
         const auto* sent = findSequenceItem(kind::notificationSend);
         const auto message = sent->item->event;
         QCOMPARE(sent->item->endEvent, findEvent(kind::notificationReceived, "webhook")->id);
-        // Click near the arrow's end, where it has diverged from the arrow of the log entry that follows.
+        // The arrows of the notification and of the following log entry start together, so click near the arrow's end.
         const auto end = sent->line.pointAt(0.9) + lanes->boxOf(*sent).topLeft() - sent->box.topLeft();
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
         QCOMPARE(rewind().playhead().selectedEvent(), message);

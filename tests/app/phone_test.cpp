@@ -62,7 +62,8 @@ class PhoneTest : public QObject {
         return title->width() >= title->fontMetrics().horizontalAdvance(title->text());
     }
 
-    /// Returns the visible Resume button, of the pause bar or the topology view, or nullptr.
+    /// Returns the visible Resume button, or nullptr. Prefers the button in the pause bar to the button in the topology
+    /// view.
     QWidget* resumeButton() const
     {
         auto* topologyButton = m_student->find(QStringLiteral("goOn"));
@@ -234,7 +235,8 @@ private Q_SLOTS:
         QTRY_VERIFY(question->width() <= 382);
     }
 
-    /// The last step of the first exercise must wait for the student, however long they read the previous one.
+    /// The last step of the first exercise must wait for the student. It must still be open after 30 s of lab time
+    /// without any action.
     void lastStepDoesNotPassByItself()
     {
         createWindow({390, 844}, QStringLiteral("en"), false);

@@ -101,7 +101,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Covers nodes that users add themselves.
+    /// Users can add nodes, so the layout must also handle clusters that no exercise contains.
     void laysOutEightNodesInSmallView()
     {
         auto cluster = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());

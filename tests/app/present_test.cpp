@@ -60,8 +60,8 @@ private Q_SLOTS:
         QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).rest, rest);
     }
 
-    /// A moment is a point at which a presentation pauses. Moments that are added together are shown one at a time, and
-    /// past ones keep their lab snapshot.
+    /// A LessonMoment is a point at which a presentation pauses. Moments that are added together are shown one at a
+    /// time. An earlier moment keeps its own snapshot when the lab's state changes.
     void queuesMomentsAndRetainsSnapshots()
     {
         LessonMomentList moments;
@@ -99,7 +99,8 @@ private Q_SLOTS:
         QCOMPARE(LessonNotes::load({}, lab).noteFor(moment), QStringLiteral("x"));
     }
 
-    /// A hint must contain no placeholder for values from a run, and no Markdown.
+    /// Hints and explanations must contain neither "…", which replaces a value known only during a run, nor Markdown's
+    /// "**".
     void teacherHintsAreCompletePlainText()
     {
         const auto folder = test::LabWindow::labs() + QStringLiteral("/lose-one-prometheus");
@@ -211,7 +212,8 @@ private Q_SLOTS:
         // First the exercise's scripted pause, then the event itself.
         QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
-        // The second Alertmanager decides before the check does, because a second notification could still arrive.
+        // The check is decided only after alertmanager-2 has decided, because until then a second notification could
+        // arrive.
         QVERIFY2(advancesTo(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("Exactly one notification")), qPrintable(text()));
         QCOMPARE(presenter.moments().shown()->step, 1);

@@ -1,5 +1,5 @@
-// Tests that events, snapshots and API responses are held back from the views until the animation of the message that
-// caused them has arrived.
+// Tests PresentationQueue, which keeps the views in step with message animations. The effects of a message (events,
+// snapshots and API responses) reach the views only when the animated message arrives.
 
 #include "app/sample_snapshot.h"
 #include "gui/session/presentation_queue.h"
@@ -155,7 +155,8 @@ private Q_SLOTS:
         QVERIFY(fixture.firstShowsSilence());
     }
 
-    /// The lab pauses for the new step while a message is in flight, and a single snapshot covers both.
+    /// One snapshot contains both a new step and the effect of a message that is still in flight. While the lab is
+    /// paused, the new step is shown and the message's effect is held back.
     void showsStartedStepWhilePaused()
     {
         Fixture fixture;
@@ -232,7 +233,8 @@ private Q_SLOTS:
         QCOMPARE(delivered, QStringList({"1", "2", "4"}));
     }
 
-    /// Every message changes state, and they arrive faster than they can be animated.
+    /// The number of held-back events must stay bounded, even if state-changing messages arrive faster than they can be
+    /// animated.
     void limitsEventBacklog_data()
     {
         QTest::addColumn<double>("speed");

@@ -1,4 +1,5 @@
-// Tests moving progress to another machine as a file. An import never makes a result worse.
+// Tests moving progress to another machine as a file. An import keeps the better result of each lab, and a finished
+// result beats an unfinished result.
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"

@@ -193,7 +193,8 @@ private:
         return {};
     }
 
-    /// Waits for a modal dialog, saves a screenshot and closes it. Returns its text, or an empty string on timeout.
+    /// Waits for a modal dialog, saves a screenshot and closes the dialog. Returns the text of the dialog's labels, or
+    /// an empty string on timeout.
     static QString readAndCloseDialog(const QString& screenshotName)
     {
         if (!test::waitFor([] { return QApplication::activeModalWidget() != nullptr; }))

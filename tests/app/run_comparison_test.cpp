@@ -127,8 +127,8 @@ private Q_SLOTS:
         QVERIFY(compareRuns(before, decided("am-3", "am-1 told the same 5 s ago."), until).divergesAt);
     }
 
-    /// The status is needed to distinguish a duplicate from a firing notification followed by a resolved one. Both
-    /// cases consist of two notifications.
+    /// Two notifications can be a duplicate, or a "firing" followed by a "resolved". A RunMark needs the status to tell
+    /// these cases apart.
     void notificationMarkRecordsResolvedStatus()
     {
         for (const char* status : {"firing", "resolved"}) {

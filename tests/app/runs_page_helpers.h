@@ -16,8 +16,8 @@ inline QString runComparisonText(Student& student)
     return student.find<QLabel>(QStringLiteral("runsDiffer"))->text();
 }
 
-/// Returns true if the page compares a run that is still being restored, or claims that the runs diverge at 00:00.0.
-/// All runs in the tests start identically.
+/// Returns true if the Runs page shows a comparison that cannot be right. Differences must not be listed while a run is
+/// still being restored. The runs must not diverge at 00:00.0, because all runs in the tests start identically.
 inline bool showsInvalidRunComparison(Student& student)
 {
     auto* branching = student.window().labPage()->branching();

@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return m_student->snapshot()->now > now + std::chrono::seconds{1}; }));
     }
 
-    /// Continuing from the middle of a recording keeps the recorded run next to the new one.
+    /// Continuing from the middle of a recording starts a second run. The recorded run stays in the list of runs.
     void continuesRecordedRun()
     {
         openLab();

@@ -12,12 +12,12 @@
 //     page alertmanager-1 silences           clicks the node, then this inspector tab
 //     click again               clicks a button, by object name, text or accessible name
 //     number 2 10               types the numbers into a question's fields, in order
-//     silence AppDown           creates a silence on the open page; also takes matchers: silence job="ha"\n    replace
-//     OLD => NEW        edits the open file; a backslash followed by n is a line break flag --name value         sets a
-//     flag of the node whose configuration is open file saveSilences /tmp/mine.json       clicks a button that opens a
-//     file dialog, and enters the path chart up 1h               charts an expression over this range on the open
-//     Expression page picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and
-//     1366×768
+//     silence AppDown           creates a silence on the open page; matchers such as job="ha" also work
+//     replace OLD => NEW        edits the open file; a backslash followed by n is a line break
+//     flag --name value         sets a flag of the node whose configuration is open
+//     file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path
+//     chart up 1h               charts an expression over this range on the open Expression page
+//     picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -220,8 +220,8 @@ private:
         m_student->click(button);
     }
 
-    /// Clicks the button with this object name, accessible name or text. If it is missing, waits for pending animations
-    /// first.
+    /// Clicks the visible button whose object name, accessible name or text is `name`. If there is no such button yet,
+    /// waits for pending animations and searches again.
     void click(const QString& name)
     {
         QAbstractButton* found = nullptr;

@@ -48,7 +48,8 @@ class PdfWritingSystemsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { test::LabWindow::useOwnSettings(); }
 
-    /// A PDF maps each of its glyphs to a character. Joined letters map to the Arabic presentation forms.
+    /// Arabic letters must be printed in their joined forms. The test reads the PDF's glyph-to-character map, in which
+    /// joined letters appear as Arabic presentation forms.
     void arabicIsJoined()
     {
         const auto name = QStringLiteral("محمد <b>x</b>");
@@ -98,8 +99,8 @@ private Q_SLOTS:
         QCOMPARE(printFont(10).families().last(), "DejaVu Sans Mono");
     }
 
-    /// A name must be reported as unprintable exactly if no font supports its writing system, so the test passes with
-    /// any set of installed fonts.
+    /// A name must be reported as unprintable if and only if no installed font supports its writing system. The test
+    /// therefore passes with any set of fonts.
     void reportsWritingSystemWithoutFont()
     {
         for (const auto& [script, name] :
@@ -141,7 +142,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Each of these Thai characters takes three bytes in UTF-8.
+    /// The limit on a name's length is in UTF-8 bytes. Each Thai character takes three bytes, so 26 characters fit and
+    /// 27 do not.
     void rejectsOverlongNameInsteadOfTruncating()
     {
         JoinDialog dialog(QStringLiteral("127.0.0.1:7410"));

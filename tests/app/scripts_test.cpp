@@ -52,7 +52,7 @@ private Q_SLOTS:
             const auto transcript = player.play(line);
             std::fputs(qPrintable(transcript), stdout);
             std::fflush(stdout);
-            // an author's script may fail
+            // Only the built-in example must run without errors. An author's script may contain failing commands.
             QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !transcript.contains(u"!!"));
         }
     }

@@ -89,7 +89,8 @@ public:
     std::vector<Event> events;
 
 private:
-    /// Appends the events with which `node`, at this cluster position, notifies the webhook at time `at`.
+    /// Appends the events of one notification from `node` to the webhook, sent at time `at`. `position` is the node's
+    /// position in the cluster; a position above 0 adds a peer wait.
     void addNotification(const char* node, int position, Duration at)
     {
         const auto flush = addEvent(29s, node, kind::groupFlush, groupFields({}));
@@ -296,8 +297,8 @@ private Q_SLOTS:
                 QTest::addRow("%d s on %d pixels", seconds, width) << width << seconds;
     }
 
-    /// With a stopped server, failed scrapes and a firing alert, no text overlaps another text, an icon in its lane, or
-    /// a message's icon.
+    /// No text may overlap another text or cover another item's icon. The trace contains a stopped server, failed
+    /// scrapes and a firing alert.
     void layoutKeepsTextsClear()
     {
         QFETCH(int, width);
@@ -383,7 +384,7 @@ private Q_SLOTS:
         QVERIFY2(texts.contains(QStringLiteral("waits for position 0: 3 s")), qPrintable(texts.join(u'\n')));
     }
 
-    /// A message's arrow ends no later than the start of the item that it causes.
+    /// The arrow of an alert must end no later than the start of the group wait that the alert causes.
     void effectsComeAfterTheirMessage()
     {
         ViewFixture fixture;

@@ -19,8 +19,8 @@ using test::Student;
 class SeveralAnswersTest : public QObject {
     Q_OBJECT
 
-    /// Returns one check with a multi-select question, given the choices made so far and the feedback on the last wrong
-    /// one.
+    /// Returns a single check with a multi-select question. `correctChoices` and `wrongChoices` are the student's
+    /// choices so far. `feedback` is the message for the last wrong choice.
     static std::vector<lab::CheckView> makeChecks(
         std::vector<std::string> correctChoices, std::vector<std::string> wrongChoices, std::string feedback)
     {
@@ -68,7 +68,8 @@ private Q_SLOTS:
         QVERIFY(one->isChecked());
     }
 
-    /// The next question must not move, because the student is about to click it.
+    /// A prediction is acknowledged with "Noted." and not marked right or wrong. That message must not move the next
+    /// question, which the student is about to click.
     void predictionIsAcknowledgedWithoutVerdict()
     {
         auto checkViews = makeChecks({}, {}, {});

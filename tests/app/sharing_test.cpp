@@ -78,7 +78,8 @@ class SharingTest : public QObject {
         test::saveScreenshot(*find("linkDialog"), name);
         QCOMPARE(test::findClippedWidgets(*find("linkDialog")), QStringList());
     }
-    /// Opens `link` in a new window with fresh settings. Returns true if the run was reproduced exactly.
+    /// Opens `link` in a new window with fresh settings. Returns true if the window reports that the replayed run
+    /// matches the link.
     bool openInNewWindow(const QString& link)
     {
         cleanup();

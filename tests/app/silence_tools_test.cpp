@@ -89,7 +89,8 @@ private Q_SLOTS:
         QCOMPARE(tools->statusText(), QString());
     }
 
-    /// The reason appears in the tooltip, and also on the page for users without a mouse.
+    /// The reason why the buttons are disabled appears in a tooltip. It also appears on the page, for users without a
+    /// mouse.
     void disablesButtonsWhileNodeIsDown()
     {
         LabWindow lab;

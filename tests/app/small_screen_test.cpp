@@ -30,7 +30,8 @@ class SmallScreenTest : public QObject {
         const auto clippedWidgets = test::findClippedWidgets(lab.window());
         lab.picture(QStringLiteral("screen-%1-%2").arg(size.width()).arg(name));
         QVERIFY2(lab.window().size() == size, "something needs more room than there is");
-        // the window's default minimum width; below it some tab and button labels are clipped
+        // The window's default minimum width, in pixels. In a narrower window, some tab and button labels may be
+        // clipped.
         constexpr int unclippedWidthMin = 468;
         QVERIFY2(clippedWidgets.isEmpty() || size.width() < unclippedWidthMin,
             qPrintable(name + u'\n' + clippedWidgets.join(u'\n')));

@@ -121,7 +121,8 @@ private Q_SLOTS:
         fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
         QVERIFY2(fixture.figure().summary.startsWith(QStringLiteral("Both had it after 21 ms")),
             qPrintable(fixture.figure().summary));
-        // The member restarts and receives the full state, which does not count as gossip propagation.
+        // The member restarts and receives the silence in a full state sync. That delivery does not count as gossip
+        // propagation.
         fixture.lab.nodes[2].state = lab::NodeState::Running;
         fixture.lab.nodes[2].stateSince = fixture.start + 9s;
         fixture.addEvent(8000ms, "am-3", kind::nodeStarted);

@@ -53,8 +53,8 @@ public:
             qFatal("the cluster does not form");
     }
 
-    /// Broadcasts a new message and returns each member's delay in seconds, sorted. Members that did not receive it are
-    /// omitted.
+    /// Broadcasts a new message and returns each member's delay in seconds, in ascending order. Omits members that do
+    /// not receive the message within 3 s.
     std::vector<double> measurePropagation()
     {
         // Wait a random time so that the message is not in phase with the gossip timers.
@@ -150,7 +150,8 @@ private Q_SLOTS:
         QTest::newRow("ten by chance") << 10 << 200 << false;
     }
 
-    /// Over several seeds, the median delay and at least 85% of all delays must lie within the predicted band.
+    /// Compares the simulated delay to the second, third, … recipient with the predicted range for that rank, over
+    /// several seeds. For each rank, the median and at least 85% of the delays must lie within the range.
     void simulationMatchesModel()
     {
         QFETCH(int, count);

@@ -74,8 +74,8 @@ class StateHistoryTest : public QObject {
         return history;
     }
 
-    /// Formats a strip from left to right, e.g. "ooxx|o": 'o' is a successful scrape, 'x' a failed one and '|' a
-    /// collapsed time range.
+    /// Formats a strip from left to right, e.g. "ooxx|o". 'o' is a successful scrape, 'x' a failed scrape and '|' a
+    /// collapsed time range. '?' is a symbol outside the strip.
     static QString formatStrip(const SampleStrip& strip)
     {
         std::multimap<double, QChar> symbols;
@@ -184,8 +184,8 @@ private Q_SLOTS:
         QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
     }
 
-    /// One server is stopped for a while, during which two scrapes of the other server fail. Both the missing and the
-    /// failed scrapes stay visible, even long afterwards.
+    /// Server p is stopped for 34 s. In that time, two scrapes by server q fail. Ten minutes later, the strips must
+    /// still show p's gap and q's failures.
     void keepsOldScrapeGapAndFailureVisible()
     {
         constexpr int last = int(ScrapeHistory::scrapesMax) + 500, stopSecond = last - 600;
@@ -281,8 +281,9 @@ private Q_SLOTS:
         row("when-will-it-ring", {"reminder", "AppDown · 2 alerts"});
     }
 
-    /// Also verifies that no unexpected warning appears, that the receiver's notification count matches the snapshot,
-    /// and that rewinding gives the state that was shown live.
+    /// Solves the exercise and verifies that every text in `shown` appears in a node's description at some time. Other
+    /// warnings, such as "duplicate", must never appear. The receiver's notification count must match the snapshot.
+    /// Rewinding must give the state that was shown live.
     void exerciseShowsExpectedState()
     {
         QFETCH(const QString, name);

@@ -1,5 +1,5 @@
-// Tests node state in the topology view: it fits in each exercise, follows steps, rewinding and replays, and is
-// repainted only when it changes. Saves screenshots named state-LAB-STEP.
+// Tests the node state shown in the topology view. The state must fit in each step of selected exercises, and must
+// follow rewinding and replays. Unchanged state must not be repainted. Saves screenshots named state-LAB-STEP.
 
 #include "app/lab_window.h"
 #include "app/played_lab.h"

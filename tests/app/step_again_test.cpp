@@ -60,8 +60,8 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("first")), student.story());
     }
 
-    /// A config edit in the previous step makes this step impossible. The student must confirm before the file is
-    /// replaced.
+    /// A config edit in the previous step makes the current step impossible. Restarting the step reverts the edited
+    /// file, but only after the student confirms.
     void restartUndoesEarlierMistake()
     {
         QSettings().setValue(QStringLiteral("details"), false);
@@ -108,7 +108,8 @@ private Q_SLOTS:
         controller.play();
         QVERIFY2(student.reaches(QStringLiteral("build")), student.story());
 
-        // This run began with a replay. Restarting returns to the current step, not to the target of that replay.
+        // The previous restart replayed the run up to the step "today". Another restart must return to the current
+        // step, "build", and not to "today".
         student.click(student.find(QStringLiteral("nextStep")));
         student.click(student.find(QStringLiteral("again")));
         QVERIFY(student.waitFor([&] { return restarted.size() == 2; }));

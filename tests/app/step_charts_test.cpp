@@ -1,5 +1,5 @@
-// Tests the charts that a step offers: in the window they match the claims of the remote storage exercises, and in a
-// terminal they are drawn as text.
+// Tests the charts that a step offers. In the window, the peak of a chart must match what the remote storage exercises
+// claim. In a terminal, charts are drawn as text.
 
 #include "app/lab_window.h"
 #include "cli/text_chart.h"

@@ -86,8 +86,8 @@ private:
     }
 };
 
-/// Returns a sample snapshot at `at` after the start. With `hasQuestion`, the current step has a question whose verdict
-/// is `answer`.
+/// Returns a sample snapshot. `at` is the time since the lab started. If `hasQuestion` is true, the current step has a
+/// question with the verdict `answer`.
 lab::SnapshotPtr storySnapshot(
     Duration at, bool hasQuestion = false, lab::ExerciseVerdict answer = lab::ExerciseVerdict::Unknown)
 {
@@ -148,8 +148,8 @@ struct StepStoryFixture {
     StepStoryPanel story;
 };
 
-/// Returns random rows with blocks of every kind, both clustered and isolated. Some lie outside the 30 seconds from
-/// `start`.
+/// Returns random rows with blocks of every kind, some close together and some far apart. Some blocks lie outside the
+/// range that the test displays, which is the 30 s after `start`.
 std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
 {
     const auto randomBelow = [&](int end) { return int(random() % unsigned(end)); };
@@ -359,7 +359,8 @@ private Q_SLOTS:
         QVERIFY(fixture.story.view()->scale().from > test::sampleSnapshot()->startedAt + 24s);
     }
 
-    /// The student did the step's task one step early, so it passed immediately and has no events.
+    /// The student did the task of the step "back" one step early. That step therefore passes immediately and has no
+    /// events.
     void stepWithoutEventsShowsPreviousStory()
     {
         SampleStoryTrace trace;
@@ -443,7 +444,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::any_of(blocks, isNotification), isTold);
     }
 
-    /// Rows with current activity take priority.
+    /// If the view is too short for all rows, nodes with events in the current step keep their rows.
     void shortViewOmitsInactiveRows()
     {
         StepStoryFixture fixture;

@@ -97,7 +97,8 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// The explanation, the diagram and the table agree, and the diagram and the table share their selection.
+    /// Verifies the explanation's text, and that the diagram and the table each have one entry per timeline event. The
+    /// diagram and the table must share their selection.
     void explainsDuplicateFromLogs()
     {
         const SampleLogFolder logs;
@@ -154,7 +155,8 @@ private Q_SLOTS:
             qPrintable(cardText));
     }
 
-    /// The user asks about the last of four notifications, while the second was a duplicate too.
+    /// The second and the fourth notification are both duplicates. The page explains the second by default, and the
+    /// fourth when the user asks about it.
     void explainsRequestedNotification()
     {
         const SampleLogFolder logs;
@@ -209,7 +211,8 @@ private Q_SLOTS:
                                    << "2 notifications" << 2;
     }
 
-    /// The replay builds a cluster with the same peer wait and receiver delay, and fires its alert automatically.
+    /// The replay builds a cluster from the logs and fires the alert automatically. With the logged peer wait and
+    /// receiver delay, two notifications arrive. With the improved settings, only one arrives.
     void replaysIncidentInLab()
     {
         QFETCH(const QString, button);
@@ -314,8 +317,8 @@ private Q_SLOTS:
                                               << "on attempt";
     }
 
-    /// When the user asks about the last notification, the diagram labels the notification that is explained, and no
-    /// table cell is clipped.
+    /// Requests the story of the last notification. The diagram must label the notification that the text explains. No
+    /// table cell may be clipped.
     void drawsUnexpectedNotification()
     {
         using namespace std::chrono_literals;
@@ -383,8 +386,8 @@ private Q_SLOTS:
         }
     }
 
-    /// A "firing" notification that follows a "resolved" one has a different title from the first "firing". An alert
-    /// that is sent through two routes gets only one “Why?” button.
+    /// A card's title depends on the previous notification: "firing", "still firing" or "firing again". An alert that
+    /// is sent through two routes gets only one “Why?” button.
     static void notificationTitlesDescribeStateChange()
     {
         QStringList items;

@@ -92,7 +92,8 @@ private Q_SLOTS:
         const auto isNarrationShown = [&] { return banner->sentence().startsWith(u"alertmanager-1 has the silence"); };
         createSilence(controller);
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
-        // The banner records the state that the narration refers to only after a settling time.
+        // Wait until the banner has recorded the cluster's state, which it does after a settling time. Only a later
+        // change clears the narration.
         const auto settled = student.snapshot()->now + std::chrono::seconds{2};
         QVERIFY(student.waitFor([&] { return student.snapshot()->now > settled; }));
         QVERIFY(isNarrationShown());
@@ -102,7 +103,8 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
     }
 
-    /// “The alert is over” is no longer true once the webhook receives a firing notification.
+    /// The narration says that the alert is over. It must disappear when the webhook receives another firing
+    /// notification.
     void clearsNarrationOnNextNotification()
     {
         LabWindow lab;

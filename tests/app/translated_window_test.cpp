@@ -1,5 +1,6 @@
-// Tests the window with pseudo-localization: every translated text is enclosed in markers and made a third longer. A
-// text without markers is not translatable, and a text wider than its widget is clipped.
+// Tests the window with pseudo-localization, which encloses every translated text in markers and makes it a third
+// longer. A text without markers has bypassed translation and fails the test. So does a text that is wider than its
+// widget.
 
 #include "app/course_folder.h"
 #include "base/i18n.h"
@@ -92,7 +93,8 @@ QString stripMarkup(QString text)
     return text.remove(tags).remove(u'&').trimmed();
 }
 
-/// Returns true if `text` has only names, addresses, flags, labels, queries and units, which are not translated.
+/// Returns true if `text` appears to need no translation. Removes product names, addresses, flags, labels and quoted
+/// strings, and checks that no ordinary word of three or more letters remains.
 bool isLanguageNeutral(const QString& text)
 {
     static const QRegularExpression word(QStringLiteral("\\b[A-Za-z][a-z]{2,}\\b")),

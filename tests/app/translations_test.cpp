@@ -138,7 +138,8 @@ private Q_SLOTS:
                                  .arg(missing.first())));
     }
 
-    /// Tests end to end that the .ts files are built into the program and found under the engine's translation context.
+    /// Verifies that a text from the engine is translated at run time. This works only if the translations are built
+    /// into the program and use the engine's translation context.
     void translatesEngineTexts()
     {
         if (app::availableLanguages().size() == 1)
@@ -189,7 +190,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// Returns the translations of the window's button labels into `language`, keyed by English label.
+    /// Returns the window's translations into `language`, keyed by English text, for looking up button labels. Includes
+    /// every finished message without plural forms. Mnemonics and ellipses are stripped.
     const QHash<QString, QString>& buttonNames(const QString& language)
     {
         auto& names = m_buttonNamesByLanguage[language];

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(rows[3]->accessibleName(), QStringLiteral("c stopped, in progress"));
     }
 
-    /// Findings in typed text appear immediately, except for rules that the check excludes.
+    /// The list shows the findings for unsaved edits immediately. It omits findings of rules that the check excludes.
     void lintListFollowsUnsavedEdits()
     {
         LintList list;

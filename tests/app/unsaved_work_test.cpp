@@ -35,7 +35,7 @@ private Q_SLOTS:
     }
     void init() { QSettings().clear(); }
 
-    /// Editor text that no node has loaded yet must be in the saved cluster and in the export.
+    /// The saved cluster and the export must include edits in the editor, even if no node has loaded them yet.
     void savesAndExportsUnappliedEdits()
     {
         const UserConfigFolder folder;
@@ -170,7 +170,8 @@ private Q_SLOTS:
         QVERIFY(!editor(lab)->text().contains(QStringLiteral("45s")));
     }
 
-    /// A new flag needs a restart, so the button must be visible even below the notes of a simulated node.
+    /// A new flag takes effect only after a restart. The Restart button must therefore stay fully visible, even though
+    /// the notes of a simulated node take up space above it.
     void restartButtonStaysVisibleBelowFlags()
     {
         QSettings().setValue(QStringLiteral("details"), false);
@@ -192,7 +193,8 @@ private Q_SLOTS:
         QVERIFY(isFullyVisible);
     }
 
-    /// Folders left by a killed process are removed at the next start. Those of running processes stay.
+    /// removeLeftovers() deletes a temporary folder whose owning process is dead. It keeps the folders of running
+    /// processes and folders without an owner file.
     void removesOrphanedTemporaryFolders()
     {
         const QTemporaryDir folder;

@@ -44,8 +44,8 @@ receivers:
 )");
     }
 
-    /// Writes a Compose project with two Prometheus servers and two Alertmanagers. Both servers omit the second
-    /// Alertmanager.
+    /// Writes a Compose project with two Prometheus servers and two Alertmanagers. As a deliberate mistake, both
+    /// Prometheus servers send alerts only to alertmanager-1.
     QString writeCompose() const
     {
         writeAlertmanager();

@@ -1,4 +1,5 @@
-// Tests a step's slider and “What if” variations in the view without details, and that a step waits until it is shown.
+// Tests a step's slider and its “What if” variations, with the "details" setting off. Also tests that the lab does not
+// start a step until the guide shows that step.
 
 #include "app/lab_window.h"
 #include "gui/views/sequence/step_story_view.h"

@@ -12,7 +12,7 @@
 
 namespace halab::test {
 
-/// Only serves to end a hanging test, so it is long enough for any machine.
+/// Timeout for waits in GUI tests. It exists only to end a hanging test, so it is long enough for very slow machines.
 inline constexpr int waitTimeoutMs = 120'000;
 
 /// Processes events until `condition` holds. Returns false on timeout.

@@ -131,7 +131,8 @@ private Q_SLOTS:
     {
         auto& window = m_lab->window();
         auto* drill = window.drill().page();
-        // the cluster has no zones, so this real-time test runs no CPU-heavy drill
+        // Drill only zone failures. The cluster has no zones, so no CPU-heavy simulation runs during this real-time
+        // test.
         drill->setOptions({.kinds = {lab::drill::DrillFailure::Kind::ZoneOff}});
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("drillWatched")));
         QVERIFY(waitFor([&] { return drill->isVisible() && drill->lastUpdate().scenario; }));
@@ -140,7 +141,8 @@ private Q_SLOTS:
         QVERIFY(page().isVisible() && page().link().snapshot());
     }
 
-    /// One click copies the watched servers into a running lab cluster, which lists how it differs from them.
+    /// One click starts a lab cluster that copies the watched servers. The cluster's notes must say how the copy
+    /// differs from the real servers.
     void opensClusterCopyForRehearsal()
     {
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("rehearse")));

@@ -1,5 +1,5 @@
-// Tests that the window fits any screen and text size: panes collapse into tabs, nothing is clipped, and the geometry
-// is restored.
+// Tests the window at various screen and text sizes: panes collapse into tabs, nothing is clipped, and the saved
+// geometry is restored.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -93,7 +93,8 @@ private Q_SLOTS:
         QTest::newRow("small-200") << QSize(1024, 640) << 2.0 << int(Fold::Everything);
     }
 
-    /// At each collapse level, every page can be shown and nothing is clipped.
+    /// Verifies the collapse level for each size. Each pane from panesToCheck() must then be displayable without
+    /// clipped widgets.
     void collapsesPanesByWindowAndTextSize()
     {
         QFETCH(QSize, size);

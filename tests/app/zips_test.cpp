@@ -1,5 +1,5 @@
-// Tests opening zip archives in the window and on the command line, and opening a file without the files that it refers
-// to.
+// Tests opening zip archives in the window and on the command line. Also tests the list of missing files, e.g. when a
+// Compose file is opened without the files that it mounts.
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"

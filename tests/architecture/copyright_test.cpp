@@ -1,5 +1,5 @@
-// Checks that resources/copyright lists the holder of every copyright notice in the sources, for the file that contains
-// it.
+// Checks that resources/copyright is complete. If a source file contains a copyright notice, the notice's holder must
+// be listed for that file.
 
 #include "support/registry.h"
 
@@ -54,8 +54,8 @@ QStringList holdersOf(const QString& path, const QList<FilesParagraph>& paragrap
 /// Returns "path: notice" for each copyright notice in `text` whose holder is not listed for `path`.
 QStringList unlistedNotices(const QString& path, const QString& text, const QList<FilesParagraph>& paragraphs)
 {
-    // Matches the copyright sign followed by a year, or the word followed by the sign, a year or a name. The
-    // placeholder "<year>" in a licence's example does not match.
+    // A notice is either the copyright sign followed by a year, or the word "copyright" followed by the sign, a year or
+    // a name. The placeholder "<year>" in a licence's example does not match.
     static const QRegularExpression notice("(?:(?i:copyright:?|\\(c\\)|©) *(?:19|20)[0-9]{2}|"
                                            "(?i:copyright +(?:\\(c\\)|©)) *\\w|Copyright +[A-Z]|CopyrightText[:]).*");
     QStringList out;
@@ -73,7 +73,8 @@ QString readTextFile(const QString& path)
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-/// Returns all files except those of git, builds and editors. Does not use git, which a source archive lacks.
+/// Returns the relative paths of the files under `root`. Skips symbolic links, the top-level "data" folder, and the
+/// folders of git, builds and editors. Does not call git, because a source archive is not a repository.
 QStringList listSourceFiles(const QDir& root)
 {
     const QStringList excluded{".git", ".cache", ".idea", ".vscode", "build", "data"};

@@ -1,5 +1,5 @@
-// Every text that the sources mark for translators is in every file of resources/translations. The test reads the
-// sources itself, so it does not depend on the folders that `lupdate` is given.
+// Checks that the .ts files in resources/translations contain every text that is marked for translation. halab_en.ts is
+// exempt. The test scans the sources itself, so it does not depend on the folders passed to `lupdate`.
 
 #include "support/registry.h"
 

@@ -7,7 +7,8 @@ namespace halab::test {
 
 namespace {
 
-/// Output APIs that only the files implementing a sanitizer may use.
+/// A group of output APIs, such as printf(), that are forbidden in a folder. The files that implement the sanitizer are
+/// exempt.
 struct RestrictedApi {
     std::string_view folder; ///< the folder that the rule applies to
     std::vector<std::string_view> identifiers;
@@ -67,7 +68,8 @@ bool hasUnsanitizedLabel(std::string_view statement)
     });
 }
 
-/// Files that are exempt from the label check, because they pass our own labels through a table or a parameter.
+/// Files that are exempt from hasUnsanitizedLabel(). Their labels are our own texts, but come from a table or a
+/// parameter instead of directly from tr().
 constexpr std::string_view trustedLabelFiles[] = {"app/gui/kit/widgets/tab_strip.cpp",
     "app/gui/kit/widgets/card_widget.cpp", "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp",
     "app/gui/shell/language_menu.cpp", "app/gui/views/accessibility/accessibility_menu.cpp"};
@@ -139,8 +141,8 @@ std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_
     }
     if (path.starts_with("app/"))
         checkDisplayCalls(path, lines, violations);
-    // The nodes' web pages are static, a mail body is escaped by html/template, and the receiver's page is rendered by
-    // its inbox.
+    // These files may send HTML without including base/html.h. The nodes' web pages are static. A mail body is escaped
+    // by html/template. The receiver's page is rendered by its inbox.
     const std::vector<std::string_view> escapesElsewhere{"engine/alertmanager/api/assets.cpp",
         "engine/prometheus/api/web_pages.cpp", "engine/alertmanager/notify/mail/message.cpp",
         "engine/receiver/receiver.cpp", "engine/host/web/static_files.cpp"};

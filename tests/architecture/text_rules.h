@@ -14,7 +14,8 @@
 
 namespace halab::test {
 
-/// Returns all violations in the C++ or JavaScript file `path`, whose content is `text`.
+/// Searches a C++ or JavaScript file for known patterns that bypass a sanitizer, such as printf() or innerHTML. `text`
+/// is the file's content. `path` is relative to the source root and determines which rules apply.
 std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_view text);
 
 } // namespace halab::test

@@ -6,7 +6,7 @@
 
 using halab::test::checkOutputSanitizing;
 
-/// Checks that no source file bypasses the sanitizer of an output channel.
+/// Runs checkOutputSanitizing() on the sources in engine, app and web, and tests that function with sample code.
 class TextsTest : public QObject {
     Q_OBJECT
 

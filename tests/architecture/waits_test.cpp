@@ -1,6 +1,8 @@
-// Checks that no test sleeps for a fixed time instead of waiting for a condition with a deadline. If the duration is
+// Checks that no test sleeps for a fixed time. Tests must wait for a condition with a deadline instead. A sleep is
+// allowed if its duration is test input, as for a deliberately slow server. A comment on that line must then say so:
+//
+//     // the input: a finger is held this long
 // test input, as for a deliberately slow server, a comment on that line must say so: `// the input: a finger is held
-// this long`.
 // as a server that is slow on purpose, a comment on that line says so: `// the input: a finger is held this long`.
 
 #include "architecture/source_rules.h"

@@ -20,8 +20,8 @@ class UnzipTest : public QObject {
         return QByteArray::fromStdString(makeZipArchive(entries));
     }
 
-    /// Returns `zip` with `bytes` written at `offset` in the first record with `signature`. The default is a central
-    /// directory entry.
+    /// Returns a copy of `zip` with one field overwritten by `bytes`. `offset` counts from the first record that starts
+    /// with `signature`. The default signature is that of a central directory entry.
     static QByteArray patchRecord(
         QByteArray zip, qsizetype offset, const QByteArray& bytes, const char* signature = "PK\1\2")
     {

@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t cores = 2;
 
 struct DeploymentSize {
-    int jobs, targetsPerJob, rules; ///< in addition to the self-monitoring jobs and their three rules
+    int jobs, targetsPerJob, rules; ///< in addition to the two self-monitoring jobs and the three self-monitoring rules
 };
 constexpr DeploymentSize smallPair{.jobs = 5, .targetsPerJob = 1, .rules = 6},
     largePair{.jobs = 6, .targetsPerJob = 5, .rules = 147};

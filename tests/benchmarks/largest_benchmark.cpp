@@ -1,6 +1,7 @@
-// Measures the window with the largest supported cluster, software-rendered at 1920 × 1080: 8 Prometheus servers, 9
-// Alertmanagers and 500 targets in 5 jobs, on 9 machines in 3 zones, with production intervals. Each job has one
-// stand-in, as in an opened deployment; with "nodes", each target is a node.
+// Measures the window with the largest supported cluster, software-rendered at 1920 × 1080. The cluster has 8
+// Prometheus servers, 9 Alertmanagers and 500 targets in 5 jobs, on 9 machines in 3 zones, with production intervals.
+// By default one node serves all targets of a job, as in an opened deployment. With the argument "nodes", each target
+// is a separate node.
 //
 //     QT_QPA_PLATFORM=offscreen benchmark_largest [loopback|simulated [nodes]]
 
@@ -95,7 +96,7 @@ void measureCpuLoad(const char* label, int milliseconds)
         100 * (processAfter.cpu - process.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
 }
 
-/// Measures a full repaint, which every change of the selection causes.
+/// Prints the median and maximum CPU time of a full repaint. Every change of the selection causes such a repaint.
 void measurePainting(const char* label, app::TopologyView& topology)
 {
     std::vector<double> times;

@@ -1,8 +1,8 @@
 #pragma once
 
-// Command lines for benchmarking our Alertmanager against the upstream one. By default the installed binary is used. If
-// HALAB_LIKE names a release ("0.28", "0.33"), its binary is taken from HALAB_ORIGINALS, as in the tests, and ours
-// emulates that release.
+// Command lines for benchmarking our Alertmanager against the upstream Alertmanager. By default the installed upstream
+// binary is used. HALAB_LIKE can name another release ("0.28", "0.33"). The upstream binary then comes from the folder
+// HALAB_ORIGINALS, as in the tests, and our Alertmanager emulates that release.
 
 #include <cstdlib>
 #include <string>

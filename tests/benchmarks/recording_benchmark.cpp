@@ -38,7 +38,8 @@ std::string labFolder()
 
 double megabytes(std::size_t bytes) { return static_cast<double>(bytes) / 1e6; }
 
-/// Returns the sorted times, in milliseconds, to seek to a moment, paint the topology and build the inspector's cards.
+/// Displays `seekCount` past moments and returns the wall time for each, in milliseconds, sorted. Each time covers
+/// seeking, painting the topology and building the inspector's cards.
 std::vector<double> measureSeekTimes(const app::ViewHistory& recording, const app::EventModel& events)
 {
     app::TopologyView topology;

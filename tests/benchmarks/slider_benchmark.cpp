@@ -1,5 +1,5 @@
-// Measures how long a student waits for the result of a slider value, from loading the lab to the last snapshot, in
-// each timing.
+// Measures how long a student waits for the result after moving a step's slider. The measurement runs from loading the
+// lab to the last snapshot. Prints the slowest slider value's time for each timing profile.
 //
 //     benchmark_slider LAB_FOLDER...
 

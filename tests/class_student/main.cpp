@@ -50,7 +50,9 @@ public:
             return;
         m_workTimer.stop(); // keep the progress stable while the test checks it
         std::from_chars(line.data() + points.size(), line.data() + line.size(), m_progress.points);
-        m_progress.step = m_progress.stepCount; // otherwise an earlier run that finished by chance would count
+        // Mark this run as finished. Otherwise the class would count the points of an earlier run that finished by
+        // chance.
+        m_progress.step = m_progress.stepCount;
         m_attendance->setProgress(m_progress);
     }
 

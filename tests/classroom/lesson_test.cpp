@@ -82,7 +82,8 @@ class LessonTest : public QObject {
             student.attendance->setProgress(student.progress);
         }
 
-        /// Sends an HTTP request to the teacher and returns the raw response. Each line of `headers` ends in CRLF.
+        /// Sends an HTTP request to the teacher and returns the raw response. The caller must end each line of
+        /// `headers` with CRLF.
         QByteArray sendRawRequest(const std::string& method, const std::string& path, const std::string& headers,
             const std::string& body) const
         {
@@ -340,7 +341,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<int>("bare"); ///< the status if the class does not serve the web app
+        /// expected HTTP status if the class does not serve the web app; "full" is the status if it does
+        QTest::addColumn<int>("bare");
         QTest::addColumn<int>("full");
         const auto row = [](const char* method, const char* path, const QByteArray& body, int bare, int full) {
             QTest::addRow("%s %s %s", method, path, body.left(20).constData())

@@ -133,7 +133,8 @@ private Q_SLOTS:
         QVERIFY(malformed->labPreview->links.empty());
     }
 
-    /// Messages from versions that cannot watch a student's lab remain compatible.
+    /// Older releases cannot watch a student's lab and omit the fields for that feature. Their messages must still
+    /// parse.
     void parsesLegacyMessages()
     {
         const auto report = parseStudentReport(R"({"ticket":"t","seen":3,"progress":{"lab":"x","step":1,"steps":4}})");

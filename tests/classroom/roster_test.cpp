@@ -86,7 +86,8 @@ private Q_SLOTS:
         QVERIFY(!fixture.roster.report({.ticket = "nobody", .progress = {}}, fixture.now));
     }
 
-    /// The first response was late, so the client timed out and retried.
+    /// A client retries its join request if the response is late. A request with the same clientId must get the same
+    /// seat.
     void retriedJoinIsIdempotent()
     {
         RosterFixture fixture;
@@ -99,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(requestSeat("", "a"), 1);
         QCOMPARE(requestSeat("of another class", "a"), 1);
         QCOMPARE(requestSeat("", "b"), 2); // another student with the same name
-        QCOMPARE(requestSeat("", ""), 3); // older clients send no attempt ID
+        QCOMPARE(requestSeat("", ""), 3); // older clients send no clientId
         QCOMPARE(requestSeat("", ""), 4);
         fixture.roster.remove(1);
         QCOMPARE(requestSeat("", "a"), 5);

@@ -23,7 +23,7 @@ class SeatsTest : public QObject {
         std::string host;
         std::unique_ptr<ClassClient> attendance;
         JoinResponse welcome = {};
-        /// Whether another client holds this student's roster entry, and whether the connection was ever lost.
+        /// isDisplaced: another client holds this student's seat. wasLost: the connection was lost at least once.
         bool isDisplaced = false, wasLost = false;
         std::optional<Result<std::string>> downloadedLab = {};
 
@@ -207,7 +207,7 @@ private Q_SLOTS:
         const auto before = fixture.assignLab("the exercise of before");
         auto task = fixture.assignLab(randomBytes(3 * bodyBytesMax));
         QVERIFY(downloadError(before).contains(u"does not work on"));
-        task.labSizeBytes = bodyBytesMax; // size and digest are those of other bytes
+        task.labSizeBytes = bodyBytesMax; // truncates the download, so the digest no longer matches
         QVERIFY(downloadError(task).contains(u"damaged"));
         task.labSizeBytes = labBytesMax + 1;
         QVERIFY(downloadError(task).contains(u"too large"));

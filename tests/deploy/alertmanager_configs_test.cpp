@@ -120,7 +120,8 @@ private Q_SLOTS:
         QVERIFY2(loaded, loaded ? "" : loaded.error().message.c_str());
     }
 
-    /// Lint rules query the model, while a cluster runs the merged file, so both must route identically.
+    /// Lint rules use the parsed routing model, while a cluster runs the merged configuration file. The test checks the
+    /// route order in both.
     static void prependsRoutesInNameOrder()
     {
         using namespace alertmanager_configs_test;

@@ -1,5 +1,5 @@
-// Tests a deployment with a separate folder per machine: the linter finds the same mistakes as in a single folder,
-// whether the containers are started by Podman, Compose or a script.
+// Tests linting and exporting a deployment that has one folder per machine. The linter must find each planted mistake,
+// whether Podman, Compose or a script starts the containers.
 
 #include "check/linter.h"
 #include "deploy/export_support.h"
@@ -44,7 +44,8 @@ receivers:
 - {name: beat, webhook_configs: [{url: 'https://beat.example.org/'}]}
 )yaml";
 
-/// Replaces "@" in `text` with the number of `machine` (1 or 2), and "%" with that of the other machine.
+/// Fills in a template for `machine`, which is 1 or 2. Replaces "@" with this machine's number and "%" with the other
+/// machine's number.
 std::string expandForMachine(int machine, std::string text)
 {
     for (char& c : text)
@@ -203,7 +204,8 @@ private Q_SLOTS:
         QCOMPARE(triggeredRules(texts), std::string(mistake.expectedRule));
     }
 
-    /// For every export target, the servers must find each other at their new addresses.
+    /// An export gives the servers new addresses. For every export target, the linter must report only the findings
+    /// inherent to that target.
     void exportsPassLinter_data()
     {
         QTest::addColumn<QString>("target");
@@ -225,8 +227,9 @@ private Q_SLOTS:
         const FileTextsByPath written = test::textsOf(*exported);
         const bool isOneMachine = target == "docker" || target == "compose";
         QCOMPARE(triggeredRules(written),
-            std::string(isOneMachine   ? "one-machine"
-                    : target == "helm" ? "gone-target-not-down" // the README explains this, and the chart's remedy
+            std::string(isOneMachine ? "one-machine"
+                    // the export's README explains this finding and the chart's remedy for it
+                    : target == "helm" ? "gone-target-not-down"
                                        : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));

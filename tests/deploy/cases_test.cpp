@@ -15,8 +15,8 @@ class CasesTest : public QObject {
     /// The parsed linter_cases.yaml.
     yaml::Node m_cases;
 
-    /// Returns the sorted, unique names of the triggered rules, and the text of all findings. Ignores
-    /// down-without-alert: the examples have no self-monitoring alert, and rule_cases.h covers that rule.
+    /// Lints `files`. Returns the sorted, unique names of the triggered rules, and the text of the findings. Ignores
+    /// the rule down-without-alert, because the examples have no self-monitoring alert. rule_cases.h covers that rule.
     static std::pair<QStringList, QString> lint(const examples::ExampleFiles& files)
     {
         std::pair<QStringList, QString> out;

@@ -1,5 +1,5 @@
-// Tests the root cause analysis of drills: each planted flaw is reported with its line, and a repair is marked as
-// working only after it was verified.
+// Tests the root cause analysis of drills. Each planted flaw must be reported with its location. A repair may be marked
+// as effective only if it was verified.
 
 #include "analysis/causes/deployment_drill.h"
 #include "base/edit/text_edit.h"
@@ -21,7 +21,8 @@ namespace drill = lab::drill;
 using FailureKind = drill::DrillFailure::Kind;
 using drill::DrillPromise;
 
-/// Returns the Compose files of a correct HA pair. Each server has its own config files, so that one can differ.
+/// Returns the Compose files of a correct HA pair. The sides "east" and "west" have separate config files, so that a
+/// test can change only one side.
 edit::FileTexts pairTexts()
 {
     edit::FileTexts out{{"compose.yaml", "services:\n"}};
@@ -50,7 +51,7 @@ edit::FileTexts pairTexts()
     return out;
 }
 
-/// Returns the same HA pair as a lab on two machines.
+/// Returns the HA pair of pairTexts() as the files of a lab on two machines.
 edit::FileTexts labTexts()
 {
     auto out = pairTexts();
@@ -70,15 +71,19 @@ edit::FileTexts labTexts()
     return out;
 }
 
-/// A planted configuration flaw, the failures under which it breaks `promise`, and the expected diagnosis.
+/// A test case for root cause analysis: a configuration flaw to plant, and the expected diagnosis. The flaw breaks
+/// `promise` when `failures` occur.
 struct Flaw {
     const char* name;
-    /// replaces `before` with `after` in the files whose names start with `filePrefix`
+    /// The flaw is planted by replacing `before` with `after` in every file whose name starts with `filePrefix`.
     std::string filePrefix, before, after;
     std::vector<drill::DrillFailure> failures;
     DrillPromise promise;
-    std::string keyword, location; ///< the expected cause, and a prefix of its "FILE: LINE TEXT"
-    /// a line that the repair adds or, with a leading "-", removes; empty if no repair is expected
+    /// The expected cause's keyword, and a prefix of its location. A location consists of the file and the line's text,
+    /// e.g. "east/own.yml: for: 1h".
+    std::string keyword, location;
+    /// A line that the expected repair adds. A removed line is written with a leading "-". Empty if no repair is
+    /// expected.
     std::string repair = {};
     /// Whether the flaw is planted in labTexts() instead of pairTexts().
     bool isLab = false;
@@ -184,7 +189,8 @@ std::string formatCause(const deploy::RootCause& cause)
     return out + (cause.repair ? cause.repair->resultText : "");
 }
 
-/// Returns the story that *Why?* shows for the test alert and receiver of a finding.
+/// Returns the story in `report` about the test alert and receiver of `finding`, or an empty story. This is the story
+/// that the *Why?* button shows.
 explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const drill::DrillFinding& finding)
 {
     const std::string label =
@@ -223,7 +229,9 @@ void verifyExplanationMatchesFinding(
     QVERIFY2(finding.headline.ends_with(counted), (finding.headline + counted).c_str());
 }
 
-/// Drills `texts` for duplicates under `failures`, and returns the first cause. An unnoticed failure lasts 20 minutes.
+/// Drills the deployment `texts` for duplicate notifications under `failures`. Returns the keyword of the first root
+/// cause, or the report's headline if there is no cause. The drill also checks DrillPromise::Noticed, so an unnoticed
+/// failure lasts 20 minutes.
 std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<drill::DrillFailure>& failures)
 {
     drill::DrillOptions options{

@@ -141,7 +141,8 @@ private Q_SLOTS:
         QVERIFY2(complete.err.contains("no longer occurs"), complete.err.constData());
     }
 
-    /// Mounts are followed both inside the compose file's folder and next to it.
+    /// `halab check` reads the files that a Compose file mounts, even if they are outside its folder, as with
+    /// "../conf".
     void readsFilesMountedByComposeFile_data()
     {
         QTest::addColumn<QString>("folder");

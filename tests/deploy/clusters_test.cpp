@@ -88,7 +88,7 @@ struct SimulatedCluster {
 
     QTemporaryDir folder;
     std::unique_ptr<lab::Session> session;
-    /// The reason why `session` is nullptr, if it is.
+    /// The error message if the cluster could not be written or opened. `session` is then nullptr.
     std::string error;
     /// The number of firing notifications, keyed by node, service, title and group.
     std::map<std::string, int> notificationCounts;
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QTest::newRow("the workshop's") << 2 << 2 << 1;
         QTest::newRow("many") << 4 << 6 << 3;
     }
-    /// Stopping a target causes exactly one notification, for any cluster size.
+    /// Stopping a target must cause exactly one firing notification at each of the tested cluster sizes.
     void builtClusterNotifiesOnce()
     {
         QFETCH(const int, prometheis);

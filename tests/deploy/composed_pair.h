@@ -128,8 +128,8 @@ inline ComposeFileTexts withReplacement(
     return texts;
 }
 
-/// Returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]". These are followed by one line,
-/// prefixed with "gap: ", for each thing that could not be determined about the deployment.
+/// Lints `input` and returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]". Then adds one
+/// line per gap, prefixed with "gap: ". A gap is something that could not be determined about the deployment.
 inline std::string formatLintReport(const deploy::DeploymentInput& input)
 {
     std::string out;

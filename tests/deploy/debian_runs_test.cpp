@@ -1,5 +1,6 @@
-// Runs the unmodified Debian export, once with our servers and once with the packaged ones. Its files are bind-mounted
-// over /etc/prometheus and /etc/hosts, a shell script replaces systemd, and each machine is an address in 127.0.0.0/8.
+// Runs the unmodified Debian export, once with our servers and once with Debian's packages. The exported files are
+// bind-mounted over /etc/prometheus and /etc/hosts. A shell script replaces systemd. Each machine is an address in
+// 127.0.0.0/8.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -156,8 +157,9 @@ private Q_SLOTS:
         QVERIFY(prometheusProcesses[1]->stop());
         QVERIFY2(eventually([&] { return !receivedNotifications(port).isEmpty(); }, 60'000),
             (prometheusProcesses[0]->log() + alertmanagerProcesses[0]->log()).constData());
-        // The second Alertmanager has a peer wait of 15 s. Give each one a marker alert that the other does not have:
-        // once both markers have arrived, both peer waits for the earlier alert are over.
+        // A duplicate could still arrive during the second Alertmanager's peer wait of 15 s. To wait that out, post a
+        // different marker alert to each Alertmanager. Once both markers have been notified, the peer waits for the
+        // earlier alert are over.
         for (const auto& machine : m_machineAddresses) {
             const auto marker = QString(R"([{"labels":{"alertname":"Marker","job":"%1","instance":"marker"}}])");
             QVERIFY(sendHttpRequest(machine, 9093, "/api/v2/alerts", marker.arg(machine).toUtf8()).contains(" 200 "));
@@ -174,8 +176,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// Returns "STATUS INSTANCE" for each notification that the receiver on `port` got. The instance is that of its
-    /// first alert.
+    /// Returns "STATUS INSTANCE" for each notification at the receiver on `port`, e.g. "firing prometheus-2:9090".
+    /// INSTANCE comes from the notification's first alert.
     static QStringList receivedNotifications(int port)
     {
         QStringList out;

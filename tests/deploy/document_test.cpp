@@ -29,7 +29,8 @@ std::vector<std::string> scalarsWithLocations(const deploy::SourceDocument& docu
 
 } // namespace
 
-/// Tests that a YAML document embedded in another one reports locations in the outer file, which the user can open.
+/// Tests source locations of YAML that is embedded as a string in other YAML, as in a ConfigMap. Locations must refer
+/// to the outer file, which is the file that the user can open.
 class DocumentTest : public QObject {
     Q_OBJECT
 
@@ -68,7 +69,8 @@ private Q_SLOTS:
         QCOMPARE(scalarsWithLocations(inner).front(), first.toStdString());
     }
 
-    // For example, the values in a HelmRelease embed a configuration as text, which embeds another.
+    // Embedding can be several levels deep. For example, a HelmRelease embeds a configuration as text, and that
+    // configuration embeds another document.
     void nestedDocumentsKeepOuterLocations()
     {
         const auto outer =

@@ -34,7 +34,7 @@ class DrillCommandTest : public QObject {
         return ids;
     }
 
-    /// Drills a shard that contains only the first failure.
+    /// Arguments for a short drill. The shard 1/1000 contains only the first failure.
     const QString m_firstFailureCommand = "drill @pair --format=json --shard=1/1000";
     QTemporaryDir m_folder;
 

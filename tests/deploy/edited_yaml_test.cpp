@@ -146,7 +146,8 @@ private Q_SLOTS:
     void normalizesLineEndingsAndTrailingSpaces()
     {
         QCOMPARE(editedText(openEditor("a: 1  \r\nb: |\r\n  x  \r\n")),
-            std::string("a: 1  \nb: |\n  x  \n")); // if trailing spaces are part of a value, none are stripped
+            // a block scalar ends in spaces, so trailing spaces are kept in the whole file
+            std::string("a: 1  \nb: |\n  x  \n"));
         QCOMPARE(editedText(openEditor("a: 1  \r\nb: 2\r\n")), std::string("a: 1\nb: 2\n"));
         QCOMPARE(editedText(openEditor("\xff\xfe" + std::string("a\0:\0 \0001\0", 8))), std::string("a: 1\n"));
     }

@@ -33,7 +33,8 @@ private Q_SLOTS:
         QVERIFY2(second, second ? "" : second.error().toString().c_str());
         const auto secondTexts = textsOf(*second);
         for (const auto& [name, text] : texts) {
-            // The first README lists what was omitted from the lab, which the second export cannot know.
+            // The first README lists the parts of the lab that the export omitted. The second export cannot know about
+            // those parts.
             if (name == "README.md" && lab != QLatin1String("lose-one-prometheus"))
                 continue;
             QVERIFY2(secondTexts.contains(name), name.c_str());

@@ -66,8 +66,8 @@ inline FileTextsByPath externalRuleFolderFiles()
     return out;
 }
 
-/// Returns a deployment of two sites with a Prometheus pair each. They have the same jobs and rules, but different
-/// targets.
+/// Returns a deployment of two sites with one Prometheus pair each. Both sites have the same jobs and rules, but
+/// different targets.
 inline FileTextsByPath twoSiteFiles()
 {
     FileTextsByPath out;

@@ -1,4 +1,5 @@
-// Validates exports with third-party tools and, strictly, against the Kubernetes and Compose schemas.
+// Validates exports with third-party tools such as promtool. Also validates them strictly against the Kubernetes and
+// Compose schemas.
 
 #include "analysis/cluster/cluster.h"
 #include "deploy/export_support.h"
@@ -95,7 +96,7 @@ private Q_SLOTS:
         expectSuccess(program, {tempPath("docker/start.sh"), tempPath("docker/webhook/cgi-bin/index.cgi")});
     }
 
-    /// A fake `docker` command prints its arguments.
+    /// Runs start.sh with a fake `docker` command that only prints its arguments. No container is started.
     void startScriptRunsAllContainers()
     {
         writeTexts({{"engine/docker", "#!/bin/sh\necho \"$@\"\n"}}, m_folder.path());
@@ -200,7 +201,8 @@ private:
         QVERIFY2(result.code == 0, (arguments.join(' ').toUtf8() + "\n" + result.out + result.err).constData());
     }
 
-    /// Returns HALAB_SCHEMAS, or else ../shared/schemas. Third-party schemas are not part of the repository.
+    /// Returns the folder of the JSON schemas: $HALAB_SCHEMAS if set, otherwise ../shared/schemas relative to the
+    /// source root. Third-party schemas are not part of the repository.
     static QString schemaFolder()
     {
         const auto configured = qEnvironmentVariable("HALAB_SCHEMAS");

@@ -9,8 +9,8 @@ using namespace halab::test;
 
 namespace {
 
-/// Returns a Compose deployment with an Alertmanager and a Prometheus that use these configs, and a user's service
-/// "bridge".
+/// Returns a Compose deployment with one Alertmanager, one Prometheus and a user's own service named "bridge". The
+/// arguments are the contents of alertmanager.yml and prometheus.yml.
 FileTextsByPath deploymentWith(const std::string& alertmanager, const std::string& prometheus)
 {
     return {{"compose.yaml",

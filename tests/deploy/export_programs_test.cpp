@@ -1,5 +1,5 @@
-// Tests that the upstream binaries of each targeted release accept an export's config files, rules and flags. Rule unit
-// tests with promtool show that an alert fires when one Prometheus stops.
+// Tests exports against the upstream binaries of each targeted release, which must accept the config files, rules and
+// flags. Also uses `promtool test rules` to verify that an alert fires when one Prometheus stops.
 
 #include "deploy/export_cases.h"
 #include "deploy/export_support.h"
@@ -74,7 +74,7 @@ private Q_SLOTS:
         QDirIterator files(m_folder.path(), {"*.yml"}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             const QString path = files.next();
-            // Debian's next release is built without Consul, too.
+            // This case uses Consul discovery, which the Prometheus build in Debian sid also lacks.
             const bool isUnsupported =
                 release == 14 && path.contains("later than Debian") && path.endsWith("/prometheus.yml");
             if (!path.contains("/" + target + "/") || path.contains("/machine-2/") || isUnsupported)
@@ -97,7 +97,8 @@ private Q_SLOTS:
         expectSuccess(amtool, QStringList{"check-config"} + alertmanagers);
     }
 
-    /// Running with --version suffices, because an unknown flag is reported first.
+    /// Checks only that the exported flags parse. Each server runs with the flags plus --version, and would reject an
+    /// unknown flag before printing its version.
     void upstreamServersAcceptFlags_data()
     {
         QTest::addColumn<int>("release");
@@ -211,8 +212,9 @@ private:
         QVERIFY2(result.code == 0, errorOutput.constData());
     }
 
-    /// Returns the flags in ARGS="…" of the environment file `name`. If `program` is given, `name` is a Compose file,
-    /// and the result is the command of the first service that runs it.
+    /// Returns a server's flags from the exported file `name`. If `program` is empty, reads ARGS="…" from an
+    /// environment file. Otherwise reads a Compose file and returns the command of the first service that runs
+    /// `program`.
     QStringList flagsIn(const QString& name, const QString& program = {}) const
     {
         QFile file(m_folder.filePath(name));

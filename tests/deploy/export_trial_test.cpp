@@ -1,5 +1,5 @@
-// Tests the simulated trial that verifies an export before it is written, and that the user's configuration keeps its
-// meaning.
+// Tests the simulated trial that verifies an export before the files are written. Also tests that an export keeps the
+// meaning of the user's configuration.
 
 #include "analysis/trial/export_trial.h"
 #include "base/text.h"
@@ -100,7 +100,8 @@ private Q_SLOTS:
         QVERIFY(readme.find("Nobody has seen") == std::string::npos);
     }
 
-    /// The trial runs the generated files, not the plan that they were generated from.
+    /// Each row breaks the exported files after they were generated. The trial must detect the damage, because it runs
+    /// the files and not the export plan.
     void detectsBrokenExport_data()
     {
         QTest::addColumn<QString>("target");

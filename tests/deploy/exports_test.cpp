@@ -1,4 +1,5 @@
-// Tests the invariants of every export, for any lab and target: deterministic, valid and free of secrets.
+// Tests properties that all export targets share. Exports of the built-in labs must be deterministic and well-formed.
+// Secrets in a configuration must not appear in the export.
 
 #include "alertmanager/config/config.h"
 #include "deploy/export_support.h"
@@ -156,7 +157,8 @@ remote_write:
             config.find("repeat_interval: 5m\n  receiver") != std::string::npos);
     }
 
-    /// Servers that differ only in a label share a config file. Servers that differ in more keep separate files.
+    /// Replicas that differ only in a label must share one config file, with ${REPLICA} as the label's value. For
+    /// replicas that differ in more, checks only that the export succeeds.
     void exportsReplicasWithDifferentConfigs()
     {
         const auto sharedFile = exportLab("one-label-too-many", "compose");

@@ -18,8 +18,8 @@ void createFileWithParents(const QString& name, const QByteArray& bytes)
     QCOMPARE(file.write(bytes), bytes.size());
 }
 
-/// Returns "name=text" for each file that was read and "name?" for each unread one, with the prefix `root` removed.
-/// Returns the message of an error instead.
+/// Returns "name=text" for each file that was read and "name?" for each unread file, with the prefix `root` removed. If
+/// `files` is an error, returns only the error message.
 std::vector<std::string> describeCollectedFiles(const Result<deploy::InputFiles>& files, const std::string& root)
 {
     if (!files)
@@ -105,7 +105,8 @@ private Q_SLOTS:
         QVERIFY(deploy::collectFiles(loopback::FileDisk(""), {folder.path().toStdString()})->individualFiles.empty());
     }
 
-    // Like `kubectl apply -k`, it leaves the folder only for another kustomization.
+    // Like `kubectl apply -k`, addReferencedFiles() follows a path out of the overlay's folder only if the path leads
+    // to another kustomization.
     void readsBasesOfKustomizeOverlay()
     {
         const QTemporaryDir folder;

@@ -72,8 +72,8 @@ private Q_SLOTS:
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
-    /// The names of the two values files do not show which file overrides the other, so a setting that a file omits
-    /// counts as unknown.
+    /// The file names do not show which values file overrides the other. A setting that a file omits is therefore
+    /// unknown, and does not get the chart's default.
     void assumesNoDefaultsWithSeveralValuesFiles()
     {
         const auto deployment =

@@ -1,5 +1,5 @@
-// Tests the linter's verdicts: a server that cannot start is reported first, an error is based only on what was read,
-// and anything uncertain is listed as a gap.
+// Tests the severity and order of lint findings. A server that cannot start must be reported first. An error may be
+// based only on input that was actually read. Anything uncertain must be listed as a gap (deploy::Gap).
 
 #include "check/rule_requirements.h"
 #include "composed_pair.h"
@@ -169,8 +169,9 @@ std::vector<LintReportCase> configLoadingCases()
     };
 }
 
-/// Returns two standalone Prometheus configs that scrape `target` and differ in the external label `label`, unless it
-/// is empty.
+/// Returns two standalone Prometheus configs, in the files `firstName` and `secondName`, and a rule file. Both configs
+/// scrape `target`. They have different values for the external label `label`. If `label` is empty, the configs are
+/// identical.
 ComposeFileTexts twoPrometheusConfigs(
     const std::string& firstName, const std::string& secondName, const std::string& label, const std::string& target)
 {
@@ -364,8 +365,8 @@ private Q_SLOTS:
                 rule.check == nullptr || deploy::lint::hasDeclaredRequirements(rule), std::string(rule.id).c_str());
     }
 
-    /// An error becomes a warning if a value had to be assumed while reading the deployment. This applies to every lint
-    /// rule, but only if the assumption concerns a server that the finding is about.
+    /// An error becomes a warning if it depends on a value that the reader had to assume. The assumption must concern
+    /// one of the finding's servers. The test uses the rule shared-data-folder as its example.
     void assumptionDowngradesErrorToWarning()
     {
         auto input = deploy::readDeployment(

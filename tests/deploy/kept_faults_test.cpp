@@ -1,4 +1,5 @@
-// Tests that a cluster opened from a deployment reproduces its faults, adds none, and lists how it differs.
+// Tests converting a user's deployment into a lab cluster. The cluster must reproduce the deployment's faults and add
+// no others. The cluster's notes must list the differences from the deployment.
 
 #include "base/text.h"
 #include "check/linter.h"
@@ -30,7 +31,7 @@ struct DeploymentBuilder {
     /// The addresses that Prometheus sends alerts to, and the values of --cluster.peer.
     std::vector<std::string> alertTargets = {}, peers = {};
     /// `extraFlag` is an additional Alertmanager flag. `extraPolicyPorts` lists the ports that a NetworkPolicy allows
-    /// besides 9093, as in ", {port: 9094}". If it is empty, no policy is generated.
+    /// besides 9093, as in ", {port: 9094}". A single space allows only 9093. An empty string generates no policy.
     std::string extraFlag = {}, extraPolicyPorts = {};
 
     std::string alertmanagerHost(std::size_t i) const
@@ -173,7 +174,8 @@ class KeptFaultsTest : public QObject {
     using DeploymentBuilder = kept_faults::DeploymentBuilder;
 
 private Q_SLOTS:
-    /// For random faults, the cluster misbehaves if and only if `halab check` reports a finding.
+    /// Compares the linter with the simulation on deployments with random faults. Gossip must be broken if and only if
+    /// the linter reports a gossip problem. Missed alerts must likewise match the findings about alert delivery.
     void clusterBehaviorMatchesLintFindings()
     {
         const int seed = qEnvironmentVariableIsSet("HALAB_SEED") ? qEnvironmentVariableIntValue("HALAB_SEED") : 1;
@@ -208,8 +210,8 @@ private Q_SLOTS:
                 joined(found) + "\n" + builder.alertmanagerArguments() + "\n" + builder.prometheusConfig() +
                 cluster.labYaml();
             QVERIFY2(reportsSplit == (!isFullyMeshed || losesUdp), context.c_str());
-            // If gossip is disabled, `check` has no separate finding for alerts sent to the gossip port, although they
-            // are lost.
+            // Alerts sent to the gossip port are lost. If gossip is disabled, accept the finding "cluster-switched-off"
+            // in place of a finding about those alerts.
             const bool sendsToDisabledPort = found.contains("cluster-switched-off") &&
                 joined(builder.alertTargets).find(":9094") != std::string::npos;
             QVERIFY2((reportsMissedAlerts || sendsToDisabledPort) == !allReceiveAlerts, context.c_str());
@@ -375,7 +377,8 @@ private Q_SLOTS:
         QCOMPARE(cluster.notificationCount("LampGone"), 1);
     }
 
-    /// Covers the replica label that the operator drops, and a URL with a Flux variable.
+    /// The operator drops the replica label from alerts, so the pair must notify only once. The webhook URL is a Flux
+    /// variable with a default value, which the cluster's notes must mention.
     void operatorPairNotifiesOnce()
     {
         OpenedCluster cluster(kept_faults::clusterFrom(kept_faults::stackReleaseFiles(

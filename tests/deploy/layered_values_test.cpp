@@ -116,8 +116,8 @@ private Q_SLOTS:
         QTEST(layered_values_test::hasAssumptionGap(deployment), "isGuess");
     }
 
-    /// The merged configuration must have an empty `originalText`. A Helm export copies the user's original lines, but
-    /// no single values file contains all of them.
+    /// A Helm export copies the user's lines from `originalText`. No single values file contains the whole merged
+    /// configuration, so `originalText` must be empty.
     static void mergesConfigSplitAcrossFiles()
     {
         const auto deployment =

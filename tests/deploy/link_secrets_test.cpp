@@ -1,4 +1,5 @@
-// Tests that the redaction for share links removes secrets in any notation and leaves everything else unchanged.
+// Tests the redaction for share links. Secrets must be removed in many different notations, and the built-in labs must
+// pass through unchanged.
 
 #include "base/yaml.h"
 #include "host/world.h"
@@ -14,7 +15,8 @@ class LinkSecretsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Every secret contains "hush" or "HUSH".
+    /// Each secret in these rows contains "hush" or "HUSH", so that the test can search the result for it. The column
+    /// "stays" is a text that the result must contain.
     void redactsSecret_data()
     {
         QTest::addColumn<QString>("name");
@@ -106,7 +108,8 @@ private Q_SLOTS:
         QCOMPARE(cleaned("# was sesame\npassword: x\n"), "#\npassword: removed\n");
     }
 
-    /// The built-in labs have no secrets and are a large sample of what teachers write.
+    /// Guards against false positives. The built-in labs contain no secrets and are a large sample of what teachers
+    /// write.
     void leavesBuiltInLabsUnchanged()
     {
         const auto machine = makeMachineHost();

@@ -363,8 +363,9 @@ private Q_SLOTS:
         QCOMPARE(lab::readRecording(replayed.recording).value().length(), link.until.at);
     }
 
-    /// Never regenerate the stored version 1 links that this test opens, because users have links in this format. A
-    /// replay's trace may differ from the original one, which is reported when the link is opened.
+    /// Opens stored links in format version 1. Never regenerate these files, because users still have links in this
+    /// format. The test does not compare traces: a replay may differ from the original run, and the program tells the
+    /// user if it does.
     void opensVersion1Links_data()
     {
         QTest::addColumn<int>("kind");

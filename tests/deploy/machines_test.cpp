@@ -140,7 +140,8 @@ private Q_SLOTS:
         QCOMPARE(files, (std::vector<std::string>{"a/compose.yaml:3", "b/conf/prometheus.yml:2"}));
     }
 
-    // If the user names a single file, the files next to it are unknown, not missing.
+    // A rule file is reported as missing only if its folder was scanned and does not contain it. If the user names only
+    // prometheus.yml, the neighbouring files are unknown.
     void doesNotReportUnseenRuleFilesAsMissing()
     {
         const std::map<std::string, std::string> texts{{"prometheus.yml", "rule_files: [rules.yml]\n"}};

@@ -164,7 +164,8 @@ private Q_SLOTS:
         QCOMPARE(setup.jobs.front().interval, Duration(15s));
         QCOMPARE(setup.jobs.front().targets.discoveryKeys.size(), 1U);
         QCOMPARE(setup.externalLabels.at("prometheus_replica").value, std::string("prometheus-k8s-1"));
-        // the monitors must be defined elsewhere
+        // Without any ServiceMonitor in the input, the monitors are assumed to be defined elsewhere, so the jobs are
+        // unknown.
         QVERIFY(!readManifest(operatorPairYaml).server("prometheus-k8s-1")->prometheus->areJobsKnown);
     }
 

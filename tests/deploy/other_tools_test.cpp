@@ -1,4 +1,5 @@
-// Tests that files of an unsupported tool produce a message that says what to provide instead.
+// Tests the message that is shown if no server is found. For files of an unsupported tool, such as Terraform or
+// Ansible, the message must say that HA Lab does not read them.
 
 #include "deploy/sources/other_tools.h"
 #include "support/registry.h"

@@ -1,5 +1,5 @@
-// Tests that failure domains (machines, zones and volumes) carry over from each deployment format into a lab, and
-// through an export and back.
+// Tests that failure domains (machines, zones and volumes) are preserved. They must carry over from each deployment
+// format into a lab. They must also survive exporting a lab and reading the export back.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/cluster/export_with_diagram.h"
@@ -22,7 +22,8 @@ namespace placement_test {
 using Nodes = std::vector<lab::NodeSpec>;
 
 /// Formats the nodes per machine, e.g. "zone-a/node-1: horn-0 bell-0?!; …". "?" marks a node that may share its
-/// machine, "!" one without a volume, and "-" stands for no machine.
+/// machine. "!" marks a node without a volume. "-" stands for no machine. Lists only Prometheus and Alertmanager nodes
+/// unless `withStandIns` is true.
 std::string formatPlacement(const Nodes& nodes, const lab::Site& site, bool withStandIns = false)
 {
     std::map<std::string, std::string> placement;

@@ -60,7 +60,8 @@ ContentsByPath pairFromTemplate(const std::string& text, const std::string& rule
     return prometheusPairFiles(replicaConfig(text, '1'), replicaConfig(text, '2'), rules);
 }
 
-/// Returns a systemd unit in `folder` for each of two machines. Both use the wrong port for their peer.
+/// Returns one Alertmanager systemd unit for each of two machines. `folder` is the unit's path on the machine, e.g.
+/// "etc/systemd/system". Both units use the wrong port for their peer.
 ContentsByPath wrongPeerPortUnits(const std::string& folder)
 {
     ContentsByPath out;
@@ -342,7 +343,8 @@ private Q_SLOTS:
             QVERIFY2(severityIn(version) == deploy::lint::Severity::Hint, version);
     }
 
-    /// A finding says when the data is lost on this platform, and suggests only flags that the release supports.
+    /// The finding "forgetful" must say when the data is lost, which depends on the platform. The finding
+    /// "cluster-without-a-label" must suggest only flags that the server's release supports.
     void findingTextDependsOnPlatformAndRelease_data()
     {
         QTest::addColumn<QString>("file");

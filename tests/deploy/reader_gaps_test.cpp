@@ -1,5 +1,5 @@
-// Tests that whatever a deployment reader skips, truncates, assumes or cannot parse is recorded as a gap with its
-// location.
+// Tests the gaps (deploy::Gap) that the deployment readers record. A gap marks a place where a reader skipped or
+// truncated input, assumed a value, or could not parse a file.
 
 #include "base/text.h"
 #include "check/linter.h"

@@ -20,8 +20,8 @@ class RouteTestsTest : public QObject {
         return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
     }
 
-    /// Runs `tests` as the file t.yml next to the fixtures, and returns the output. A non-empty `config` replaces
-    /// alertmanager.yml.
+    /// Runs the notification tests in the YAML text `tests` and returns the output. The text is placed next to the
+    /// fixture files as t.yml. A non-empty `config` replaces the fixture alertmanager.yml.
     static QString runRouteTests(const QString& tests, const QString& config = {}, const char* release = "0.33")
     {
         std::map<std::string, std::string> files{{"/t.yml", tests.toStdString()}};
@@ -42,8 +42,9 @@ class RouteTestsTest : public QObject {
         return QString::fromStdString(out);
     }
 
-    /// Verifies that `out` reports a failure that contains the "|"-separated parts of `expected` in order, or success
-    /// if `expected` is empty. It must never contain a secret.
+    /// Verifies the output of runRouteTests(). If `expected` is empty, `out` must report success. Otherwise `out` must
+    /// report a failure and contain the "|"-separated parts of `expected` in order. `out` must never contain the marker
+    /// "SECRET".
     static void verifyOutput(const QString& out, const QString& expected)
     {
         QVERIFY2(out.contains(u"SUCCESS") == expected.isEmpty() && out.contains(u"FAILED") != expected.isEmpty(),
@@ -264,7 +265,8 @@ private Q_SLOTS:
         add("webhook", "url_file: ../url, http_config: {tls_config: {ca_file: /none}}");
         add("wechat", "api_secret: SECRET, corp_id: c, message: $");
     }
-    /// Rendering needs neither the service nor its files and secrets. A template error fails the test case.
+    /// Each integration's message must render without contacting the service, and without the secret files that the
+    /// configuration names. A template error must be reported as a failed notification test.
     static void rendersMessageOfEveryIntegration()
     {
         QFETCH(QString, settings);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Test cases for the lint rules: for each rule, a mistake that it must report and similar configurations that it must
-// accept.
+// Test cases for the lint rules. Every rule has a case with a mistake that the rule must report. Many rules also have
+// similar, correct configurations that must cause no finding.
 
 #include "valid_pair.h"
 
@@ -30,8 +30,8 @@ inline ModelChange withFlagOnBoth(
     };
 }
 
-/// Returns a change that turns both servers of `kind` into pods of one Kubernetes resource, which `customize` can
-/// adjust.
+/// Returns a change that turns both servers of `kind` into pods of one Kubernetes workload. By default the pods have
+/// required anti-affinity and cannot be drained together. `customize` can alter the workload.
 inline ModelChange asPods(ServerKind kind, const std::function<void(WorkloadResource&)>& customize)
 {
     return [=](Deployment& deployment) {

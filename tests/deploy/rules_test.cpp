@@ -49,7 +49,8 @@ private Q_SLOTS:
         }
     }
 
-    /// This is only a warning, because peers with different timings still deduplicate each other's notifications.
+    /// A differing group_wait is only a warning, because peers with different timings still deduplicate each other's
+    /// notifications.
     void warnsAtLineOfDifferingGroupWait()
     {
         const auto findings = pair::lintWithChanges({},

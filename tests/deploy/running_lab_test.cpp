@@ -1,5 +1,5 @@
-// Tests the export of a running lab. It includes the user's changes, but not the intervals shortened by the lab's
-// timing.
+// Tests the export of a running lab. The export must include the user's changes. Intervals that the lab's timing
+// profile shortened must get their original values back.
 
 #include "analysis/running_lab.h"
 #include "deploy/export_support.h"

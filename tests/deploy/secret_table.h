@@ -21,12 +21,14 @@ inline const std::map<std::string, std::string> styles{{"plain", "<V>"}, {"singl
     {"double-quoted", "\"<V>\""}, {"literal", "|-\n<I><V>"}, {"folded", ">- # was hush\n<I><V>"},
     {"next line", "\n<I><V>"}, {"anchored", "&a<N> <V>"}, {"tagged", "!!str <V>"}, {"commented", "<V> # was hush"}};
 
-/// Formats each value after "=> " in `style`, and replaces "HUSH" with a secret that is unique to its line.
+/// Turns the template `text` into a file that contains secrets. Replaces "HUSH" with a secret that is unique to its
+/// line. Rewrites "key: => value" in the YAML scalar style `style`, which is a value of `styles`. Increments `counter`
+/// once per line.
 inline std::string render(const std::string& text, const std::string& style, int& counter)
 {
     return joined(splitAt(text, '\n'), "\n", [&](std::string line) {
         const auto number = std::to_string(++counter);
-        // Weak and strong secrets alternate, because copies of them are found in different ways.
+        // Weak and strong secrets alternate, because the redactor detects copies of each kind differently.
         replaceAll(line, "HUSH", (counter % 2 == 0 ? "hush-" : "xQ7hushZ") + number);
         const auto arrow = line.find("=> ");
         if (arrow == std::string::npos)
@@ -39,7 +41,8 @@ inline std::string render(const std::string& text, const std::string& style, int
     });
 }
 
-/// Returns every secret field of a block of Alertmanager's configuration, as input for render().
+/// Returns YAML that sets every secret field of `schema`, including the fields of nested blocks. The values are
+/// placeholders for render().
 inline std::string secretFieldsOf(const alertmanager::Schema& schema, const std::string& indent)
 {
     using enum alertmanager::FieldType;
@@ -58,7 +61,8 @@ inline std::string secretFieldsOf(const alertmanager::Schema& schema, const std:
     return joined(values, "", [&](const auto& entry) { return indent + entry.first + ":" + entry.second; });
 }
 
-/// Returns an alertmanager.yml with all secret fields. Many exclude each other, so no server accepts it.
+/// Returns an alertmanager.yml that sets all secret fields, as input for render(). Many of the fields are mutually
+/// exclusive, so Alertmanager would reject the file.
 inline std::string allAlertmanagerFields()
 {
     auto text = "global:\n" + secretFieldsOf(alertmanager::globalSchema(), "  ") +

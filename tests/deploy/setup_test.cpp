@@ -1,4 +1,5 @@
-// Tests parsing the HA-related settings out of Prometheus and Alertmanager configurations of any version.
+// Tests parsing the HA-related settings out of Prometheus and Alertmanager configurations. The parser must tolerate
+// keys of other releases.
 
 #include "setup_texts.h"
 #include "support/registry.h"

@@ -1,7 +1,8 @@
 #pragma once
 
-// Validates YAML against a JSON schema. A field that the schema does not declare is an error, as in an API server with
-// strict validation. Supports the keywords used by the Kubernetes, Prometheus Operator and Compose schemas.
+// Validates YAML against a JSON schema. An undeclared field is an error, as in a Kubernetes API server with strict
+// validation. Supports only a subset of JSON Schema: $ref, type, enum, pattern, required, items, anyOf, and the
+// keywords for properties. oneOf is treated as anyOf.
 
 #include "base/json.h"
 #include "base/regex.h"
@@ -16,7 +17,7 @@ namespace halab::test {
 
 class StrictSchemaValidator {
 public:
-    /// Creates a validator that resolves "$ref" in `document`, which must outlive it.
+    /// Creates a validator that resolves "$ref" in `document`. The document must outlive the validator.
     explicit StrictSchemaValidator(const json::Value& document)
         : m_schemaDocument(document)
     {

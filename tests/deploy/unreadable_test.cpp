@@ -1,4 +1,5 @@
-// Tests that making any file or value of a deployment unreadable adds no lint error and is reported as a gap.
+// Tests linting a partly unreadable deployment. Hides each file in turn, and then a random sample of values. Hidden
+// input must never add a lint error. If the findings change, a gap (deploy::Gap) must be reported.
 
 #include "composed_pair.h"
 #include "deploy/paths.h"
@@ -29,7 +30,7 @@ class UnreadableTest : public QObject {
         const auto input = deploy::readDeployment(files);
         LintSummary out;
         for (const auto& finding : deploy::lint::checkDeployment(input)) {
-            // loader hints report the gap
+            // Skip hints from the config loader, because they only report the unreadable input.
             if (!deploy::lint::isLoaderFinding(finding) || finding.severity != deploy::lint::Severity::Hint)
                 out.findings.insert(finding.rule);
             if (finding.severity == deploy::lint::Severity::Error)
@@ -129,7 +130,7 @@ private Q_SLOTS:
             const auto after = summarizeLint(files);
             if (!std::ranges::includes(before.errors, after.errors))
                 failures += "\na new error: " + description;
-            // A value that no rule reads needs no gap.
+            // A new gap is required only if hiding the value changed the findings.
             else if (after.hasServers && after.findings != before.findings && after.gaps == before.gaps)
                 failures += "\nno gap is named: " + description;
         }

@@ -1,5 +1,5 @@
-// Tests whether lint rules report small deployments and their close variants. If flags, labels or targets may come from
-// a source that we cannot read, no error may be reported.
+// Tests lint rules on small deployments that differ in one detail, which decides whether a rule reports a finding. A
+// rule must stay silent if flags, labels or targets may come from a source that the linter cannot read.
 
 #include "check/linter.h"
 #include "support/registry.h"

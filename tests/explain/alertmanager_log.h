@@ -24,7 +24,8 @@ public:
         return *this;
     }
 
-    /// Logs the startup and, unless `peerName` is empty, the server's own join to the cluster under that name.
+    /// Logs the server's startup. If `peerName` is not empty, also logs that the server joins the cluster under that
+    /// name.
     AlertmanagerLogBuilder& start(double at, const std::string& peerName)
     {
         line(at, "caller=main.go:241 level=info msg=\"Starting Alertmanager\" version=0.25.0");

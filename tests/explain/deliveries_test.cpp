@@ -1,5 +1,5 @@
-// Tests how notification events are correlated: an attempt with its arrival and response, and a flush with the alert
-// that caused it.
+// Tests how DeliveryTracker correlates trace events. It links a notification attempt to the attempt's arrival and
+// response. It links a flush to the alert that caused the flush.
 
 #include "explain/delivery_tracker.h"
 #include "host/vocabulary.h"

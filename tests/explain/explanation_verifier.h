@@ -1,7 +1,7 @@
 #pragma once
 
-// Checks an explanation against the trace of the lab in traced_lab.h. As an independent oracle, it shares no logic with
-// engine/explain, and only takes from it which two notifications are being explained.
+// Checks a NotificationExplanation against the trace of the lab in traced_lab.h. The verifier is an independent oracle
+// and shares no logic with engine/explain. It reconstructs the two explained notifications from the raw trace events.
 
 #include "explain/story.h"
 #include "host/vocabulary.h"
@@ -21,7 +21,8 @@ namespace halab::test {
 
 class ExplanationVerifier {
 public:
-    /// `story` must be narrowed to a single explanation that is about two notifications.
+    /// `story` must contain a single explanation, as returned by DiagnosisReport::focusOnExplanation(). That
+    /// explanation must be about two notifications.
     ExplanationVerifier(const std::vector<Event>& events, const explain::NotificationStory& story)
         : m_events(events)
         , m_story(story)
@@ -57,7 +58,8 @@ private:
         std::string sender = {}, status = {};
         Time arrivedAt = zeroTime;
         const Event* flush = nullptr;
-        const Event* firstAttempt = nullptr; ///< follows the notification log lookup
+        /// the first send attempt, which happens right after the notification log lookup
+        const Event* firstAttempt = nullptr;
         const Event* response = nullptr; ///< nullptr if the sender got no result
         Duration peerWait{};
 
@@ -108,7 +110,8 @@ private:
         });
     }
 
-    /// Returns whether, before `until`, the node had a `startKind` event that no event of `endKinds` followed.
+    /// Returns whether `node` is in a state, such as paused, just before the event `until`. A `startKind` event begins
+    /// the state, and any of `endKinds` ends it. If `predicate` is set, only matching events count.
     bool isStateActive(const std::string& node, EventId until, const char* startKind,
         std::initializer_list<const char*> endKinds, const EventPredicate& predicate = {}) const
     {
@@ -117,7 +120,8 @@ private:
             return findLastEvent(endKind, node, begin->id, until, predicate) != nullptr;
         });
     }
-    /// Returns whether the sender of `notification` had the sender of `other` in its cluster when it flushed.
+    /// Returns whether the sender of `notification` knew its peer as a cluster member at the time of the flush. The
+    /// peer is the sender of `other`.
     bool senderSawPeer(const Notification& notification, const Notification& other) const
     {
         const auto* joined = findLastEvent(
@@ -127,8 +131,9 @@ private:
             isStateActive(notification.sender, notification.flush->id, kind::memberJoined,
                 {kind::memberLeft, kind::memberFailed});
     }
-    /// Returns whether the sender of `reader` made its first attempt without having received the notification log entry
-    /// for `writer`.
+    /// Returns whether the notification `reader` was sent without knowledge of the notification `writer`. That is the
+    /// case if `writer` was never confirmed, and so has no notification log entry. It is also the case if the entry had
+    /// not arrived by the first attempt of `reader`.
     bool missedLogEntry(const Notification& reader, const Notification& writer) const
     {
         const auto isWritersEntry = [&](const Event& event) {
@@ -161,7 +166,7 @@ private:
             isStateActive(other, resolvedNotification().flush->id, kind::alertFiring, {kind::alertResolved});
     }
 
-    /// Returns false if the text mentions a cut or degraded link that the trace does not show.
+    /// Returns false if the diagnosis text claims that a link was cut or degraded, but the trace does not show it.
     bool confirmsLinkState() const
     {
         static const QRegularExpression link("link from (\\S+) to (\\S+) was (cut|degraded)");
@@ -207,8 +212,8 @@ private:
         return m_earlier.sender != m_later.sender && isSameGroup && confirmsLinkState() && confirmsGossipCause();
     }
 
-    /// Checks a cause that involves two group keys. The lab has one route, so a key is "{}:" followed by the group
-    /// labels.
+    /// Returns whether the trace confirms the cause "two-configurations" or "regrouped". Both causes involve two group
+    /// keys. The lab has one route, so a group key is "{}:" followed by the group labels.
     bool confirmsConfigurationCause() const
     {
         const auto labels = [](const Notification& notification) {
@@ -224,7 +229,8 @@ private:
                 fieldEquals("group", m_earlier.flush->fieldText("group"))) != nullptr;
     }
 
-    /// Checks the cause given for one "firing" and one "resolved" notification.
+    /// Returns whether the trace confirms the diagnosed cause. Used if one notification is "firing" and the other is
+    /// "resolved".
     bool confirmsStatusChangeCause() const
     {
         const auto& cause = m_explanation.cause;
@@ -285,8 +291,9 @@ private:
                 notification.response->at < secondInPeerOrder().flush->at + std::chrono::seconds{15});
     }
 
-    /// Returns a duration in the text that matches no interval between the notifications' events, or an empty string if
-    /// all match.
+    /// Checks the durations in the diagnosis text that are given in seconds, such as "2.5 s". Each must equal the time
+    /// between two events of the notifications, within about 0.05 s. Returns the first duration that does not match, or
+    /// an empty string.
     std::string findUnsupportedDuration() const
     {
         std::set<Time> times;

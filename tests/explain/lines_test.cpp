@@ -58,8 +58,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// Returns a summary of the event parsed from `text`, an empty string if it has none, or "no line" if it is not a
-    /// log line.
+    /// Parses the log line `text` and returns a summary of its event, e.g. "sent 1 team webhook[0]". Returns an empty
+    /// string if the line contains no known event. Returns "no line" if `text` is not a log line.
     static std::string summarizeLine(const std::string& text)
     {
         std::optional<history::SavedLine> line;

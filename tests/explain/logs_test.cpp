@@ -22,8 +22,8 @@ class LogsTest : public QObject {
     inline static const std::string firingAlert = "InstanceDown[a79d30d][active]";
     inline static const std::string resolvedAlert = "InstanceDown[a79d30d][resolved]";
 
-    /// Returns the log of a member that sees `peerName` join (unless empty), receives an alert at 60 s and flushes it
-    /// at 70 s.
+    /// Returns the log of the member `ownName`, which receives an alert at 60 s and flushes it at 70 s. If `peerName`
+    /// is not empty, that peer joins the cluster first.
     static AlertmanagerLogBuilder logUpToFlush(const std::string& ownName, const std::string& peerName)
     {
         AlertmanagerLogBuilder log;
@@ -430,8 +430,8 @@ private Q_SLOTS:
         QVERIFY(halab::json::parse(history::writeJson(report)).has_value());
     }
 
-    /// The clock of member b is one minute ahead. Its notification log entry therefore seems to reach member a before
-    /// it was written, and a's entry seems to reach b one minute late.
+    /// The clock of member B is one minute ahead. B's notification log entry therefore seems to reach member A before
+    /// it was written. A's entry seems to reach B one minute late.
     static void correctsClockSkew()
     {
         const auto report =
@@ -451,8 +451,8 @@ private Q_SLOTS:
 
     static void identifiesOwnPeerName_data()
     {
-        // The startup lines of B. Upper case: that peer joins. Lower case: "peer rejoined". Dot: an incoming
-        // connection.
+        // Each character stands for one line in the startup log of member B. "A" or "B" logs that this member joins.
+        // "a" or "b" logs "peer rejoined" for this member. "." logs an incoming connection.
         QTest::addColumn<QString>("start");
         QTest::newRow("itself first") << "B.Aa";
         QTest::newRow("a peer gets in first") << ".AaB";
@@ -501,7 +501,8 @@ private Q_SLOTS:
         QCOMPARE(report.members.size(), std::size_t{1});
     }
 
-    /// Two routes with equal matchers flush groups with the same key at the same time.
+    /// Two routes with equal matchers flush groups with the same key at the same time. The repeated flush line must not
+    /// be mistaken for a second Alertmanager in the log.
     static void twoReceiversDoNotCountAsTwoMembers()
     {
         const auto report = diagnose({{"a.log",
@@ -533,8 +534,8 @@ private Q_SLOTS:
         QCOMPARE(mutedGroups(logWithTwoGroups().line(70, mutedLine("Other[7654321][active]"))), std::string());
     }
 
-    /// Up to 0.27, "Notify success" has no group key. The gossip entry that has it is logged later, and is missing
-    /// here.
+    /// Up to 0.27, the line "Notify success" has no group key. The key normally comes from a gossiped entry that is
+    /// logged later. These logs end before that entry, but the notification must still be attributed to its group.
     static void attributesNotificationAtEndOfLog_data()
     {
         QTest::addColumn<LogsByFileName>("logs");
@@ -578,7 +579,8 @@ private Q_SLOTS:
         QVERIFY(named && named->members.contains("pager"));
     }
 
-    /// Text from a log must not begin a line of the report. Escaping control characters is left to the terminal output.
+    /// A newline in logged text must not make writeText() return the rest of that text as a separate line. Escaping
+    /// control characters is left to the terminal output.
     static void loggedNewlineDoesNotStartReportLine()
     {
         const auto report = diagnose({{"a.log",

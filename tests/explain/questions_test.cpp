@@ -285,7 +285,8 @@ private Q_SLOTS:
         QVERIFY(tieFields(unpacked) == tieFields(original));
     }
 
-    /// Every group is new, and some are notified twice. The same groups must be flagged wherever the log is split.
+    /// explainInParts() must flag the same duplicates, however it splits a long log. The logs contain 150 distinct
+    /// groups, and both members notify about some of them.
     static void splitReportFindsEveryDuplicate()
     {
         using namespace halab::explain;
@@ -330,7 +331,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Generates hours of logs from two Alertmanagers, in which alerts pause or resolve and some notifications are
+    /// The repetition filter must drop more than half of the events without changing the report. The input is hours of
+    /// random logs from two Alertmanagers. In those logs, alerts pause or resolve, and some notifications are
     /// duplicated.
     static void droppingRoutineEventsDoesNotChangeReport()
     {

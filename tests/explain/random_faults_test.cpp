@@ -1,5 +1,6 @@
-// Injects random faults into an HA pair and checks every count, cause, name and duration in the diagnosis against the
-// trace. HALAB_SEEDS sets the number of seeds, and HALAB_SEED the first one.
+// Injects random faults into an HA pair and compares the diagnosis with the trace. The report must list exactly the
+// notifications that were received. ExplanationVerifier checks each explanation that involves at least two
+// notifications. HALAB_SEEDS sets the number of seeds, and HALAB_SEED sets the first seed.
 
 #include "explain/explanation_verifier.h"
 #include "explain/traced_lab.h"

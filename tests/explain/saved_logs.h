@@ -19,8 +19,8 @@ struct PodLogLine {
 };
 using PodLogLines = std::vector<PodLogLine>;
 
-/// Returns the merged logs of a duplicate notification: the peer wait of am-1 is 1 s, and the receiver takes 4 s to
-/// respond to am-0.
+/// Returns the merged logs of the pods am-0 and am-1, which send a duplicate notification. The peer wait of am-1 is 1
+/// s, but the receiver takes 4 s to respond to am-0.
 inline PodLogLines twoPodLog()
 {
     const std::string group = R"({}:{job="app"})", firingAlert = "InstanceDown[a79d30d][active]";
@@ -41,8 +41,8 @@ inline PodLogLines twoPodLog()
     return out;
 }
 
-/// Returns the merged logs of three members with a peer timeout of 1 s. `responseTime` is that of the receiver, in
-/// seconds.
+/// Returns the merged logs of three members with a peer timeout of 1 s. `responseTime` is the receiver's response time
+/// in seconds. Below 1 s only the first member notifies; otherwise all three do.
 inline PodLogLines threePodLog(double responseTime)
 {
     const std::string group = R"({}:{job="app"})", firingAlert = "InstanceDown[a79d30d][active]";

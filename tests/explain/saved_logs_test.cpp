@@ -47,7 +47,8 @@ private Q_SLOTS:
         QTest::newRow("nothing wrong, one log behind the other") << 0.1 << false << std::size_t{1};
     }
 
-    /// Such logs come from `kubectl logs -f -l` (interleaved) and from `cat` of three files (consecutive).
+    /// One file contains the lines of three members, without member names. `kubectl logs -f -l` interleaves such lines,
+    /// and `cat` of three files puts the logs one after another.
     static void separatesThreeUnnamedMembers()
     {
         QFETCH(double, answer);
@@ -78,7 +79,8 @@ private Q_SLOTS:
         QVERIFY2(report.stories.front().notifications.size() == 2, formatReport(report).c_str());
     }
 
-    /// Files with the same name in two folders belong to two members, unless one continues where the other ends.
+    /// Simultaneous logs with the same file name in two folders belong to two members. Rotated files, such as am.log.1
+    /// and am.log, belong to one member.
     static void distinguishesMembersFromRotatedFiles()
     {
         const auto lines = halab::test::twoPodLog();

@@ -185,7 +185,9 @@ private Q_SLOTS:
         QVERIFY2(diagnosisText.find(unsaid) == std::string::npos, explanationText.c_str());
     }
 
-    /// The exercise selects one of nine hidden causes by its seed, and omits its setup commands from the trace.
+    /// The exercise "name-the-cause" plants one of nine hidden faults, chosen by the seed. The setup commands are
+    /// omitted from the trace. The test checks the set of causes diagnosed over all nine seeds, not the cause for each
+    /// seed.
     static void diagnosesHiddenCausesOfExercise()
     {
         std::set<std::string> foundCauses;

@@ -59,8 +59,8 @@ private Q_SLOTS:
         QVERIFY2(reportText.find("has not answered yet") != std::string::npos, reportText.c_str());
     }
 
-    /// In the exercise "ghost", one member flushes before the alert resolves, and notifies after its peer has sent
-    /// "resolved".
+    /// In the exercise "ghost", one member flushes while the alert is still firing. That member sends its "firing"
+    /// notification only after its peer has sent "resolved".
     static void diagnosesStaleFiringNotification()
     {
         std::vector<Event> events;

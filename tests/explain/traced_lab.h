@@ -78,8 +78,8 @@ inline std::string pairAlertmanagerYaml(const PairRouteSettings& routing = {})
 /// A simulated lab session that records its trace events.
 class TracedLab {
 public:
-    /// Starts the built-in lab: two Prometheus servers scrape an app, and two Alertmanagers (peer timeout 3 s,
-    /// group_interval 6 s) notify a pager.
+    /// Starts the lab defined by pairLabYaml. Two Prometheus servers scrape an app, and two Alertmanagers notify a
+    /// pager. The peer timeout is 3 s, and group_interval is 6 s.
     explicit TracedLab(std::uint64_t seed = 1)
     {
         writeLabFile("lab.yaml", pairLabYaml);
@@ -131,7 +131,8 @@ public:
             qFatal("no %s at %s", kind.c_str(), node.c_str());
         return *this;
     }
-    /// Replaces and reloads the configuration of the given Alertmanagers.
+    /// Replaces the configuration of the Alertmanagers `nodes` and reloads them. Ignores a rejected reload, e.g. of a
+    /// stopped node.
     TracedLab& configure(const PairRouteSettings& routing, const std::vector<std::string>& nodes = {"am-1", "am-2"})
     {
         for (const auto& node : nodes) {
@@ -144,7 +145,7 @@ public:
         }
         return *this;
     }
-    /// Sets a command-line flag of the pager and restarts it.
+    /// Sets a command-line flag of the pager and restarts the pager. Ignores a rejected restart.
     TracedLab& setPagerFlag(const std::string& flag, const std::string& value)
     {
         perform({.fault = "args.set", .node = "pager", .otherNode = {}, .flags = {{flag, {value}}}});

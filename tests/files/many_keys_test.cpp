@@ -1,5 +1,6 @@
-// Tests that the cost of parsing a file grows linearly with its number of keys. Cost is measured in allocated bytes,
-// which do not depend on machine load and reveal any structure that is rebuilt for each key.
+// Tests that the memory allocated while parsing a file grows linearly with the number of keys. This reveals any
+// structure that is rebuilt for each key. Allocated bytes are measured instead of time, because they do not depend on
+// machine load.
 
 #include "alertmanager/config/config.h"
 #include "base/yaml.h"

@@ -1,4 +1,5 @@
-// Fuzzes service discovery. Any target list, Docker response or Kubernetes response must yield targets or an error.
+// Fuzzes service discovery. Treats the input as a target list, a Docker response and a Kubernetes response, and none
+// may cause a crash. Each Kubernetes target group must contain exactly one target.
 
 #include "base/json.h"
 #include "fuzz/fuzz.h"

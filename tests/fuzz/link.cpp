@@ -1,5 +1,5 @@
 // Fuzzes share links. Input that begins with { is encoded as a link first, because a fuzzer cannot guess the checksum.
-// A valid link is then round-tripped, listed, redacted and briefly played.
+// A valid link must still decode after re-encoding. It is also described, redacted and briefly played.
 
 #include "fuzz/fuzz.h"
 #include "redact/redactor.h"

@@ -1,5 +1,5 @@
-// Fuzzes the ZIP reader. Any input must yield an error, or files that respect the size limit, have no path traversal
-// and survive a round trip.
+// Fuzzes the ZIP reader. If an input is accepted, the extracted files must respect the size limit and contain no path
+// traversal. Zipping and extracting them again must give the same files, or a limit error.
 
 #include "base/zip.h"
 

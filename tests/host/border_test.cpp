@@ -23,7 +23,8 @@ class BorderTest : public QObject {
         return QHostAddress(QString::fromStdString(address.toString()));
     }
 
-    /// Connects to `to` and returns the error message, or an empty string on success.
+    /// Connects to `to`. Returns an empty string on success, the error message on failure, or "no answer" if the dial
+    /// never completes.
     static QString dialError(World& world, Host& from, SocketAddress to)
     {
         std::optional<QString> error;

@@ -100,8 +100,8 @@ std::string runInSingleThreadedChild(const std::function<std::string()>& work)
     return output;
 }
 
-/// Runs all branches. Returns "same, begun N" if their results equal `expected`, and otherwise "other, begun N". N is
-/// how often the simulation that they fork from was started.
+/// Runs all branches and compares their results with `expected`. Returns "same, begun N" or "other, begun N", where N
+/// is the number of times the trunk simulation was started.
 std::string runAndCompareBranches(BranchFixture& fixture, const BranchResults& expected)
 {
     runBranches(fixture.branches);

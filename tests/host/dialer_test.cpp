@@ -13,8 +13,8 @@ using namespace std::chrono_literals;
 
 namespace halab::test {
 
-/// A fake host that resolves any name to a list of addresses with scripted behaviour. "1.1.1.1 refuses 10" and "::1
-/// answers 5" do so after that many milliseconds, and "1.1.1.1 hangs" times out.
+/// A fake host whose connection attempts follow a script. Every name resolves to all addresses in the script. Example
+/// lines: "::1 answers 5" connects after 5 ms, "1.1.1.1 refuses 10" fails after 10 ms, and "1.1.1.1 hangs" times out.
 class ScriptedDialHost final : public Host, public Network {
 public:
     ScriptedDialHost(Host& delegate, const QStringList& script)

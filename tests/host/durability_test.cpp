@@ -13,7 +13,7 @@
 
 namespace halab::test::durability {
 
-/// Receives the intercepted calls in order. Nothing is recorded while it is nullptr.
+/// The log of intercepted calls, in call order. Set it to nullptr to turn recording off.
 std::vector<std::string>* recordedCalls = nullptr;
 
 /// Records an intercepted call with the file name of `path`.

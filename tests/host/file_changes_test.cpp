@@ -41,7 +41,8 @@ class FileChangesTest : public QObject {
         return entries.join(' ');
     }
 
-    /// Applies the changes in a child process that cannot write the large file. Returns its wait status.
+    /// Applies sampleChanges() in a child process whose file size limit is too small for the large file. `onLimit`
+    /// handles SIGXFSZ. Returns the child's wait status. Exit code 1 means that the expected write error occurred.
     int applyWithSizeLimit(void (*onLimit)(int)) const
     {
         const pid_t child = ::fork();

@@ -1,5 +1,6 @@
-// Tests the effect of machine stalls, suspension and clock changes. A lab slows down so that none of its timers is
-// late, while a standalone server follows the system date.
+// Tests the effect of machine stalls, suspension and clock changes. At speed 1, a lab follows the wall clock and
+// reports late timers. At other speeds, a lab slows down so that no timer is late. A standalone server follows the
+// system date.
 
 #include "host/worlds.h"
 #include "support/real_time.h"
@@ -54,7 +55,8 @@ private Q_SLOTS:
         QTest::newRow("x50") << 50.0;
     }
 
-    /// One host sends a datagram each second, which another expects within 800 ms. The machine stalls after each send.
+    /// The sender sends one datagram per second, and the machine stalls after each send. Every datagram must still
+    /// reach the receiver within 800 ms of lab time.
     void deliversInFlightPacketsBeforeAdvancingTime()
     {
         QFETCH(double, speed);

@@ -1,5 +1,5 @@
-// Tests what "localhost" refers to: in a container the caller itself, and on a shared machine the node that has that
-// port.
+// Tests which node "localhost" refers to. In a container, it is the caller itself. On a shared machine, it is the node
+// that owns the requested port.
 
 #include "host/kernel/aliases.h"
 #include "support/registry.h"

@@ -122,7 +122,8 @@ private Q_SLOTS:
         QVERIFY(lab.runUntil([&] { return received == "hello"; }));
     }
 
-    /// The addresses are the same as in a lab without namespaces.
+    /// A client outside the namespaces connects to the address that World::ports() reports, as it would in a lab
+    /// without namespaces.
     void portsAreReachableFromOutsideNamespace()
     {
         TwoHostFixture lab;

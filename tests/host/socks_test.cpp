@@ -11,7 +11,8 @@ using namespace halab;
 
 namespace {
 
-/// A fake proxy that sends the next scripted reply to each message, and an HTTP response once they are used up.
+/// A fake SOCKS proxy that answers each message with the next reply in its script. When the script is used up, the
+/// proxy answers with an HTTP 200 response.
 struct ScriptedSocksProxy {
     ScriptedSocksProxy(Host& host, std::vector<std::string> script)
         : replies(std::move(script))

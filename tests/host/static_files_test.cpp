@@ -1,5 +1,5 @@
-// Tests the static file server: content types, precompressed variants, caching, and that hidden files and files outside
-// its folder are not served.
+// Tests the static file server: content types, precompressed variants and caching. The server must refuse hidden files
+// and files outside its folder.
 
 #include "host/http/client.h"
 #include "host/web/static_files.h"
@@ -48,7 +48,8 @@ class StaticFilesTest : public QObject {
         return request;
     }
 
-    /// Sends `request` and waits for the response. Its status is 0 if the request fails.
+    /// Sends `request` and waits for the response. Returns a response with status 0 if the request fails or takes more
+    /// than 20 s.
     http::Response fetch(http::ClientRequest request) const
     {
         http::Client client(m_machine->host());

@@ -1,7 +1,8 @@
 #pragma once
 
-// A fixture that tests HA Lab as an end user has it: installed into an empty prefix, and run by an unprivileged user
-// from an empty home folder, with the source and build folders hidden.
+// A fixture that installs and runs HA Lab as an end user would. It installs into an empty prefix, and runs programs as
+// an unprivileged user in an empty home folder. The source and build folders are hidden if mount namespaces are
+// available.
 
 #include "oracle/processes.h"
 
@@ -62,7 +63,8 @@ public:
     }
 
 private:
-    /// Returns the arguments for `env` that run the program in a clean environment, as nobody if we are root.
+    /// Returns the arguments for `env` that run the program in a clean environment. If the test runs as root, the
+    /// program runs as the user "nobody".
     QStringList envArguments(const QString& program, const QStringList& arguments) const
     {
         QStringList result{"-i", "-C", home(), "HOME=" + home(), "PATH=" + prefix() + "/bin:/usr/bin:/bin",
@@ -74,8 +76,8 @@ private:
                    << "--clear-groups";
         return result << program << arguments;
     }
-    /// Returns the arguments for `unshare` that run the program with empty folders mounted over the build and the
-    /// sources.
+    /// Returns the arguments for `unshare` that hide the build and source folders and then run the program. An empty
+    /// tmpfs is mounted over each folder.
     QStringList unshareArguments(const QString& program, const QStringList& arguments) const
     {
         QStringList result{"--mount"};

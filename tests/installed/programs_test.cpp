@@ -13,7 +13,7 @@ class InstalledProgramsTest : public QObject {
 
     TemporaryInstallation m_installation;
 
-    /// Returns whether the process listens on any TCP port, as a running lab does.
+    /// Returns whether the process listens on any IPv4 TCP port, as a running lab does.
     static bool hasListeningSocket(qint64 pid)
     {
         const auto process = QStringLiteral("/proc/%1/").arg(pid);

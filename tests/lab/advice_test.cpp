@@ -67,8 +67,8 @@ class AdviceTest : public QObject {
     /// Text replacements as (old, new) pairs.
     using Changes = std::vector<std::pair<std::string, std::string>>;
 
-    /// Applies the replacements to the lab's files and returns "rule:line " for each piece of advice, or an error
-    /// message.
+    /// Returns the advice for the test lab after applying `changes` to its files. Each piece of advice is formatted as
+    /// "rule:line ". Returns an error message if a text to replace is missing or the lab does not load.
     static std::string adviceAfter(const Changes& changes)
     {
         const auto world = halab::makeSimulatedWorld();

@@ -1,4 +1,5 @@
-// Tests that retrying a step restores the state at its start, and that the lab can solve a step from any state.
+// Tests retrying and solving a step. A retry restores the state from the start of the step. The lab must also be able
+// to solve a step after the student has made mistakes.
 
 #include "host/vocabulary.h"
 #include "lab/recording/regrader.h"
@@ -113,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(run->world().trace().digest(), digestBefore);
         QCOMPARE(run->runner().score(), score);
 
-        // Solving needs no manual retry: it must also work directly after the same commands.
+        // Repeat the same commands, and check that solving works without a manual retry.
         runCommands(run, commands.toStdString());
         const auto solveError = run.solve();
         QVERIFY2(solveError.empty() && run.stepIndex() != stepIndex,
@@ -231,8 +232,8 @@ private Q_SLOTS:
         QCOMPARE(run.restartCount(), 0);
     }
 
-    /// If solving a step did not wait, the remaining actions of the previous step's solution would interleave with its
-    /// own.
+    /// Solving a step must wait until the previous step's solution has finished. Otherwise the actions of the two
+    /// solutions would interleave.
     void solveWaitsForPreviousSolutionToFinish()
     {
         const lt::LabFolder folder(
@@ -248,7 +249,8 @@ private Q_SLOTS:
         QVERIFY(run.runUntil([&] { return run->runner().isFinished(); }, 1min));
     }
 
-    /// The student gets an error message, is back at the start of the step, and has lost no points.
+    /// If the built-in solution fails, the student gets an error message, stays on the step, and can still earn its
+    /// full points.
     void reportsFailingSolution()
     {
         const lt::LabFolder folder(

@@ -1,5 +1,5 @@
-// Tests the node name "any" in predicates, which holds if at least one applicable node matches, and the node state
-// "settling".
+// Tests the node name "any" and the node state "settling" in predicates. A predicate with "any" is true if at least one
+// applicable node matches.
 
 #include "host/vocabulary.h"
 #include "support.h"

@@ -1,5 +1,6 @@
-// Tests attempts at a step. Without an anchor event, no check fails or gives feedback before the student's first
-// command, and the next command restarts a failed check. Also covers conditional narration and answer IDs.
+// Tests when an attempt at a step begins. In a step without an anchor event, checks do not fail or give feedback until
+// the student's first command. After a failure, the next command starts a new attempt. Also covers conditional
+// narration and answer IDs.
 
 #include "lab/words/event_text.h"
 #include "support.h"
@@ -108,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), verdict == ExerciseVerdict::Pass ? 60 : 20);
     }
 
-    /// A check can pass before the guide reaches its step, but its points count only from then on.
+    /// A check of a later step can pass early. Its points are added only when the guide reaches that step.
     void unreachedStepEarnsNoPoints()
     {
         openLab(lt::with(lt::with(lt::smallLab(), "points: 40", "points: 20"), "finish: {text: The end.}",

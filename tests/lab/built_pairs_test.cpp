@@ -1,5 +1,5 @@
-// Tests the exercise "Build a highly available pair". Every correct solution passes the linter and the trial with full
-// points, however it is written, and the linter reports the mistakes in the others.
+// Tests the exercise "Build a highly available pair". Four differently written correct solutions must pass the linter
+// and the trial without losing points. The linter must report the mistakes in incorrect configurations.
 
 #include "check/lab_linter.h"
 #include "support.h"
@@ -45,8 +45,8 @@ PairSolution referenceSolution()
         .rules = readPairLabFile("built-rules.yml")};
 }
 
-/// Returns a solution in which each Alertmanager lists both as peers, and the Prometheus servers have no external
-/// labels.
+/// Returns a solution without external labels on the Prometheus servers. Each Alertmanager lists itself and the other
+/// Alertmanager as peers.
 PairSolution solutionWithoutExternalLabels()
 {
     auto out = referenceSolution();
@@ -61,8 +61,9 @@ PairSolution solutionWithoutExternalLabels()
     return out;
 }
 
-/// Returns a solution that overwrites the replica label instead of dropping it, has a separate entry for each
-/// Alertmanager, and words the meta-monitoring job and rule differently.
+/// Returns a correct solution that differs from the reference in three ways. It overwrites the replica label instead of
+/// dropping it. Each Alertmanager has its own `alertmanagers` entry. The meta-monitoring job and rule are written
+/// differently.
 PairSolution alternativeSolution()
 {
     auto out = referenceSolution();
@@ -199,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 90);
     }
 
-    /// The feedback of a round gives its own count, without the notifications of later rounds.
+    /// The feedback for a trial round counts only that round's notifications, even after later rounds have run.
     void countsNotificationsPerRound()
     {
         openAtBuildStep();
@@ -214,7 +215,7 @@ private Q_SLOTS:
             round.text.c_str());
     }
 
-    /// A finding has the location of the mistake, and disappears when that is fixed.
+    /// A lint finding points to the location of the mistake, and disappears when the mistake is fixed.
     void lintFindingsFollowEdits()
     {
         openAtBuildStep();
@@ -256,7 +257,8 @@ private Q_SLOTS:
         QVERIFY2(judge->text().find("not all are in use") != std::string::npos, judge->text().c_str());
     }
 
-    /// After the lint step has passed, the second Alertmanager is removed from both Prometheus configurations.
+    /// Makes the trial fail by removing alertmanager-2 from both Prometheus configurations after the lint step has
+    /// passed. With the configuration restored, a second trial must pass.
     void failedTrialCanBeRepeated()
     {
         openAtBuildStep();

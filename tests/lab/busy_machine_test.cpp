@@ -1,8 +1,6 @@
-// Tests that a correct solution passes on real sockets however often the machine stalls. To the lab's thread a stall
-// looks like a clock jump, so the test makes the clocks jump at random reads.
-//
-// HALAB_RUNS=100 repeats each case. Run the test program directly then, because ctest's time limit allows for only one
-// run.
+// Tests that a correct solution passes on real sockets despite frequent machine stalls. To the lab's thread a stall
+// looks like a clock jump, so the test makes the clocks jump forward at random. HALAB_RUNS=100 runs each case with 100
+// seeds. In that case run the test program directly, because ctest's time limit allows for only one run.
 
 #include "host/random.h"
 #include "lab/live/lab_session.h"

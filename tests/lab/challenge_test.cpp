@@ -183,8 +183,8 @@ private Q_SLOTS:
         QCOMPARE(run->runner().verdict(), ExerciseVerdict::Pass);
     }
 
-    /// The student tests the challenge, which fails, and then makes a move (stops a node). The earlier failure does not
-    /// show that the move is wrong, so a retry is suggested only after another test.
+    /// A failed test run says nothing about a move that the student makes afterwards. The lab therefore suggests a
+    /// retry only after the student has pressed the test button again.
     void suggestsRetryOnlyAfterMoveIsTested()
     {
         const lt::LabFolder folder(challengeLabYaml("{fewest: 1, most: 1}"));
@@ -248,7 +248,8 @@ private Q_SLOTS:
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// Proves that each challenge can be won with the minimum number of moves that is shown to students.
+    /// Checks that each challenge's solution uses exactly the "fewest known" number of moves shown to students. Each
+    /// challenge must also have at least three hints, sorted by cost.
     void solutionUsesFewestKnownMoves()
     {
         QFETCH(QString, lab);

@@ -16,8 +16,8 @@ class CommonDiskTest : public QObject {
     std::unique_ptr<lt::LabFolder> m_folder;
     std::unique_ptr<Session> m_session;
 
-    /// Opens the lab with `flags` for prom-2, which is not started. Both servers write to /data unless `flags`
-    /// overrides that.
+    /// Opens the lab and runs it for 12 s, with prom-2 still stopped. `flags` are the extra arguments of prom-2. Both
+    /// servers use /data unless `flags` sets another path.
     void openLab(const std::string& flags, const std::string& runtime = "simulated")
     {
         m_session.reset();
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf("prom-1"), NodeState::Running);
     }
 
-    /// On startup, each server reads data that the other one wrote.
+    /// Each server must keep running after a restart, although its data folder also holds the other server's data.
     void serversSharingDataFolderSurviveRestarts()
     {
         openLab("storage.tsdb.use-lockfile: false");

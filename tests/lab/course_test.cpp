@@ -86,7 +86,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Each track must fill the time that its title states, and docs/course.md must list its labs and minutes.
+    /// Each day of a track must fill 90 to 100% of its planned length (1, 4 or 7 hours). docs/course.md must list the
+    /// labs and total minutes of each day.
     void trackDurationsMatchTitlesAndDocs()
     {
         const std::map<std::string, int> minutesPerDay{{"hour", 60}, {"half-day", 4 * 60}, {"two-days", 7 * 60}};
@@ -209,7 +210,8 @@ private Q_SLOTS:
         addRow(
             "a map for a name", "halab: 1\nchapters:\n  - title: A\n    exercises: [{a: b}]\n", "course.yaml:4:17: ");
     }
-    /// The error has a location, and all exercises are still listed.
+    /// An invalid course file must give the expected error, and all exercises must still be listed. Some rows also
+    /// check the line and column.
     void reportsCourseFileErrorWithLocation()
     {
         QFETCH(QString, text);
@@ -232,7 +234,7 @@ private Q_SLOTS:
         QVERIFY2(course.error->message.find("is not a text file") != std::string::npos, course.error->message.c_str());
     }
 
-    /// This also detects a misspelt lab name in course.yaml.
+    /// This also detects a misspelt lab name in course.yaml, because the real lab is then in no chapter.
     void everyBundledLabIsInChapter()
     {
         const auto machine = halab::makeMachineHost();

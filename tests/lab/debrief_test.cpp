@@ -196,7 +196,8 @@ private Q_SLOTS:
         QCOMPARE(guide.steps[1].checks[0].wrongAnswers, 1);
     }
 
-    /// Interim feedback of a check is not recorded as a mistake if the student does what the step asks for.
+    /// Stopping "spare" triggers feedback from a check. The command is part of the step's solution, so the feedback
+    /// must not be recorded as a mistake.
     void solutionCommandIsNotMistake()
     {
         const auto session = openLabFromYaml(lt::with(
@@ -288,7 +289,8 @@ private Q_SLOTS:
         QVERIFY2(guide.steps[1].predictions.empty(), "an attempt that has failed shows no truth");
     }
 
-    /// A node that must run throughout the exercise can be started from the guide.
+    /// If the student stops a node that the whole exercise needs, the guide reports an obstacle and offers to start the
+    /// node.
     void offersToStartRequiredNode()
     {
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/one-label-too-many",

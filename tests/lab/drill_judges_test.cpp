@@ -13,9 +13,9 @@ class DrillJudgesTest : public QObject {
 
     using RunResult = halab::lab::drill::RunResult;
 
-    /// Parses notifications written as "SECONDS SENDER RECEIVER ALERT; …". ALERT is the number of a test alert or the
-    /// name of another alert. The prefix "-" means resolved, "?" an attempt that did not arrive, and "*" two alerts in
-    /// one notification.
+    /// Builds a RunResult from notifications written as "SECONDS SENDER RECEIVER ALERT; …", for example "515 am-2 pager
+    /// 1". ALERT is the index of a test alert, or the name of any other alert. ALERT may have a prefix: "-" for
+    /// resolved, "?" for an attempt that did not arrive, or "*" for two alerts in one notification.
     static RunResult parseRunResult(const QString& text)
     {
         RunResult out{

@@ -70,8 +70,9 @@ topology:
     return out;
 }
 
-/// Returns the pair with text replacements applied. Each line of `changes` is "FILE NAME PREFIX | OLD | NEW", in which
-/// a backslash followed by n stands for a line break.
+/// Returns the valid pair with text replacements applied. Each line of `changes` has the form "PREFIX | OLD | NEW" and
+/// edits every file whose name starts with PREFIX. A backslash followed by n stands for a line break. Aborts if a line
+/// changes no file or the result does not load.
 inline halab::lab::drill::DrillCluster pairWithChanges(const QString& changes = {})
 {
     auto files = validPairFiles();
@@ -108,7 +109,7 @@ inline std::vector<halab::lab::drill::DrillFailure> parseFailures(const QString&
     return out;
 }
 
-/// Formats the complete report, for comparisons and failure messages.
+/// Formats the report's summary, rows, findings and caveats as text, for comparisons and failure messages.
 inline QString formatDrillReport(const halab::lab::drill::DrillReport& report)
 {
     std::string out = report.headline + "\n" + report.summary + "\n";

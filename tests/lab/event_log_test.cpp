@@ -1,5 +1,5 @@
-// Tests that the event log used by checks stays within its limits however long a lab runs, and that frequent events do
-// not evict rare ones.
+// Tests the event log that checks read. The log must stay within its count and size limits, and a flood of one event
+// kind must not evict another kind.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/event_log.h"

@@ -1,5 +1,5 @@
-// Tests the commands that a student can apply to a node or link, in each step of each exercise. Only the right ones
-// pass a check, and those never get negative feedback.
+// Tests how each exercise step reacts to the commands that a student can apply to a node or link. A wrong command must
+// not make a check pass. The solution's commands must never get negative feedback.
 //
 // A few commands per exercise are chosen at random. HALAB_CASES=1000 tries all, and HALAB_SEED changes the choice.
 
@@ -35,7 +35,8 @@ std::unique_ptr<Session> openSessionAtStep(const QString& lab, const std::string
     return session && lt::advanceToStep(**session, step) ? std::move(*session) : nullptr;
 }
 
-/// Returns the commands that the menus of the topology view offer in this state.
+/// Returns the basic commands available in this state: the node faults that have their own event kind, and "partition"
+/// or "heal" for each link.
 std::vector<LabCommand> availableCommands(const halab::lab::Snapshot& snapshot)
 {
     std::vector<LabCommand> out;
@@ -54,8 +55,9 @@ std::vector<LabCommand> availableCommands(const halab::lab::Snapshot& snapshot)
     return out;
 }
 
-/// Returns whether `command` is in the step's solution. A kill counts as a stop. Any node of the same kind counts if
-/// the step's anchor (the event that starts its checks) names only a node kind.
+/// Returns whether `command` matches an action in the step's solution. A kill matches a stop. Two more cases depend on
+/// the step's anchor, the event that starts its checks. If the anchor is "node.started", a restart matches a start. If
+/// the anchor names only a node kind, any node of the same kind matches.
 bool isPartOfSolution(const Session& session, const Step& step, const LabCommand& command)
 {
     const auto verbOf = [](const LabCommand& labCommand) {
@@ -88,7 +90,8 @@ bool isAcceptedAlternative(const QString& lab, const StepCommand& candidate)
         (candidate.command.node == "app-2" || candidate.command.otherNode == "app-2");
 }
 
-/// Runs for up to 40 s, and returns the IDs of the step's passed checks. Checks that are marked as `guard` are omitted.
+/// Runs the lab until the current step ends, for at most 40 s. Returns the IDs of the checks of `step` that have
+/// passed, except guard checks.
 std::set<std::string> runAndListPassedChecks(Session& session, const Step& step)
 {
     const int current = session.runner().currentStep();
@@ -102,7 +105,8 @@ std::set<std::string> runAndListPassedChecks(Session& session, const Step& step)
     return out;
 }
 
-/// Returns the text with which the guide currently blames the student, or an empty string.
+/// Returns the first guide text that says the student did something wrong, such as a failed check or an unrequested
+/// fault. Returns an empty string if there is none.
 std::string negativeFeedback(const Session& session)
 {
     const auto guide = session.runner().view();
@@ -137,8 +141,8 @@ class EveryCommandTest : public QObject {
                     << QString::fromStdString(lab.folder);
     }
 
-    /// Returns the wrong commands for every step that requires an action. Advances `run`, which owns the steps in the
-    /// result.
+    /// Returns the wrong commands for every step that requires an action. Advances `run` through the exercise to find
+    /// them. The result points to steps owned by `run`.
     static std::vector<Candidate> wrongCommands(const QString& lab, lt::StudentRun& run)
     {
         std::vector<Candidate> out;

@@ -33,8 +33,8 @@ public:
     /// Returns the claims that the trace has contradicted so far.
     const std::set<std::string>& contradictions() const { return m_contradictions; }
 
-    /// Verifies the current node cards, links and guide. Does nothing within 250 ms after a notification or a change of
-    /// a node or link, because the views lag behind.
+    /// Verifies the current node cards, links and guide against the trace. The views lag behind the trace, so this does
+    /// nothing for 250 ms after a notification, a node state change or a link change.
     void verifyCurrentViews()
     {
         // The views lag behind: checks are re-evaluated 10 ms after an event, and the cards poll the nodes.
@@ -61,7 +61,8 @@ public:
             verifyStep(stepView);
     }
 
-    /// Verifies the “Why?” page for all notifications so far.
+    /// Verifies that the “Why?” page lists exactly the notifications received so far. Also verifies each explanation
+    /// that compares two notifications.
     void verifyWhyPage()
     {
         const auto report = explain::explain(explain::readTrace(m_trace.events()));
@@ -83,7 +84,7 @@ private:
     /// Returns whether a claim is true, given the capture groups of its pattern.
     using ClaimPredicate = std::function<bool(const std::vector<std::string>&)>;
 
-    /// Counts a claim, and stores it as a contradiction unless it holds.
+    /// Counts a claim in `category`. If `holds` is false, also records `text` as a contradiction.
     void recordClaim(bool holds, const std::string& category, const std::string& text)
     {
         ++m_claimCounts[category];
@@ -160,8 +161,9 @@ private:
             verifyPrometheusCard(node);
     }
 
-    /// Verifies the number of firing alerts. Skipped after a configuration change, because the trace does not record
-    /// which alerts a reload removed.
+    /// Verifies the number of firing alerts on a Prometheus card. Skipped for one second after an alert change or a
+    /// start. Also skipped once the configuration has changed, because the trace does not record which alerts a reload
+    /// removed.
     void verifyPrometheusCard(const halab::lab::NodeView& node)
     {
         const auto* change = m_trace.findLast({kind::alertFiring, kind::alertResolved, kind::nodeStarted}, node.name);
@@ -247,8 +249,8 @@ private:
         return value + (isWeb && node ? ":" + std::to_string(node->webPort) : "") + text.substr(text.find("}}") + 2);
     }
 
-    /// Returns the matching notifications since the event that started the check. For a passed check, only those within
-    /// its time window count.
+    /// Returns the notifications that match the check's predicate and arrived since the check started. If the check has
+    /// passed, notifications after its time window are omitted.
     std::vector<const Event*> notificationsForCheck(const halab::lab::Judge& judge) const
     {
         const auto& time = judge.check().temporal;
@@ -262,7 +264,8 @@ private:
         return out;
     }
 
-    /// Returns the value in `text` of each {{name}} in the template, or an empty map if `text` does not match it.
+    /// Recovers the placeholder values from a rendered text. For example, "2 arrived" and the template "{{count}}
+    /// arrived" give {"count": "2"}. Returns an empty map if `text` does not match the template.
     static std::map<std::string, std::string> extractPlaceholderValues(
         const std::string& text, const std::string& textTemplate)
     {
@@ -414,8 +417,9 @@ private:
         return true;
     }
 
-    /// Returns whether the number of seconds equals a peer wait of the two notifications' groups, or the interval
-    /// between two related events.
+    /// Returns whether a duration quoted in an explanation occurs in the trace, within 51 ms. The duration may be a
+    /// peer wait in the group of `first` or `second`. It may also be the gap between any two events that concern those
+    /// groups, cluster membership or received alerts.
     bool isObservedInterval(const std::string& secondsText, const Event& first, const Event& second) const
     {
         std::set<Time> times;

@@ -147,7 +147,8 @@ private Q_SLOTS:
         QVERIFY2(run.consoleOutput().contains(expectedText), qPrintable(run.consoleOutput()));
     }
 
-    /// Connections time out. In contrast, the machine of a killed process refuses them.
+    /// Only a running machine can refuse a connection, as it does for a killed process. With the machine off, the
+    /// output must not contain "refused".
     void poweredOffMachineDoesNotRefuseConnections()
     {
         const Fixture run;
@@ -387,7 +388,9 @@ private Q_SLOTS:
             "You made pager answer with the status 503");
     }
 
-    /// A fault that is part of the solution is not reported, and solving the step has the same effect as the command.
+    /// If the step does not ask for the fault, the guide reports it and offers a working repair. If the fault is in the
+    /// step's solution, the guide reports no obstacle. Solving that step must cause the same faults as the student's
+    /// command.
     void guideReportsUnrequestedFaultAndRepairsIt()
     {
         QFETCH(const QString, action);

@@ -1,4 +1,5 @@
-// Tests manually fired alerts. They are resent as Prometheus does, until they are resolved or their duration ends.
+// Tests manually fired alerts. Like Prometheus, the lab resends such an alert until it is resolved or its duration
+// ends.
 
 #include "base/json.h"
 #include "exercise/snapshot.h"

@@ -1,5 +1,5 @@
-// Tests the “What if” forks at the end of an exercise. Replaying the run with the fork's change must give the outcome
-// that the lab describes.
+// Tests the “What if” forks at the end of an exercise. A fork replays the run with one change. Each tested fork must
+// produce the number of firing notifications given in its data row.
 
 #include "exercise/exercise.h"
 #include "host/vocabulary.h"

@@ -1,5 +1,5 @@
-// Tests the failure causes that the engine detects in any lab, and that take precedence over the lab's own feedback: a
-// file that fails to load, a flag that needs a restart, and an unrequested silence.
+// Tests three failure causes that the engine detects in any lab: a file that fails to load, a flag that needs a
+// restart, and an unrequested silence. Their messages take precedence over the lab's own feedback.
 
 #include "student.h"
 #include "support/registry.h"
@@ -47,8 +47,9 @@ finish: {text: The end.}
 )";
     }
 
-    /// Performs "break" or "mend" (the configuration), "flag", "silence", "fire" or a fault on the Alertmanager, and
-    /// lets time pass.
+    /// Performs one student action on the Alertmanager, then advances the lab time. "break" makes its configuration
+    /// invalid, and "mend" fixes it. "flag" changes a flag, "silence" creates a silence, and "fire" posts an alert. Any
+    /// other word is a fault, such as "reload".
     static void performAction(halab::lab::Session& session, const QString& action)
     {
         const auto write = [&](const char* path, const char* text) {
@@ -77,7 +78,8 @@ finish: {text: The end.}
     }
 
 private Q_SLOTS:
-    /// A student who must remove a key cannot pass by breaking the file.
+    /// The check requires that a key is absent from the configuration. An unparsable file must not count as lacking the
+    /// key.
     void unparsableFileDoesNotSatisfyAbsenceCheck()
     {
         auto text = QString::fromStdString(labYaml("{wait: 1s}"));

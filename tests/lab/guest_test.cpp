@@ -1,5 +1,5 @@
-// Tests that a real Alertmanager which joins a lab is shown as a guest. Neither the topology view nor the checks count
-// it as a missing or extra member.
+// Tests that a real Alertmanager which joins a lab is shown as a guest. The lab's Alertmanagers must not show more
+// members than expected, and the guide must show no warning.
 
 #include "exercise/snapshot.h"
 #include "lab/runner/runner.h"

@@ -13,7 +13,8 @@ using namespace halab::lab;
 
 namespace {
 
-/// Returns whether `kind` is a declared enumerator. The compiler prints other values as "(NodeKind)7".
+/// Returns whether `kind` is a declared enumerator. This relies on __PRETTY_FUNCTION__, which shows an undeclared value
+/// as a cast, such as "(NodeKind)7".
 template <NodeKind kind> constexpr bool isNamedKind()
 {
     return std::string_view(__PRETTY_FUNCTION__).find("NodeKind)") == std::string_view::npos;
@@ -61,7 +62,8 @@ private Q_SLOTS:
         QVERIFY(!kindNamed("nobody"));
     }
 
-    /// The target flag is the one that lists the Alertmanagers.
+    /// `targetFlag` names the command-line flag that gives a program its Alertmanager addresses. Each node kind that
+    /// has such a flag must accept it.
     void programAcceptsItsTargetFlag()
     {
         for (const auto& info : kinds())

@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(parsed.error().line, error.section(' ', 0, 0).toInt());
     }
 
-    /// The error must name the key and its line.
+    /// Misspells each key of a valid manifest in turn. The error must name the misspelt key and its line.
     void reportsEveryMisspeltField()
     {
         const auto text = statefulSetYaml("startupProbe: {READY}, livenessProbe: {tcpSocket: {port: 1}}",
@@ -150,7 +150,8 @@ private Q_SLOTS:
     void networkPoliciesFilterTraffic_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("open"); // protocols allowed on port 9090 (T, U), from a pod and from outside
+        // for example "TU --": is TCP (T) or UDP (U) allowed on port 9090, first from a pod, then from outside
+        QTest::addColumn<QString>("open");
         const auto addRow = [](const char* spec, const char* open) {
             QTest::newRow(spec) << networkPolicyYaml(spec) << open;
         };
@@ -183,7 +184,8 @@ private Q_SLOTS:
         QTEST(found.trimmed(), "open");
     }
 
-    /// Each row lists the expected events whose kind matches a pattern, with the seconds since the first command.
+    /// `kinds` is a regular expression that selects events by kind. `told` lists the expected events, each with its
+    /// time in seconds since the first command.
     void controlPlaneReactsToFaults_data()
     {
         QTest::addColumn<QString>("manifest");

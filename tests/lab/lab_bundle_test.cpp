@@ -133,7 +133,8 @@ private Q_SLOTS:
         QVERIFY(!oversized && oversized.error().kind == halab::ErrorKind::Limit);
     }
 
-    /// A truncated bundle must be rejected. A mutated one that is accepted must serialize to the same bytes.
+    /// A truncated bundle must be rejected. A bundle with one changed byte may be accepted, but must then serialize
+    /// back to exactly the changed bytes.
     void corruptedBundleIsRejectedOrRoundTrips()
     {
         const auto lab = LabBundle::fromFiles({{"a.yml", "a: 1"}, {"lab.yaml", labWithFiles("/a: a.yml")}});
@@ -149,7 +150,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Names and points are validated even after other errors, so that validation must cope with incomplete steps.
+    /// Damages each line of lab.yaml in turn, and checks that every error starts with the file name. The loader
+    /// validates names and points even after other errors, so it must cope with incomplete steps.
     void errorsHaveLocationsWhicheverLineIsDamaged_data()
     {
         QTest::addColumn<QString>("name");

@@ -14,8 +14,9 @@ using halab::Reach;
 class LabFilesTest : public QObject {
     Q_OBJECT
 
-    /// A temporary folder with the lab labs/mine, the shared conf/, and private files, symlinks and special files that
-    /// the lab must not read.
+    /// A temporary folder tree for testing file access. It holds the lab labs/mine and the shared folder conf/, which
+    /// the lab may read. It also holds files that must be rejected: private files, symlinks to them, a device link, a
+    /// pipe and an oversized file.
     struct LabDirectoryFixture {
         LabDirectoryFixture()
         {

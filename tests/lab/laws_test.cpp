@@ -105,7 +105,7 @@ public:
     /// Returns the sender and time in seconds of each notification, as in "alertmanager-1 2.0, alertmanager-2 5.0".
     /// Returns the error message instead if the setup or a command failed.
     std::string notifications() const { return m_error.empty() ? m_notifications : m_error; }
-    /// Returns the seconds until the first event of this kind at `node`, or -1 if there was none.
+    /// Returns the seconds from startMeasuring() to the first event of this kind at `node`, or -1 if there was none.
     double firstEventTime(const char* eventKind, const char* node) const
     {
         const auto found = m_firstEventTimes.find(std::string(eventKind) + "@" + node);

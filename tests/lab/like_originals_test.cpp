@@ -1,5 +1,5 @@
-// Tests that a lab's Alertmanager loses what the real one loses: unsaved state when killed, and occasional gossip
-// messages. Labs, clusters and recordings in format version 1 retain their lossless defaults.
+// Tests that a lab's Alertmanager loses data as the real Alertmanager does. A kill loses unsaved state, and gossip
+// occasionally misses a member. Labs, clusters and recordings in format version 1 keep their old, lossless defaults.
 
 #include "analysis/cluster/cluster.h"
 #include "base/rfc3339.h"
@@ -195,8 +195,8 @@ private Q_SLOTS:
         QTest::newRow("seven, version 1") << 1 << 7 << true;
     }
 
-    /// With seven members, about one silence in eleven misses a member. Push-pull syncs would hide that, so they are
-    /// postponed.
+    /// With seven members, gossip fails to deliver about one silence in eleven to some member. A push-pull sync would
+    /// repair the loss, so the push-pull interval is set to 24 h.
     static void gossipCanMissMembersOfLargeCluster()
     {
         QFETCH(const int, version);
@@ -236,8 +236,8 @@ private Q_SLOTS:
         }
     }
 
-    /// The exercise kills all Alertmanagers twice. The run is replayed in the version 1 lab that the recording
-    /// contains.
+    /// A recording with a version 1 lab must replay to its original score. The recorded exercise kills all
+    /// Alertmanagers twice.
     static void resumesVersionOneRecording()
     {
         const auto machine = halab::makeMachineHost();

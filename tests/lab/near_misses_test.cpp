@@ -33,7 +33,7 @@ struct NearMiss {
     halab::Duration observationTime = 30s;
     std::vector<std::string> mustStayOpen; ///< IDs of checks that must not pass
     std::vector<std::string> mustPass; ///< IDs of checks that must pass with full points
-    std::string expectedGuideText; ///< a substring of the guide's final text
+    std::string expectedGuideText; ///< must occur in guideText() at the end of the case
 };
 
 NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& context)
@@ -124,7 +124,7 @@ bool hasFailedGuard(const Session& session)
     });
 }
 
-/// A fault that prevents all notifications in any lab when it is applied to the nodes of one kind.
+/// A way to block all notifications in any lab: apply `fault` to the nodes of `kind`.
 struct NotificationBlocker {
     const char* fault;
     halab::lab::NodeKind kind;
@@ -132,8 +132,8 @@ struct NotificationBlocker {
 constexpr std::array<NotificationBlocker, 3> notificationBlockers{{{"stop", halab::lab::NodeKind::Alertmanager},
     {"pause", halab::lab::NodeKind::Alertmanager}, {"stop", halab::lab::NodeKind::Receiver}}};
 
-/// Applies the fault to every node of its kind. Among receivers, only "webhook" is affected, because the others are
-/// apps.
+/// Applies `blocker.fault` to every node of `blocker.kind`. Receivers other than "webhook" are skipped, because they
+/// stand in for apps.
 void blockNotifications(Session& session, const NotificationBlocker& blocker)
 {
     for (const auto& node : session.exercise().nodes) {

@@ -1,5 +1,5 @@
-// Tests that the kind which the topology view gives a notification (duplicate, reminder, out of date) is consistent
-// with the cause that the “Why?” page finds.
+// Tests that two views agree about a notification. The topology view gives the notification a kind, such as duplicate,
+// reminder or out of date. The “Why?” page must find a cause that fits this kind.
 
 #include "explain/trace.h"
 #include "lab/solved_labs.h"

@@ -14,9 +14,9 @@ namespace lt = halab::test::lab;
 class OmittedStepsTest : public QObject {
     Q_OBJECT
 
-    /// Returns whether waiting alone can never pass the current step. That is the case if a question is unanswered, or
-    /// if the step's checks start only after a command that was not given yet. A missing command does not count in labs
-    /// that issue commands themselves, in `setup` or `play`.
+    /// Returns true if the current step is known not to pass by waiting alone. There are two such cases: a question is
+    /// unanswered, or the step's checks are still waiting for the command that starts them. The second case is ignored
+    /// if the lab has `setup` or `play` actions, because the lab might issue that command itself.
     static bool requiresStudentAction(const halab::lab::Session& session)
     {
         namespace kind = halab::kind;
@@ -41,8 +41,8 @@ class OmittedStepsTest : public QObject {
 private Q_SLOTS:
     void noStepPassesWithoutItsCommand_data() { lt::addLabAndTimingRows(); }
 
-    /// For each step with a solution, solves the earlier steps and then waits for ten minutes. One minute is enough if
-    /// requiresStudentAction() holds.
+    /// Solves the lab up to each later step that needs an action, and checks that waiting does not pass the step. Waits
+    /// ten minutes, or only one minute if requiresStudentAction() is true.
     void noStepPassesWithoutItsCommand()
     {
         QFETCH(QString, lab);

@@ -39,8 +39,8 @@ QList<TranslatableText> extractTranslatableTexts(const QString& source)
     return out;
 }
 
-/// Converts a source literal to plain text for the linter. Removes escapes and emphasis, and makes paragraph breaks of
-/// other tags and of plural separators.
+/// Converts a string literal from the source to plain text for the linter. Unescapes line breaks and quotes, and
+/// removes <b>, <i> and <code> tags. Other tags become paragraph breaks, as does the "|" between plural forms.
 std::string literalToPlainText(QString text)
 {
     static const QRegularExpression emphasis(QStringLiteral("</?(?:b|i|code)>")), tag(QStringLiteral("<[^<>]*>"));
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(out.join(u' '), expectedText);
     }
 
-    /// The line and column must be right however the YAML scalar is quoted or wrapped.
+    /// The reported line and column must be correct for plain, quoted and block YAML scalars.
     void reportsLocationOfSentence()
     {
         const auto locations = [](const std::string& text) {
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(u'\n' + problems.join(u'\n')));
     }
 
-    /// Covers the user-visible texts of both the window and the engine.
+    /// Covers the texts marked for translation in the subfolders of app/ and engine/.
     void programTextsAreReadable_data()
     {
         QTest::addColumn<QString>("folder");
@@ -185,7 +185,7 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(u'\n' + problems.join(u'\n')));
     }
 
-    /// Guards against an extractor that finds no texts, which would make the previous test pass trivially.
+    /// Guards against an extractor that finds no texts, which would make programTextsAreReadable() pass trivially.
     void extractsTextsFromSource()
     {
         const auto texts = readable_test::extractTranslatableTexts(QStringLiteral(

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!halab::lab::compareRuns(baseline, foreign));
     }
 
-    /// Uses only the recording, whose lab is unpacked into an empty folder.
+    /// Resuming must not need the original lab folder. The lab is extracted from the recording into an empty folder.
     void resumesSimulatedRunFromRecording()
     {
         const auto before = halab::lab::journal::open(

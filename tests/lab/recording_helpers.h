@@ -54,7 +54,8 @@ inline QString formatGuide(const GuideView& guide)
     return QString::fromStdString(out);
 }
 
-/// Serializes the session's recording and parses it. Aborts on an error, or if it exceeds 1 MB per minute of lab time.
+/// Serializes the session's recording and returns it parsed again. Aborts on an error, or if the serialized size
+/// exceeds 1 MB per minute of lab time.
 inline Recording roundTripRecording(Session& session)
 {
     const auto bytes = session.recording({});
@@ -70,7 +71,8 @@ inline Recording roundTripRecording(Session& session)
     return std::move(*recording);
 }
 
-/// Solves the lab and verifies that regrading its recording gives an identical guide.
+/// Solves the lab and regrades its recording. The regraded guide must match the live guide in all fields that
+/// formatGuide() prints.
 inline void verifyRegradeMatchesRun(const std::string& lab, const std::string& runtime)
 {
     const auto session = openRecordedSession(lab, runtime, "classroom", 5);

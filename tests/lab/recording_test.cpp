@@ -1,5 +1,5 @@
-// Tests that regrading a recording from its bytes alone reproduces the guide exactly, and that invalid files are
-// rejected.
+// Tests regrading and reading recording files. Regrading from the file alone must reproduce the guide's texts, verdicts
+// and points. Invalid files must be rejected.
 
 #include "base/compression.h"
 #include "base/gzip_stream.h"

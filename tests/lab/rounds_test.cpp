@@ -13,8 +13,8 @@ namespace lt = halab::test::lab;
 class RoundsTest : public QObject {
     Q_OBJECT
 
-    /// Returns a lab with two rounds that each stop "spare" once: first with "hook" stopped, then with the link between
-    /// them cut.
+    /// Returns a lab whose first step has two rounds. Each round stops and restarts the node "spare". In round 1, the
+    /// node "hook" is stopped. In round 2, the link between "hook" and "spare" is cut.
     static std::string labYaml()
     {
         auto text = lt::smallLab();
@@ -73,7 +73,8 @@ class RoundsTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// The points add up to 100: 25 in each round, 10 in the second only, and 40 for the question.
+    /// The lab loads only if its points add up to 100: 25 for "once" in each round, 10 for "whole" in round 2, and 40
+    /// for the question.
     void eachRoundHasItsChecks()
     {
         const auto exercise = lt::load(labYaml());

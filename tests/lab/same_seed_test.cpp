@@ -1,4 +1,5 @@
-// Tests that in each lab the same seed gives the same trace, and that the solution passes with every seed.
+// Tests that in each lab the same seed gives the same trace. The solution must also pass with each tested seed, by
+// default 5 and 6.
 
 #include "solved_labs.h"
 #include "support/registry.h"

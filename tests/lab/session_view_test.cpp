@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(waitFraction(), -1.0);
     }
 
-    /// At first, two of the three Alertmanagers form a cluster, and neither knows the third.
+    /// At first, only Alertmanagers 1 and 2 are peers. The gossip links must follow when 3 starts and when 2 stops.
     void gossipLinksFollowClusterMembership()
     {
         const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/moving-house",

@@ -1,5 +1,5 @@
-// Tests the hidden setup that a lab performs before its first step. The student must diagnose it, so it is revealed
-// only at the end.
+// Tests the hidden setup actions that a lab performs before its first step. The student has to diagnose the resulting
+// fault, so the actions are revealed only at the end.
 
 #include "exercise/snapshot.h"
 #include "host/vocabulary.h"
@@ -17,8 +17,8 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Returns a lab with two Alertmanagers. The seed decides whether their link is cut or one has a different peer
-/// timeout.
+/// Returns a lab with two Alertmanagers and one hidden fault, which the seed selects. Either the link between the
+/// Alertmanagers is cut, or am-2 has a different peer timeout.
 std::string hiddenCauseLabYaml()
 {
     return R"(halab: 1
@@ -178,7 +178,8 @@ private Q_SLOTS:
         QVERIFY(session.world().runUntil([&] { return lab.showsCutLink() == isCut; }, 10s));
     }
 
-    /// The topology view shows the effects of a step's `play` actions, so their events are reported like any others.
+    /// Unlike setup actions, a step's `play` actions are not hidden, because the topology view shows their effects.
+    /// Their events reach the listener, and the finish text does not list them.
     void playActionsAreNotHidden()
     {
         const ObservedSession lab(
@@ -222,7 +223,8 @@ private Q_SLOTS:
             guide.warnings, std::vector<std::string>{"The lab cannot start: am-1 is running, so it cannot be started"});
     }
 
-    /// The alert is resent as Prometheus does, and fires for the given duration and no longer.
+    /// Like Prometheus, the lab resends a posted alert. The alert must keep firing for its `lasts` duration, and then
+    /// stop.
     void resendsPostedAlertUntilItEnds()
     {
         auto text = lt::with(hiddenCauseLabYaml(), "  - silence.create: {at: am-1, match: {alertname: Old}}",
@@ -241,7 +243,8 @@ private Q_SLOTS:
         QVERIFY(!world.runUntil(isFiring, 20s));
     }
 
-    /// The seed selects the lab's hidden fault. A new run gets a random seed, while a resumed run retains its own.
+    /// The seed selects the lab's hidden fault. With `hidesByChance`, a new run gets a random seed unless one is given.
+    /// A resumed run keeps its saved seed.
     void picksRandomSeedUnlessGivenOrResumed()
     {
         std::set<std::uint64_t> seeds;

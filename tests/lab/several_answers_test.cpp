@@ -112,7 +112,8 @@ private Q_SLOTS:
         QVERIFY(view.choiceLocations.at("w").file.empty());
     }
 
-    /// When the run is resumed, the lab's solution supplies the answers to multi-select questions.
+    /// Answers to multi-select questions need not be saved, because the lab's solution supplies them when the run is
+    /// resumed.
     void savedRunOmitsMultiSelectAnswers()
     {
         submitAnswers("x u z");

@@ -20,8 +20,8 @@ std::string silenceJson(const std::string& id, const std::string& state)
         "\"value\":\"app\"}],\"startsAt\":\"2026-01-01T00:00:00.000Z\"}";
 }
 
-/// A fake silences API that records what is posted. It returns 404 for any silence ID, and 400 if the comment is
-/// "over".
+/// A fake silences API that records each posted silence. It returns 404 if the silence has an ID, 400 if its comment is
+/// "over", and 200 otherwise.
 struct FakeSilencesApi {
     std::vector<json::Value> posted;
 
@@ -85,7 +85,8 @@ private Q_SLOTS:
         QVERIFY2(QString::fromStdString(count.error().message).contains(expectedText), count.error().message.c_str());
     }
 
-    /// Like amtool, the import first tries the old ID, and creates a new silence if that is unknown.
+    /// Like amtool, the import first posts a silence with its old ID. If the Alertmanager does not know that ID, the
+    /// import posts the silence again without an ID.
     void importRecreatesSilencesWithUnknownIds()
     {
         FakeSilencesApi alertmanager;

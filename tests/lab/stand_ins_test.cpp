@@ -12,8 +12,8 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Returns a lab in which one of two unclustered Alertmanagers receives an alert. That node, the holder, must then be
-/// killed.
+/// Returns a lab with two unclustered Alertmanagers. In step 1, one of them receives an alert and so gets the role
+/// "holder". Step 2 asks the student to kill the holder.
 std::string holderLabYaml()
 {
     return R"(halab: 1

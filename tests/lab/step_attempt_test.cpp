@@ -20,8 +20,8 @@ constexpr std::array phaseNames{"waiting", "running", "doubtful", "failed", "pas
 constexpr halab::Time anchoredAt{1000s};
 constexpr halab::EventId anchorEvent = 10, outcomeEvent = 20, restartEvent = 30;
 
-/// Fake evidence one minute after the event that started the step's checks. All nodes are running, and one question has
-/// been answered.
+/// Fake evidence whose clock stands one minute after the anchor, the event that started the step's checks. All nodes
+/// are running, and the question "q" has been answered.
 class MinuteAfterAnchorEvidence final : public halab::lab::Evidence {
 public:
     MinuteAfterAnchorEvidence()
@@ -93,7 +93,8 @@ private Q_SLOTS:
     void outcomeDeterminesNextPhase_data()
     {
         QTest::addColumn<int>("phase");
-        QTest::addColumn<QString>("after"); // phases after the outcomes open, doubtful, failed, passed
+        // the resulting phase for each outcome, in the order Open, Doubtful, Failed, Passed
+        QTest::addColumn<QString>("after");
         QTest::newRow("waiting") << int(Phase::Waiting) << "waiting doubtful failed passed";
         QTest::newRow("running") << int(Phase::Running) << "running doubtful failed passed";
         QTest::newRow("doubtful") << int(Phase::Doubtful) << "doubtful doubtful failed passed";

@@ -1,5 +1,5 @@
-// Tests the blocks and labels of a step's story, using simulated scenarios with two Alertmanagers and the course's
-// labs.
+// Tests a step's story, the timeline of labelled blocks that shows what each node did. Uses simulated scenarios with
+// two Alertmanagers, and the course's labs.
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
@@ -156,7 +156,8 @@ private:
     std::set<std::pair<std::string, std::string>> m_recentEvents;
 };
 
-/// An exercise that has been run with its own solutions, with its story and its notification and flush events.
+/// Runs an exercise to its end with the built-in solutions. Holds the resulting story, and the notification and flush
+/// events to compare the story with.
 class SolvedExerciseStory {
 public:
     SolvedExerciseStory(const QString& folder, const QString& timing)
@@ -390,7 +391,8 @@ private Q_SLOTS:
         QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would truncate the text
     }
 
-    /// The sender is at position 0, so it has no peer wait.
+    /// am-1 is at cluster position 0 and has no peer wait. The gap between its failed and successful notification must
+    /// appear as a Retry block.
     void retryIsNotShownAsPeerWait()
     {
         using enum StoryBlock::Kind;
@@ -426,8 +428,8 @@ private Q_SLOTS:
 
     void marksAgreeWithTheTrace_data() { lt::addLabAndTimingRows(); }
 
-    /// Each notification and flush has exactly one mark, in its node's row and at its time, and each such mark has an
-    /// event.
+    /// Each received notification and each flush must have exactly one block in the story. Those blocks, and the blocks
+    /// for sends, retries and peer waits, must match the node and time of their trace event.
     void marksAgreeWithTheTrace()
     {
         using enum StoryBlock::Kind;

@@ -1,5 +1,5 @@
-// Tests that a timed step starts only once it is shown, and that the guide withdraws or updates a message that no
-// longer holds.
+// Tests that the guide stays in step with the lab. If pauses are enabled, a timed step starts only when the student can
+// see it. A message that is no longer true must be withdrawn or updated.
 
 #include "host/vocabulary.h"
 #include "lab/solved_labs.h"
@@ -81,9 +81,9 @@ private Q_SLOTS:
 
     static void labsHaveNoStartPausesOrMisleadingWindows_data() { lt::addLabAndTimingRows(); }
 
-    /// No lab may pause at the start of a step, because the pause would show its instruction while the previous step is
-    /// still on screen. A check's time window that serves as a deadline for the student must be at least ten minutes,
-    /// because the guide presents a shorter window as the time that the check takes.
+    /// Checks two rules for every lab. First, no pause may trigger on the start of a step: its instruction would appear
+    /// while the previous step is still on screen. Second, a check's time window must be at most 40 s or at least 10
+    /// min. The guide presents a window below 10 min as the check's duration, which would be misleading for a deadline.
     static void labsHaveNoStartPausesOrMisleadingWindows()
     {
         QFETCH(const QString, lab);
@@ -115,8 +115,8 @@ private Q_SLOTS:
         QCOMPARE(session->snapshot().guide.steps.at(1).commands, std::vector<std::string>{"Sent a test alert."});
     }
 
-    /// Verifies the exercise's claim about the longest time between two heartbeat notifications: “A little more than
-    /// two intervals. Three leave a margin.”
+    /// When alertmanager-1 is killed, the longest gap between heartbeats must be at least two intervals and less than
+    /// three. The exercise text claims: “A little more than two intervals. Three leave a margin.”
     static void heartbeatGapMatchesExerciseText()
     {
         constexpr auto interval = 4s;

@@ -176,7 +176,8 @@ private Q_SLOTS:
 
     void lessonPausesAtStepEndAndBeforeAnswer_data() { addRuntimeRows(); }
 
-    /// The lab pauses when a step ends and before it answers a question. Neither pause has a text.
+    /// With RunUntil::Moment, the lab pauses when a step ends, and that pause has no text. The lab pauses again before
+    /// the solution answers a question.
     void lessonPausesAtStepEndAndBeforeAnswer()
     {
         QFETCH(QString, runtime);
@@ -250,8 +251,8 @@ private Q_SLOTS:
         QCOMPARE(pause.number, std::uint64_t{1});
     }
 
-    /// A student who continues too early gets another pause at the next matching event, unless that event follows
-    /// immediately.
+    /// If the student continues without acting, the pause triggers again at the next matching event. An event right
+    /// after the pause is ignored: here it does not trigger after 1 s, but does after another 7 s.
     void repeatsPauseUntilStudentActs()
     {
         const lt::LabFolder folder(lt::with(

@@ -44,8 +44,8 @@ private Q_SLOTS:
     void electsReplicaAndFailsOver_data()
     {
         QTest::addColumn<QString>("flags");
-        // Each character is a 5 s slot, in the middle of which the replica sends: '+' is accepted, '-' gets status 202,
-        // and a space sends nothing.
+        // One timeline per replica, with one character per 5 s slot. The replica sends in the middle of a slot. '+'
+        // means accepted, '-' means answered with status 202, and a space means that the replica does not send.
         QTest::addColumn<QString>("a");
         QTest::addColumn<QString>("b");
         const auto row = [](const char* name, const char* flags, const char* a, const char* b) {
@@ -92,8 +92,8 @@ private Q_SLOTS:
                 5 * (b.indexOf(u'+') - a.lastIndexOf(u'+')));
     }
 
-    /// The last sample of replica a is at 20 s and has the value 1200. The clock of replica b is 15 s ahead, so its
-    /// counter is only 1110 at 26 s, and 1250 at 40 s.
+    /// Clock skew makes the merged counter appear to reset. Replica a ends at 20 s with the value 1200. Replica b's
+    /// clock is 15 s ahead, so b reports only 1110 at 26 s, and 1250 at 40 s.
     void queriesCountersMergedFromSkewedReplicas_data()
     {
         QTest::addColumn<QString>("flags");
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QVERIFY2(session.error().message.starts_with("This exercise sets the clock"), session.error().message.c_str());
     }
 
-    /// tests/oracle/victoria_metrics_test.cpp compares the samples themselves.
+    /// Checks only sample counts and status codes. tests/oracle/victoria_metrics_test.cpp compares the sample values.
     void dedupModeAcceptsAndRetainsOutOfOrderSamples()
     {
         Store store;

@@ -159,8 +159,8 @@ private:
     int m_restartCount = 0;
 };
 
-/// Performs random student actions regardless of what the step asks for, so one may be right by chance. Each action
-/// returns a description for failure messages.
+/// Performs random student actions to simulate mistakes. It ignores what the step asks for, so an action may be correct
+/// by chance. Each action returns a description for failure messages.
 class MistakeGenerator {
 public:
     explicit MistakeGenerator(std::uint64_t seed)
@@ -226,7 +226,8 @@ private:
                 run->perform({.fault = "partition", .node = from, .otherNode = to}, halab::lab::Actor::Student));
     }
 
-    /// Writes an unrequested value, invalid YAML or empty content to a random file of a node, then reloads the node.
+    /// Damages a random file of a random node, then reloads the node. The file gets a different `route.group_wait`,
+    /// invalid YAML or empty content. Returns a description of the action.
     std::string corruptRandomConfig(const StudentRun& run)
     {
         const auto& node = pickRandom(run->exercise().nodes);

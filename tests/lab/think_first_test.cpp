@@ -1,5 +1,5 @@
-// Tests that students can predict a result before they see it: no title reveals the result, and the check that shows it
-// has a pass message.
+// Tests that titles do not give away a result that the student is asked to predict. Spoilers are detected by keywords.
+// The check that shows the result must have a pass message.
 
 #include "exercise/question.h"
 #include "lab/support.h"
@@ -11,7 +11,8 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Returns true if `title` states how many notifications or alerts there are, or of which kind.
+/// Returns true if `title` contains a phrase that typically gives away a result, such as "two notifications",
+/// "duplicate" or "is lost".
 bool revealsResult(const std::string& title)
 {
     static const QRegularExpression resultPattern(

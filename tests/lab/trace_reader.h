@@ -77,8 +77,9 @@ public:
         });
         return change && change->fieldText("state") == "cut";
     }
-    /// Counts the distinct values of the field `key` that had an `onKind` event since `node` last started, and no
-    /// `offKind` event afterwards.
+    /// Returns how many items, such as firing alerts, are active at `node`. The event field `key` identifies an item.
+    /// An `onKind` event activates the item, and an `offKind` event deactivates it. Events before the node's latest
+    /// start are ignored.
     int countActive(const std::string& node, const char* key, std::string_view onKind, std::string_view offKind) const
     {
         std::set<std::string> out;
@@ -91,8 +92,9 @@ public:
         }
         return int(out.size());
     }
-    /// Returns true if the sender of `duplicate` had merged a notification log entry for the group of `first` before it
-    /// began to notify.
+    /// Returns true if the sender of the notification `duplicate` already knew about the notification `first`. The
+    /// sender must have merged a matching notification log entry after `first` arrived and before its own first
+    /// attempt.
     bool hadNflogEntry(const Event& first, const Event& duplicate) const
     {
         const auto isOfGroup = fieldEquals("group", first.fieldText("group"));
@@ -106,8 +108,8 @@ public:
         });
     }
 
-    /// Returns the notifications received from event `since` on that match `filter`, the `notification:` mapping of a
-    /// check. `resolve` expands roles and variables.
+    /// Returns the received notifications that match `filter` and whose event ID is at least `since`. `filter` is the
+    /// `notification:` mapping of a check. `resolve` expands roles and variables.
     std::vector<const Event*> matchingNotifications(
         const yaml::Node& filter, EventId since, const std::function<std::string(const std::string&)>& resolve) const
     {

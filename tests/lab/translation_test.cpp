@@ -122,8 +122,8 @@ private Q_SLOTS:
         QCOMPARE(exercise->shown("Stop it"), std::string("Stop it"));
     }
 
-    /// A lab variable can list the IDs of a question's choices as its possible values. There they look like
-    /// translatable text, but must not be translated.
+    /// Choice IDs such as "same-moment" must not be offered for translation. They look like ordinary text when a lab
+    /// variable lists them as its possible values.
     void idsOfChoicesAreNotTranslated()
     {
         const auto machine = halab::makeMachineHost();

@@ -1,5 +1,6 @@
-// Runs every exercise with random mistakes, and verifies each count, time, node and cause in the cards, the guide and
-// “Why?” against the trace (see fact_check.h). HALAB_SEEDS sets the number of seeds and HALAB_SEED the first one.
+// Tests that the node cards, the guide and the “Why?” page agree with the trace. Runs every exercise with random
+// mistakes, and verifies the counts, times, nodes and causes that fact_check.h recognizes in their texts. HALAB_SEEDS
+// sets the number of seeds, and HALAB_SEED sets the first seed.
 
 #include "base/text.h"
 #include "fact_check.h"
@@ -36,7 +37,8 @@ public:
     CarelessStudent(const CarelessStudent&) = delete;
     CarelessStudent& operator=(const CarelessStudent&) = delete;
 
-    /// Plays the whole exercise. On average one step in `odds` has mistakes; 0 disables mistakes.
+    /// Plays the exercise until it ends or a displayed statement contradicts the trace. On average, one step in `odds`
+    /// has mistakes. An `odds` of 0 disables mistakes.
     void play(std::uint64_t odds)
     {
         const auto& runner = m_session->runner();
@@ -202,7 +204,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The step that shows the actual outcome must also give a reason for it.
+    /// Every prediction question must get a reason for its actual outcome: an explanation text or a delay breakdown.
     void explainsOutcomeOfEachPrediction()
     {
         QFETCH(const QString, lab);
@@ -225,7 +227,8 @@ private Q_SLOTS:
         QCOMPARE(halab::joined(explained), halab::joined(asked));
     }
 
-    /// Verifies that every category of statement was seen, because a pattern that no longer matches checks nothing.
+    /// Verifies that each listed category of statement was checked at least once. Otherwise a reworded text could stop
+    /// matching its pattern, and the tests would silently skip it.
     void cleanupTestCase()
     {
         for (const auto& [category, count] : m_tally)

@@ -23,7 +23,8 @@ class VariationTest : public QObject {
         return (*run)->takeResult();
     }
 
-    /// Returns the number of notifications and the whole seconds from the first to the last, such as "2 in 3".
+    /// Returns a summary such as "2 in 3": two notifications arrived, with 3 whole seconds between the first and the
+    /// last.
     static QString summarizeNotifications(const halab::lab::VariationResult& played)
     {
         std::vector<halab::Time> times;

@@ -121,8 +121,9 @@ private Q_SLOTS:
     }
 
     void givesFeedbackForEachWrongAnswer_data() { addLabRows(); }
-    /// Each lab must also have at least three distinct messages for mistakes, counting wrong answers and the feedback
-    /// of checks.
+    /// Each wrong choice must fail its check and show its own feedback. Each lab must also have at least three distinct
+    /// messages for mistakes. These may be wrong-answer feedback, conditional check feedback, or reasons for losing a
+    /// challenge.
     void givesFeedbackForEachWrongAnswer()
     {
         QFETCH(QString, lab);

@@ -68,7 +68,8 @@ struct AlertmanagerWithReceiver {
             folder.path());
         QVERIFY2(program->isReady(port), program->why());
     }
-    /// Returns the positions of the notifications that mention `alert` among all that the receiver got.
+    /// Returns the indices of the notifications whose JSON contains `alert`. The indices refer to the receiver's full
+    /// notification list.
     QList<int> notificationIndices(const QString& alert) const
     {
         QList<int> indices;
@@ -153,7 +154,8 @@ private Q_SLOTS:
         QCOMPARE(responseOf(m_ours), responseOf(m_real));
     }
 
-    /// Ours must expose every alertmanager_* metric family of the real one, with the same help, type and labels.
+    /// Our Alertmanager must expose every alertmanager_* metric family of the real Alertmanager, with the same help,
+    /// type and labels. The labels of histogram buckets and build_info are not compared.
     void exposesSameMetricFamilies()
     {
         const auto families = [](const Side& side) {
@@ -174,7 +176,8 @@ private Q_SLOTS:
         QVERIFY2(missing.isEmpty(), missing.join('\n').constData());
     }
 
-    /// Cluster members deduplicate notifications by group key.
+    /// Group keys must equal those of the real Alertmanager, because cluster members deduplicate notifications by group
+    /// key.
     void groupKeysMatch()
     {
         const QByteArray alerts = backticksToQuotes("[{`labels`:{`alertname`:`K`,`team`:`all`}}]");
@@ -190,8 +193,9 @@ private Q_SLOTS:
         QCOMPARE(keys.value(0), keys.value(1));
     }
 
-    /// An alert that fires again after its resolved notification is sent either at the old group's next tick or after
-    /// group_wait. To tell which, the "Border" alert is sent at a time between the two.
+    /// Tests when an alert is notified if it fires again after being resolved. 0.33 notifies after group_wait (3 s).
+    /// Older releases wait for the old group's next flush (9 s). The alert "Border" is notified after 6 s, so the order
+    /// of arrival shows which happened.
     void refiringAlertIsNotifiedWithSameTiming()
     {
         const auto send = [this](const QByteArray& alerts) {

@@ -23,8 +23,8 @@ class HttpResponsesOracleTest : public QObject {
         return text;
     }
 
-    /// Returns the health and last error of each job. Waits until all were scraped without a timeout, because the
-    /// machine may be busy.
+    /// Returns the health and last error of each job, keyed by case index. Waits up to 90 s until all `count` jobs have
+    /// a result. A scrape timeout does not count as a result, because a busy machine can cause it.
     static QMap<int, QByteArray> waitForTargetHealth(int port, qsizetype count)
     {
         QMap<int, QByteArray> found;

@@ -12,9 +12,9 @@ inline const alertmanager::Traits& comparedTraits()
     return alertmanager::releaseFor(comparedAlertmanager().toStdString());
 }
 
-/// Returns the directory with the default templates of the compared release. Debian's builds of all releases load
-/// templates from the same path, so a test that runs a later release next to an installed 0.25 must list these in its
-/// configuration.
+/// Returns the directory with the default templates of the compared release. All Debian builds load their templates
+/// from the same path, which holds the templates of the installed 0.25. A test that runs a later release must therefore
+/// list this directory's templates in its configuration.
 inline QString upstreamTemplatesDir()
 {
     QString path = "/usr/share/prometheus/alertmanager";

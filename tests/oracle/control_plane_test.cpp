@@ -39,8 +39,8 @@ class ControlPlaneTest : public QObject {
         }) + "}";
     }
 
-    /// Generates the Kubernetes nodes. Each offers its own extended resource, example.org/<name>, so that a pod can be
-    /// pinned to the node by requesting that resource instead of using a node selector.
+    /// Generates the Kubernetes nodes. Each node offers a unique extended resource, example.org/<name>. Requesting that
+    /// resource pins a pod to the node without a node selector.
     void generateNodes()
     {
         m_nodes.addNode("worker-1").labels[halab::k8s::zoneLabel] = "zone-1"; // control_plane.sh adds this one

@@ -1,5 +1,6 @@
-// Tests that `halab explain` diagnoses problems from Alertmanager logs and snapshots: a peer timeout shorter than the
-// receiver's response time (for both real and our Alertmanagers), and failed notification attempts.
+// Tests that `halab explain` diagnoses two problems from Alertmanager logs and snapshots. The first is a peer timeout
+// shorter than the receiver's response time, tested with both the real Alertmanager and ours. The second is failed
+// notification attempts, tested with the real Alertmanager.
 
 #include "oracle/cluster_progress.h"
 #include "oracle/processes.h"
@@ -95,8 +96,8 @@ private Q_SLOTS:
         QTest::newRow("never answered") << false << "no-answer";
     }
 
-    /// The number of notifications at the receiver must be at least the number that the diagnosis reports as accepted.
-    /// It may exceed that by at most the number of attempts reported as uncertain.
+    /// The diagnosis must name the cause, and its counts must fit what the receiver got: accepted <= received <=
+    /// accepted + uncertain.
     static void diagnosesFailedAttempts()
     {
         QFETCH(const bool, isAnswered);

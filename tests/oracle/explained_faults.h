@@ -80,8 +80,8 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
             }},
         {"blocked UDP", "udp-blocked", 0,
             [](PairScenario& scenario) {
-                // The TCP fallback probe gets the rest of the interval. A member that misses it cannot refute the
-                // suspicion without UDP.
+                // Use a 5 s probe interval, because the TCP fallback probe only gets the time left in the interval. If
+                // that probe times out, the suspected member cannot refute the suspicion without UDP.
                 for (const std::size_t i : {0, 1})
                     scenario.pair[i].probeFlags = QStringList{"--cluster.probe-interval=5s"};
                 scenario.startCluster([&scenario] {
@@ -95,7 +95,7 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
             }},
         {"killed while the receiver works", "interrupted", 2,
             [](PairScenario& scenario) {
-                // default probes, so that it detects the first member's failure
+                // Use the default probe timing, so that the second member detects the first member's failure.
                 scenario.pair.second().probeFlags.clear();
                 startAndAlert(scenario);
                 whenReceived(scenario, 1, [&scenario] { scenario.pair.first().end(); });
@@ -119,7 +119,7 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
             }},
         {"a pause", "slept", 2,
             [](PairScenario& scenario) {
-                // default probes, so that it detects the first member's failure
+                // Use the default probe timing, so that the second member detects the first member's failure.
                 scenario.pair.second().probeFlags.clear();
                 startAndAlert(scenario);
                 whenReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGSTOP); });
@@ -134,7 +134,7 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
             [](PairScenario& scenario) {
                 startAndAlert(scenario);
                 whenBothNotified(scenario);
-                // Up to 0.27 only these lines say which group a notification was about.
+                // Up to 0.27, only the "gossiping new entry" log lines name the group of a notification.
                 scenario.when("each has the entry of the other one", [&scenario] {
                     return scenario.pair[0].logContains("gossiping new entry") &&
                         scenario.pair[1].logContains("gossiping new entry");

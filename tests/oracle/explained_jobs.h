@@ -14,18 +14,18 @@ struct JobExpectation {
     const char* job;
     const char* causes; ///< Cause IDs, sorted and separated by spaces.
     int receivedCount; ///< Notifications that reach the receiver; -1 allows any number consistent with the logs.
-    int acceptedCount; ///< Successful notifications that the two logs together must show before the scenario ends.
+    int acceptedCount; ///< The scenario runs until the two logs together show this many successful notifications.
 };
 
-/// Returns `cause`, or "group-not-named" for 0.25. Its log names neither muted alerts nor the group of a failure, so
-/// groups that flush together cannot be told apart.
+/// Returns the cause to expect from the compared release: "group-not-named" for 0.25, and otherwise `cause`. The log of
+/// 0.25 names neither muted alerts nor the group of a failure, so groups that flush together cannot be told apart.
 inline const char* causeIfGroupIsLogged(const char* cause)
 {
     return comparedAlertmanager() == "0.25" ? "group-not-named" : cause;
 }
 
-/// Returns the causes expected when only one member learns that an alert resolved. 0.33 logs flushed alerts without
-/// fingerprints, so its log cannot show this.
+/// Returns the causes to expect when only one member learns that an alert has resolved. "resolved-missed" cannot be
+/// diagnosed for 0.33, which logs flushed alerts without fingerprints.
 inline const char* missedResolutionCauses()
 {
     return comparedAlertmanager() == "0.33" ? "news" : "news resolved-missed";
@@ -56,8 +56,8 @@ inline QByteArray manyJobsConfig(int receiverPort)
 {
     const auto url = "http://" + local(receiverPort).toUtf8() + "/";
     const auto unreachableUrl = "http://" + local(freePort()).toUtf8() + "/";
-    // Failing groups flush at distinct times, after the muted ones. Otherwise the order of two log lines would decide
-    // whether their groups can be identified.
+    // Give each failing group its own group_wait, longer than that of the muted groups. If they flushed together,
+    // identifying their groups would depend on the order of two log lines.
     const QHash<QByteArray, QByteArray> options{{"twice", ", continue: true"}, {"pair", ", group_by: [job, replica]"},
         {"long", ", repeat_interval: 9s"}, {"rejected", ", group_wait: 2s"}, {"never", ", group_wait: 3s"},
         {"gone", ", group_wait: 7s"}};
@@ -87,7 +87,8 @@ inline qsizetype countAcceptedNotifications(const PairScenario& scenario, const 
     return scenario.pair.count({"Notify success", "receiver=" + job + " "});
 }
 
-/// Resolves or adds alerts in three groups that have had their first notification.
+/// Updates three groups after their first notification. "balanced" is resolved on the first member only, "resolved" is
+/// resolved on both members, and "grown" gets a second alert.
 inline void sendAlertUpdates(PairScenario& scenario)
 {
     RelayedAlertmanagerPair::postAlerts(scenario.pair.first(), "[" + resolvedJobAlertJson("balanced") + "]");

@@ -112,7 +112,8 @@ struct JsonBodyServers {
     }
 };
 
-/// Replaces current timestamps with "NOW" and UUIDs with "ID". pastTimestamp and futureTimestamp are left unchanged.
+/// Replaces timestamps from 2024 to 2030 with "NOW", and UUIDs with "ID". pastTimestamp and futureTimestamp lie outside
+/// that range and are left unchanged.
 QByteArray maskCurrentTimesAndIds(const QByteArray& text)
 {
     QString out = QString::fromUtf8(text);
@@ -165,8 +166,9 @@ private Q_SLOTS:
     }
 
 private:
-    /// Posts `body`, and returns the response followed by the alert or silences that the server stored. Expires those
-    /// silences.
+    /// Posts `body` to `target`. Returns the response followed by what the server stored: the alert `name`, or all
+    /// unexpired silences. Current times and IDs are masked. The silences are then expired, so that they do not affect
+    /// the next call.
     static QByteArray postAndReadBack(
         int port, const QByteArray& target, const QByteArray& body, const QByteArray& name)
     {

@@ -9,7 +9,8 @@ using namespace halab::test;
 class ListenTest : public QObject {
     Q_OBJECT
 
-    /// Returns the loopback addresses on which `port` accepts connections, separated by spaces.
+    /// Tries to connect to `port` on 127.0.0.1, 127.0.0.2 and ::1. Returns the addresses that accept, separated by
+    /// spaces.
     static QByteArray reachableAddresses(int port)
     {
         QByteArrayList reached;

@@ -1,5 +1,5 @@
-// Tests how the real programs and ours handle host names that change address or have several. Each program sees a test
-// file as /etc/hosts, through a private mount namespace.
+// Tests how the real programs and ours handle a host name whose address changes, and a host name with several
+// addresses. Each program runs in a private mount namespace with a test file as /etc/hosts.
 
 #include "oracle/mail_sink.h"
 #include "oracle/raw_server.h"

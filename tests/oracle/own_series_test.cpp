@@ -1,5 +1,5 @@
-// Tests that real Prometheus and ours expose the same series on /metrics, including after a reload that removes jobs,
-// rules, discovery files and Alertmanagers.
+// Tests that real Prometheus and ours expose the same series on /metrics, apart from those that exposedSeries() omits.
+// The comparison is repeated after a reload that removes jobs, rules, discovery files and Alertmanagers.
 
 #include "oracle/prometheus_pair.h"
 #include "support/real_time.h"

@@ -1,5 +1,6 @@
-// Runs the shell commands that labs show under "In production" against the real programs. Each must do what its step
-// says, with no other effects. The commands are read from the labs, so a new one fails until it has a verifier here.
+// Tests the shell commands that labs show under "In production". A command with a verifier runs against the real
+// programs, and the verifier checks its effect. A command in stubOnlyCommands runs against stubs, which check only its
+// arguments. The commands are read from the labs, so a new command fails until it is added to one of these two tables.
 
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -23,7 +24,8 @@ constexpr char validAlertmanagerConfig[] = "route: {receiver: hook, group_by: [a
 constexpr char validRulesYaml[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
 constexpr char brokenRules[] = "groups: [\n";
 
-/// Programs that are unavailable in a test, with a pattern of their valid arguments. Their stubs only record each call.
+/// Programs that a test cannot really run, each with a regular expression for its valid arguments. They are replaced by
+/// stubs that only record each call.
 const QMap<QString, QRegularExpression> stubbedPrograms{
     {"systemctl",
         QRegularExpression("^(start|stop|restart|reload|edit|disable --now|kill -s (KILL|STOP|CONT)) "
@@ -158,7 +160,8 @@ class ProductionTest : public QObject {
     {
         return http(m_alertmanagerPorts[alertmanager], "GET", QByteArray("/api/v2/") + resource).json().array();
     }
-    /// Returns "active" or "expired", or an empty string if that Alertmanager does not know the silence.
+    /// Returns the state of a silence, such as "active" or "expired", on the Alertmanager with the given index. Returns
+    /// an empty string if that Alertmanager does not know the silence.
     QString silenceState(const QString& silenceId, std::size_t alertmanager) const
     {
         for (const auto& entry : fetchApiList(alertmanager, "silences")) {
@@ -343,7 +346,7 @@ class ProductionTest : public QObject {
         ShellResult ready;
         QVERIFY2(eventually([&] { return (ready = runInShell(command)).code == 0; }), ready.err.constData());
         QCOMPARE(ready.stubCalls, QStringList("systemctl restart prometheus-alertmanager"));
-        // that Alertmanager has no peer
+        // Port 9095 is the standalone Alertmanager. It has no peer, so the command must not restart anything.
         QCOMPARE(runInShell(QString(command).replace(":9094", ":9095")).stubCalls, QStringList());
     }
 
@@ -361,7 +364,8 @@ class ProductionTest : public QObject {
         QVERIFY2(eventually([&] { return responseCount() == 2; }), (result.out + result.err).constData());
     }
 
-    /// Both servers send the same series, so the store rejects some samples.
+    /// The command must show a non-zero count of failed samples. Both servers send the same series, so the store
+    /// rejects some samples.
     void verifyCountsRejectedSamples(const QString& command)
     {
         static const QRegularExpression nonZeroFailures("samples_failed_total\\{.*\\} [1-9]");

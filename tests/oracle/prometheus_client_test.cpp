@@ -1,5 +1,7 @@
-// Tests Prometheus as an HTTP client with TLS, passwords and tokens. Ours and a real one of the same release scrape one
-// of our servers that uses --web.config.file. Alerts are sent to both our Alertmanager and a real one.
+// Tests Prometheus as an HTTP client with TLS, passwords and tokens. Our Prometheus and the real Prometheus of the same
+// release must get the same scrape results from a protected target. The target is our own server with
+// --web.config.file. Our Prometheus must also deliver alerts over TLS to both our Alertmanager and the real
+// Alertmanager.
 
 #include "oracle/processes.h"
 #include "support/certificates.h"
@@ -21,7 +23,8 @@ struct JobRow {
     const char* settings;
 };
 
-/// File paths are relative to the configuration's directory.
+/// One scrape job for each tested combination of TLS and authentication settings. File paths are relative to the
+/// configuration's directory.
 constexpr std::array jobRows{
     JobRow{"right", "scheme: https, tls_config: {ca_file: ca.crt}, basic_auth: {username: me, password: secret}"},
     JobRow{"password_file",

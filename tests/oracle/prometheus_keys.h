@@ -1,7 +1,8 @@
 #pragma once
 
-// Small Prometheus configurations that each exercise one key or one mistake. They omit what our parser does not
-// validate: the settings of unimplemented service discoveries, and Kubernetes label and field selectors.
+// Small Prometheus configurations that each exercise one key or one mistake. Two areas are not covered, because our
+// parser does not validate them: the settings of unimplemented service discoveries, and Kubernetes label and field
+// selectors.
 
 namespace halab::test::keys {
 

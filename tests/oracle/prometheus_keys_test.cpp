@@ -1,5 +1,6 @@
-// Tests that our prometheus.yml parser gives the same verdict and message as promtool 2.42, 2.53 and 3.5 for valid and
-// invalid uses of every key. Debian's builds lack some upstream keys (see isMissingOnlyInDebian()), which ours accepts.
+// Tests that our prometheus.yml parser gives the same verdict and message as promtool 2.42, 2.53 and 3.5 for the
+// configurations in prometheus_keys.h. Debian's builds lack some upstream keys (see isMissingOnlyInDebian()). Our
+// parser must accept those keys.
 
 #include "oracle/processes.h"
 #include "oracle/prometheus_keys.h"

@@ -1,5 +1,6 @@
-// Compares a mixed HA pair of Prometheus 2.42 and 3.5 with our implementations. They must store the same series, scrape
-// and evaluate at the same offsets, send the same request headers, and cause a single notification.
+// Compares real Prometheus 2.42 and 3.5 with our emulation of each release. The emulation must store the same series,
+// scrape and evaluate at the same offsets, and send the same request headers. An HA pair of one real and one emulated
+// server must cause a single notification.
 
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
@@ -99,7 +100,8 @@ private Q_SLOTS:
                 QSKIP("Prometheus 2.42 or 3.5 is not there");
     }
 
-    /// Compares the requests, series and timing of four servers with the same configuration.
+    /// Runs a real server and ours for each of the two releases. Compares their scrape requests, stored series, and
+    /// scrape and evaluation offsets.
     void scrapesAndEvaluatesLikeUpstream()
     {
         std::map<QByteArray, QByteArray> requests; // keyed by the "who" query parameter
@@ -205,7 +207,8 @@ private Q_SLOTS:
         QCOMPARE(notifications[0]["commonLabels"].toObject(), (QJsonObject{{"alertname", "Always"}}));
     }
 
-    /// Sends SIGTERM after the first request, while 600 alerts are queued for a slow Alertmanager.
+    /// Sends SIGTERM while Prometheus is delivering 600 alerts to a slow Alertmanager. With 2.42, only the first batch
+    /// of 64 arrives. 3.5 drains its queue before it exits.
     void handlesQueuedAlertsOnShutdownLikeUpstream_data()
     {
         QTest::addColumn<QString>("release");

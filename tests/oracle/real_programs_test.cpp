@@ -1,5 +1,5 @@
-// Tests that exercise solutions also pass with the real programs as nodes (--runtime=binaries). The exercises run
-// concurrently because they mostly wait.
+// Tests that the solutions of three sample exercises also pass with the real programs as nodes (--runtime=binaries).
+// The exercises run concurrently because they mostly wait.
 
 #include "lab/support.h"
 #include "oracle/processes.h"
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY2(hasFinished && grade.exitCode() == 0, output.constData());
     }
 
-    /// An unavailable release is rejected with an explanation before any node starts.
+    /// Opening a lab must fail with an explanation if the lab needs a release that is not installed.
     void rejectsUnavailableRelease_data()
     {
         QTest::addColumn<QString>("release");

@@ -1,7 +1,7 @@
 #pragma once
 
-// Runs two real Alertmanagers that gossip through relays, to produce logs for `halab explain`. It never waits for a
-// state: many pairs run concurrently, and the test polls their progress.
+// Runs two real Alertmanagers that gossip through relays, to produce logs for `halab explain`. Many pairs run
+// concurrently, so no method waits for an Alertmanager to become ready. The test polls their progress instead.
 
 #include "oracle/cluster_progress.h"
 #include "oracle/gossip_relay.h"
@@ -108,17 +108,17 @@ public:
                 postAlerts(member, alerts);
     }
 
-    /// Returns the number of lines in both logs that contain all of `words`.
+    /// Returns the total number of lines in the two logs that contain all of `words`.
     qsizetype count(const QByteArrayList& words) const { return m_members[0].count(words) + m_members[1].count(words); }
 
     void end()
     {
         for (auto& member : m_members)
-            member.end(); // a graceful leave takes ten seconds if the peer is gone
+            member.end(); // kill it, because a graceful leave takes ten seconds if the peer is gone
     }
 
-    /// Kills both members, runs `halab explain` on their logs and returns its "stories" array. This blocks the relays
-    /// and receivers of all pairs.
+    /// Kills both members, runs `halab explain` on their logs and returns its "stories" array. The call blocks the
+    /// event loop, which stalls the relays and receivers of all other pairs.
     QJsonArray explainLogs()
     {
         QStringList logs;

@@ -1,4 +1,5 @@
-// Checks our per-release flag tables against the --help output of the real programs. HALAB_LIKE selects the releases.
+// Checks that our per-release flag tables contain every flag in the --help output of the real programs. HALAB_LIKE
+// selects the releases.
 
 #include "alertmanager/options.h"
 #include "prometheus/flags/release_flags.h"

@@ -1,5 +1,6 @@
-// Tests remote write 1.0 and 2.0 in both directions between our Prometheus and real 3.5, while the store restarts, is
-// slow and is overloaded. The store must end up with exactly the samples that each sender has.
+// Tests remote write 1.0 and 2.0 in both directions between our Prometheus and real 3.5. During the test the store
+// restarts, then responds slowly, then rejects requests. For a few selected series, the store must end up with exactly
+// the samples that each sender has.
 
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
@@ -75,8 +76,8 @@ struct RemoteWriteServer {
             isOurs ? ourProgram() : upstreamReleasesDir() + "/sid/usr/bin/prometheus", arguments);
     }
 
-    /// Returns the last ten minutes of samples matching `selector` as JSON, keyed by their labels without the external
-    /// ones.
+    /// Returns the last ten minutes of samples for each series that matches `selector`. The key is the series' labels
+    /// as JSON, without the external labels `replica` and `cluster`. The value is a JSON array of samples.
     QMap<QString, QString> samples(const QByteArray& selector) const
     {
         const auto response = http(port, "GET", "/api/v1/query?query=" + selector.toPercentEncoding() + "[10m]");
@@ -145,7 +146,7 @@ private Q_SLOTS:
             QVERIFY2(sender.program->isReady(sender.port), sender.program->why());
         QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }));
 
-        // Each state lasts for several requests from each sender.
+        // Keep the store in each state until several requests have hit it.
         const auto waitForIncrease = [](const int& requests, int by) {
             const int expected = requests + by;
             return eventually([&] { return requests >= expected; });

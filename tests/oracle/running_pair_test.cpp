@@ -1,6 +1,6 @@
 // Tests `halab check` against a live HA pair of real programs, through proxies that record the requests. A healthy pair
-// gets no findings, and each injected fault gets its specific one. A lab copy of the cluster must notify as the pair
-// does.
+// must get no findings, and each injected fault must get its expected finding. Also tests that a lab copy of the
+// running pair sends as many notifications as the pair itself.
 
 #include "oracle/cluster_progress.h"
 #include "oracle/forwarded_port.h"
@@ -50,8 +50,8 @@ private:
 class RunningPairTest : public QObject {
     Q_OBJECT
 
-    /// A fault that is injected by replacing `before` with `after` in the files matching `filePattern`, and the finding
-    /// expected for it.
+    /// A configuration fault and the finding expected for it. The fault is injected by replacing `before` with `after`
+    /// in every file that matches `filePattern`.
     struct Fault {
         const char *filePattern = "", *before = "", *after = "", *expectedRule, *expectedMessage;
     };
@@ -66,7 +66,8 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stopAll(); }
 
-    /// Also verifies that the check sends only GET requests and changes no state.
+    /// Also verifies that the check is read-only: it sends only GET requests, and leaves silences, configurations and
+    /// flags unchanged.
     void healthyPairHasNoFindings()
     {
         for (const int port : {m_prom1Port, m_prom2Port}) // most rules apply only once alerts were sent
@@ -126,7 +127,8 @@ private Q_SLOTS:
         reload();
     }
 
-    /// Adds an Alertmanager of another release that has no peers configured.
+    /// Starts a third Alertmanager that runs a different release and has no peers. The check must report the split
+    /// cluster, the different release and the diverging state.
     void reportsAlertmanagerOutsideCluster()
     {
         startIsolatedAlertmanager();
@@ -168,7 +170,8 @@ private Q_SLOTS:
         m_checkedUrls = originalUrls;
     }
 
-    /// One address is enough if the other servers can be discovered from it.
+    /// Given only one Prometheus address, the check names an Alertmanager that this server uses. With --follow, it
+    /// checks both Alertmanagers too.
     void discoversOtherServers()
     {
         const auto withoutFollow = run(ourProgram(), {"check", "--fail-on=hint", urlOf(m_prom1Port)});
@@ -180,8 +183,8 @@ private Q_SLOTS:
             (withFollow.out + withFollow.err).constData());
     }
 
-    /// Stops a Prometheus in both the pair and its lab copy, and expects one notification from each. Must run last,
-    /// because that server is not restarted.
+    /// Stops one Prometheus in the real pair and in its lab copy. The pair and the copy must each send exactly one
+    /// notification. This test must run last, because it does not restart the stopped server.
     void clusterCopyNotifiesLikeRealPair()
     {
         for (const char* file : {"rules-a.yml", "rules-b.yml"})
@@ -206,7 +209,8 @@ private Q_SLOTS:
         };
         const auto countInPair = [&] { return std::ranges::count_if(m_webhook.received, mentionsPeerDown); };
         QVERIFY2(eventually([&] { return countInCopy() > 0 && countInPair() > 0; }), output.constData());
-        // Once an Alertmanager notifies about a later alert that only it received, its peer wait for PeerDown is over.
+        // Wait until a duplicate for PeerDown can no longer arrive. Each Alertmanager gets a later alert of its own.
+        // Once that alert is notified, the Alertmanager's peer wait for PeerDown is over too.
         for (const int port : {m_am1Port, m_am2Port}) {
             QVERIFY(eventually([&] { return mentionsPeerDown(http(port, "GET", "/api/v2/alerts").body); }));
             QCOMPARE(
@@ -231,8 +235,9 @@ private Q_SLOTS:
 private:
     static QString urlOf(int port) { return "http://" + local(port); }
 
-    /// Returns the path of `name` from the Debian release that has the given Alertmanager version. Debian 12 has 0.25
-    /// and Prometheus 2.42, Debian 13 has 0.28 and 2.53, and sid has 0.33 and 3.5.
+    /// Returns the path of the program `name`, or an empty string if it is missing. `alertmanagerRelease` selects the
+    /// Debian release to take it from: 0.25 is Debian 12 (Prometheus 2.42), 0.28 is Debian 13 (2.53), and 0.33 is sid
+    /// (3.5).
     static QString findExecutable(const QString& name, const QString& alertmanagerRelease = comparedAlertmanager())
     {
         const auto folder =
@@ -399,7 +404,7 @@ private:
     int m_gossip1Port = freePort(), m_gossip2Port = freePort(), m_isolatedPort = 0;
     QMap<QString, QByteArray> m_files; ///< Configuration file contents, by file name.
     std::unique_ptr<Program> m_alertmanager1, m_alertmanager2, m_prometheus1, m_prometheus2, m_isolatedAlertmanager;
-    /// For the two Prometheus servers, then the two Alertmanagers.
+    /// One recording proxy per server: first the two Prometheus servers, then the two Alertmanagers.
     std::vector<std::unique_ptr<ForwardedPort>> m_proxies;
     QStringList m_checkedUrls;
     QByteArray m_checkOutput;

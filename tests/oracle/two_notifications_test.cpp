@@ -48,8 +48,8 @@ private Q_SLOTS:
             failureDetails(scenario, expectation.job));
         const JobDiagnosis diagnosis(scenario.stories, expectation.job);
         QVERIFY2(diagnosis.causes.join(' ') == expectation.causes, failureDetails(scenario, expectation.job));
-        // Skip jobs whose notifications span two routes or alerts, and jobs that may have notifications in flight when
-        // the pair is killed.
+        // Skip the count check for four jobs. The notifications of "twice" and "pair" span two routes or two alerts.
+        // "never" and "long" may have notifications in flight when the Alertmanagers are killed.
         if (const QByteArrayList skipped{"twice", "pair", "never", "long"}; !skipped.contains(expectation.job))
             QVERIFY2(
                 received >= diagnosis.acceptedCount && received <= diagnosis.acceptedCount + diagnosis.uncertainCount,

@@ -10,7 +10,8 @@
 class VictoriaMetricsTest : public QObject {
     Q_OBJECT
 
-    /// Maps the values of the labels `case` and `replica` to "time:value" samples.
+    /// The samples of each series, formatted as "time:value". The key is the series' `case` and `replica` label values,
+    /// separated by a space.
     using SamplesBySeries = QMap<QString, QStringList>;
 
     /// Returns the write requests of two replicas that scrape every 2 s, in order of arrival.

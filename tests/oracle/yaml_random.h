@@ -12,7 +12,8 @@
 
 namespace halab::test {
 
-// The `location` of a time interval is omitted, because upstream prints the map that follows it on one line.
+// The schemas omit the `location` key of a time interval. After that key, upstream prints the next map on a single
+// line.
 
 /// The keys and candidate values of one kind of YAML map. `$name` in a value expands to a generated map of the kind
 /// `name`.

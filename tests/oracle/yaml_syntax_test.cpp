@@ -1,7 +1,9 @@
-// Tests configurations with small corruptions, unusual line endings and other encodings. Our parser and upstream's YAML
-// library must accept the same files, and reject nearly all others with the same message. (They may find two errors in
-// a different order, and libyaml treats a colon directly before a bracket as a separate error.) HALAB_SEED sets the
-// seed and HALAB_CASES the number of cases.
+// Compares our YAML parser with upstream's on slightly corrupted files, unusual line endings and other encodings. Both
+// parsers must accept the same files. Their error messages may differ for up to 2% of the corrupted configurations, for
+// two reasons. The parsers may find two errors in a different order. Also, libyaml reports a separate error for a colon
+// directly before a bracket.
+//
+// HALAB_SEED sets the seed, and HALAB_CASES sets the number of cases.
 
 #include "oracle/check_config.h"
 #include "oracle/config_random.h"
@@ -99,8 +101,8 @@ QByteArray encodeWithBom(const QByteArray& text, QStringConverter::Encoding enco
     return encoder(QString::fromUtf8(text));
 }
 
-/// Returns a report of the texts that only one of amtool and our parser accepts. Increments `messageMismatches` for
-/// each text on which their messages differ.
+/// Runs amtool and our parser on each text. Returns a report of the texts that one accepts and the other rejects.
+/// Increments `messageMismatches` whenever their verdicts or messages differ. Texts that crash amtool are skipped.
 QByteArray acceptanceDifferences(const std::vector<QByteArray>& texts, int& messageMismatches)
 {
     const QTemporaryDir folder;

@@ -12,7 +12,8 @@ class ConfigLoadTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Patterns follow Go's path/filepath syntax. Upstream does not start if one is malformed.
+    /// The `rule_files` patterns follow Go's path/filepath syntax. A malformed pattern is an error, because upstream
+    /// Prometheus refuses to start with it.
     void expandsRuleFileGlobs_data()
     {
         QTest::addColumn<QString>("pattern");
@@ -55,7 +56,8 @@ private Q_SLOTS:
                 "error retrieving rule files for " + config->ruleFiles.front() + ": syntax error in pattern");
     }
 
-    /// Relative paths in a scrape_config_files file are resolved against that file's directory.
+    /// Jobs can come from files listed in `scrape_config_files`. Relative paths inside such a file are resolved against
+    /// that file's directory.
     void loadsScrapeConfigFiles_data()
     {
         QTest::addColumn<QString>("file");
@@ -98,8 +100,8 @@ private Q_SLOTS:
         QVERIFY(prometheus::printConfig(*config, traits).find("job_name: b") == std::string::npos);
     }
 
-    /// If a variable such as ${HOSTNAME} in a label is not expanded, both servers of a pair get the same label value.
-    /// Without a warning, nobody would notice.
+    /// The server must log a warning if an external label contains an unexpanded variable such as ${HOSTNAME}.
+    /// Otherwise both servers of a pair would silently get the same label value.
     void warnsAboutUnexpandedLabelVariable_data()
     {
         QTest::addColumn<QString>("value");

@@ -10,8 +10,8 @@
 
 namespace halab::test {
 
-/// Formats a target as DiscoveryBench::targets() does: the labels "a=1" and "b=2" give `address {PREFIXa="1",
-/// PREFIXb="2"}`.
+/// Formats an expected target like a line of DiscoveryBench::targets(). `prefix` is prepended to each label name. For
+/// example, ("host:80", "__meta_", {"a=1"}) gives `host:80 {__meta_a="1"}`.
 inline QString formatDiscoveredTarget(const QString& address, const QString& prefix, const QStringList& labels)
 {
     QStringList out;

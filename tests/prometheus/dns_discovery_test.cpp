@@ -1,4 +1,5 @@
-// Tests DNS service discovery, against a name server and against the host names of a lab that has none.
+// Tests DNS service discovery with a simulated name server. Also tests a lab without a name server, where lookups use
+// the lab's host names.
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"

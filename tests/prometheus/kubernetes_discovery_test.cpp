@@ -182,7 +182,8 @@ private Q_SLOTS:
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "pods is forbidden"));
     }
 
-    /// A DNS pod declares its port twice, once for each protocol.
+    /// The pod declares port 53 twice, for UDP and for TCP. The targets must take their protocol label from the
+    /// endpoint's port, which is TCP.
     void usesEndpointProtocolForContainerPort()
     {
         const auto object = [](const char* text) { return *json::parse(text); };

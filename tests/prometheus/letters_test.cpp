@@ -1,5 +1,5 @@
-// Tests non-ASCII characters in labels. Both servers of a pair must produce the same labels, whether each is upstream's
-// or ours.
+// Tests non-ASCII characters in relabeling and templates. Our results must equal upstream's, so that a pair of one real
+// server and one of ours produces identical labels.
 
 #include "prometheus/relabel/relabel.h"
 #include "prometheus/template/expander.h"

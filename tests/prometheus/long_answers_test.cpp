@@ -1,4 +1,5 @@
-// Tests that large responses are serialized on a worker thread, so that a later small request is served first.
+// Tests that large responses do not block the server. They are serialized on a worker thread, so a small request that
+// is sent later must complete first.
 
 #include "host/http/client.h"
 #include "host/world.h"
@@ -40,7 +41,7 @@ private Q_SLOTS:
         const auto world = makeSimulatedWorld();
         auto& host = world->addHost({.name = "p", .mountedFiles = {{"prometheus.yml", "global: {}\n"}}});
         http::Client client(world->addHost({.name = "student"}));
-        // separate, so that no query reuses its open connection
+        // Write with a separate client, so that no query can reuse the write's open connection.
         http::Client writer(world->addHost({.name = "writer"}));
         prometheus::Options options{prometheus::defaultRelease()};
         options.webListenAddresses = {":9090"};

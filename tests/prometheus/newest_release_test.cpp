@@ -169,7 +169,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("feature");
-        QTest::addColumn<QString>("query"); // from 600 to 900 with a step of 100
+        QTest::addColumn<QString>("query"); // run as a range query from 600 s to 900 s with a step of 100 s
         QTest::addColumn<QString>("part");
         const auto row = [](const char* release, const char* feature, const char* query, const char* part) {
             QTest::addRow("%s %s %s", release, feature, query) << release << feature << query << part;
@@ -255,7 +255,8 @@ private Q_SLOTS:
     static void alertRuleStateDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");
-        QTest::addColumn<QString>("states"); // before the first evaluation, after a restart, after a longer `for`
+        // the rule's state before the first evaluation, after a restart, and after a reload that raises `for`
+        QTest::addColumn<QString>("states");
         QTest::newRow("2.42") << "2.42"
                               << "inactive firing firing";
         QTest::newRow("3.5") << "3.5"

@@ -126,7 +126,8 @@ private Q_SLOTS:
         QCOMPARE(alertsPerRequest(alertmanager), std::vector<std::size_t>(6, 100));
     }
 
-    /// An address that forms no valid URL stays in the list, and each request to it counts as an error.
+    /// An Alertmanager address that does not form a valid URL is still listed as active. Sending to it fails and
+    /// increases the error counter.
     void countsErrorsForInvalidAlertmanagerUrl()
     {
         Bench bench;

@@ -1,4 +1,5 @@
-// Tests Prometheus's own metrics: the series that common rules and dashboards use must exist and have correct values.
+// Tests Prometheus's own metrics. The series that common rules and dashboards use must exist, and selected values must
+// reflect the server's state.
 
 #include "bench.h"
 #include "support/registry.h"
@@ -72,7 +73,8 @@ private Q_SLOTS:
         QVERIFY(!m_bench->query("p", series.toStdString() + "{job='itself'}").isEmpty());
     }
 
-    /// A family is exposed by the release that introduced it and by all later ones.
+    /// A metric family must be exposed from the release `since` on, and not before. 253 means 2.53, 305 means 3.5, and
+    /// 0 means every release.
     void exposesFamiliesByRelease_data()
     {
         QTest::addColumn<QString>("family");
@@ -109,8 +111,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Series of jobs, rules and queues that a reload removed disappear from /metrics, except those that upstream also
-    /// retains.
+    /// When a reload removes a job, rule group or remote-write queue, its series must disappear from /metrics. The
+    /// exception is a series that upstream keeps: `staysSince` is the first release that does so.
     void removesObsoleteSeriesAfterReload_data()
     {
         QTest::addColumn<QString>("series");

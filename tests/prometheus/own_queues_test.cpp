@@ -18,8 +18,8 @@ class PerAlertmanagerQueuesTest : public QObject {
             targets + "]}]}" + extraBlocks + "]}\n";
     }
 
-    /// A Prometheus with two Alertmanagers, of which `slow` never responds in time. Alert n starts firing at about 10 +
-    /// 2n seconds.
+    /// A Prometheus with two Alertmanagers: `healthy` responds at once, and `slow` always times out. Six alerts, A0 to
+    /// A5, start firing two seconds apart, beginning at about 10 s.
     struct SlowPairBench : Bench {
         Page& slow = page("slow", 9093, "");
         Page& healthy = page("sound", 9093, "");
@@ -38,7 +38,8 @@ class PerAlertmanagerQueuesTest : public QObject {
                 qFatal("%s", started.error().toString().c_str());
         }
 
-        /// Returns the value of prometheus_<name>, for the Alertmanager `host` if given, or -1 if the series is absent.
+        /// Returns the value of the metric prometheus_<name>, or -1 if the series is absent. A non-empty `host` selects
+        /// the series for that Alertmanager.
         double metric(const QString& name, const QString& host = {})
         {
             const QString series = "\nprometheus_" + name +
@@ -70,7 +71,7 @@ private Q_SLOTS:
     {
         SlowPairBench bench(like("3.13"));
         bench.pass(200ms);
-        // discovered well before the 5 s that older releases take
+        // The series already exists, so the Alertmanager has been discovered. Older releases take 5 s for that.
         QCOMPARE(bench.metric("notifications_dropped_total", "slow"), 0);
         bench.pass(25s);
         QCOMPARE(bench.metric("notifications_queue_length", "slow"), 5);
@@ -111,8 +112,8 @@ private Q_SLOTS:
         QVERIFY(bench.healthy.requests.at(0).body.find("site") == std::string::npos);
     }
 
-    /// The removed Alertmanager's queue is drained first. Meanwhile the healthy one receives nothing and rule
-    /// evaluation is blocked.
+    /// When a reload removes a hanging Alertmanager, Prometheus first drains that Alertmanager's queue. Meanwhile the
+    /// healthy Alertmanager receives no alerts, and rule evaluation is blocked.
     static void removingHangingAlertmanagerBlocksNotifier()
     {
         SlowPairBench bench(like("3.13"));

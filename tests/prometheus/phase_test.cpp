@@ -1,5 +1,5 @@
-// Tests the offsets within an interval at which each release scrapes and evaluates rules. Expected values come from the
-// real programs on a host whose first reverse DNS name is localhost.
+// Tests when, within each interval, a release scrapes targets and evaluates rules. The expected offsets were measured
+// with the real programs, on a host whose first reverse DNS name is localhost.
 
 #include "prometheus/phase.h"
 #include "prometheus/scrape/target.h"
@@ -75,7 +75,8 @@ private Q_SLOTS:
         QTEST(phase("b"), "second");
     }
 
-    /// Lengths of 255 and above are encoded in four bytes. The data that follows must still affect the hash.
+    /// Label values of different lengths must have different hashes. The lengths include those around 255, where the
+    /// length prefix grows to four bytes.
     void longLabelValuesHashDifferently()
     {
         const Traits& traits = *findRelease("3.5");

@@ -82,7 +82,8 @@ class RemoteWrite2Test : public QObject {
         QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
         m_now = unixMilliseconds(m_bench->world->host("p")->clock().now());
     }
-    /// Posts a 2.0 message. Returns "STATUS SAMPLES/EXEMPLARS BODY", with the counts that were written.
+    /// Posts a remote-write 2.0 message. Returns "STATUS SAMPLES/EXEMPLARS BODY", for example "204 3/0". The two counts
+    /// say how many samples and exemplars the server wrote.
     std::string write(const std::string& message)
     {
         const auto response = m_bench->ask("p", "/api/v1/write", "POST", wire::body(message), writeV2ContentType);
@@ -187,7 +188,8 @@ private Q_SLOTS:
             "400 1/0 out of order exemplar for series {__name__=\"m\", x=\"1\"}");
     }
 
-    /// Upstream's handler fails on these messages.
+    /// An out-of-range label reference or an odd number of references must give status 400. Upstream's handler fails on
+    /// these messages.
     void rejectsInvalidLabelRefs()
     {
         const auto message = [&](const std::string& references) {
@@ -220,7 +222,8 @@ private Q_SLOTS:
         return {{"__name__", "m"}, {"cluster", "c"}, {"__replica__", replica}};
     }
 
-    /// As in Mimir, only the elected replica's samples are accepted, until it has been silent for 30 s.
+    /// As in Mimir, only the elected replica's samples are accepted. Another replica takes over at the first election
+    /// after the elected replica has been silent for 30 s.
     void acceptsOnlyElectedReplica()
     {
         start({.mode = prometheus::ReplicaOptions::Mode::Elect, .file = {}});
@@ -245,8 +248,8 @@ private Q_SLOTS:
         QVERIFY(stored.find("\"cluster\":\"c\"") != std::string::npos);
     }
 
-    /// With a state file, the elected replica stays elected after a restart for as long as it would have without the
-    /// restart.
+    /// With a state file, a restart changes neither the elected replica nor the time of the failover. Without the file,
+    /// the first replica that writes after the restart is elected.
     void electionSurvivesRestartWithStateFile_data()
     {
         QTest::addColumn<QString>("file");

@@ -152,7 +152,8 @@ struct RemoteWriterFixture {
         const auto value = found == std::string::npos ? found : page.find(' ', found + 1);
         return value == std::string::npos ? -1 : std::stod(page.substr(value));
     }
-    /// Returns true if the store has received every appended sample exactly once.
+    /// Returns true if the store has received every expected sample of the first `seriesCount` "m" series, in order and
+    /// without duplicates.
     bool storeHasAllSamples(int seriesCount = 3) const
     {
         for (int i = 0; i < seriesCount; ++i)
@@ -193,7 +194,8 @@ class RemoteWriterTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// Signs with SigV4 as real 2.53 does for Amazon Managed Service for Prometheus, and normalizes the path.
+    /// Tests SigV4 requests for Amazon Managed Service for Prometheus. The normalized path, credential scope and signed
+    /// headers must match those of real 2.53. The signature value is not checked.
     void signsRequests()
     {
         RemoteWriterFixture sender;

@@ -217,7 +217,8 @@ private Q_SLOTS:
         QCOMPARE(query("3.5"), "x=2");
     }
 
-    /// The replicas of a pair with different releases store different series for the same histogram.
+    /// 3.x stores le="1" as le="1.0". A pair of one 2.x and one 3.x server therefore stores different series for the
+    /// same histogram.
     void normalizesLeLabelIn3x()
     {
         Bench bench;
@@ -232,7 +233,8 @@ private Q_SLOTS:
         QCOMPARE(bench.query("3.5", "count by (le) (h_bucket)"), (QStringList{"{le=\"+Inf\"} 1", "{le=\"1.0\"} 1"}));
     }
 
-    /// The trace event must explain the failure without assuming knowledge of Content-Type.
+    /// Only 3.x rejects a response without Content-Type. The trace event's "why" field must explain this to a reader
+    /// who does not know that header.
     void missingContentTypeFailsScrapeIn3x()
     {
         Bench bench;
@@ -283,12 +285,13 @@ private Q_SLOTS:
         QVERIFY(samples("2.53") != samples("3.5"));
     }
 
-    /// If a scraped series repeats a target label, 2.53 replaces both occurrences and 3.5 only the first. An empty
-    /// label name is always invalid.
+    /// Tests two invalid label sets in a scrape. In the first, a series has the label `job` twice, and `job` is also a
+    /// target label. 2.53 replaces both occurrences and succeeds, while 3.5 replaces only the first and fails. In the
+    /// second, a label name is empty, which both releases reject.
     void handlesDuplicateAndEmptyLabelNames_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("before"); // the scrape error in 2.53; "now" is that in 3.5
+        QTest::addColumn<QString>("before"); // the expected scrape error in 2.53; the column "now" has the error in 3.5
         QTest::addColumn<QString>("now");
         QTest::newRow("twice, and of the target") << "a{job=\"x\",job=\"y\"} 1"
                                                   << ""

@@ -8,8 +8,8 @@ using namespace halab::test;
 
 namespace {
 
-/// This configuration and the rules below put markup wherever it could be injected. "@" is replaced with the server's
-/// port.
+/// This configuration and pagesRules contain HTML in a target label, a group name and an annotation, to test escaping.
+/// "@" is replaced with the server's port.
 constexpr char pagesConfig[] = R"(
 global: {scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s, external_labels: {replica: a}}
 rule_files: [rules.yml]

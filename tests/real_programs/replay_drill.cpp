@@ -1,5 +1,6 @@
-// Drills a deployment in the simulated world, then replays the run of each avoidable finding with the real programs.
-// The drill's evaluation compares what the receivers got with a baseline run of the real programs without failures.
+// Checks that the findings of a simulated drill also occur with the real programs. It drills a deployment in the
+// simulated world, then replays the run of each avoidable finding with the real programs. The notifications of each
+// replay are compared with those of a real run without failures.
 //
 //   replay_drill --binaries=FOLDER [--faster=5] [--failures=2] [--kind=KIND]... [--name=NAME]... FOLDER
 //
@@ -9,8 +10,8 @@
 //   --name      drill only failures of this node or machine
 //
 // All runs execute concurrently and take about four minutes. Failures are injected at the times that the simulation
-// chose, so a finding that depends on seconds may not reproduce. Only webhook receivers report the groups that the
-// evaluation needs.
+// chose, so a finding that depends on exact timing may not reproduce. The evaluation needs the group of each
+// notification, which only webhook receivers report.
 //
 // Exit code: 0 if every finding also breaks its promise with the real programs, 1 if not, 2 on an error or if there was
 // nothing to replay.
@@ -135,8 +136,8 @@ bool isServer(const lab::NodeSpec& node)
     return node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager;
 }
 
-/// Replaces IP addresses and mapped ports in all files and arguments with node names and internal ports, which is how
-/// real programs reach each other.
+/// Rewrites addresses so that the real programs can reach each other. In all files and arguments, a node's IP alias
+/// becomes the node's name, and a mapped port becomes the internal port. Aliases named "localhost" are left unchanged.
 void replaceAliasesWithNodeNames(std::vector<lab::NodeSpec>& nodes)
 {
     for (const lab::NodeSpec& target : std::vector(nodes))
@@ -229,8 +230,9 @@ private:
             }));
     }
 
-    /// Records a trace event. Only notifications that a receiver got count towards the result, not what the programs
-    /// report about themselves.
+    /// Handles a trace event. Node, membership and received-notification events go into the event log. Only
+    /// notifications that reached a receiver are added to the result, so the result does not depend on what the
+    /// programs report about themselves.
     void onEvent(const Event& event)
     {
         if (event.kind.starts_with("node.") || event.kind.starts_with("member.") ||
@@ -292,8 +294,8 @@ Result<drill::DrillCluster> loadDrillCluster(const std::string& folder)
     return std::move(input->cluster);
 }
 
-/// Replays all `runs` concurrently to their end, and appends them to `out`. The first run is the baseline without
-/// failures.
+/// Replays all `runs` concurrently, and returns when all have ended. Appends one Replay per run to `out`. The first run
+/// is the baseline without failures.
 Status replayRuns(const drill::Scenario& scenario, const std::vector<drill::DrillRun>& runs,
     const std::string& binaries, int speedup, std::list<Replay>& out)
 {

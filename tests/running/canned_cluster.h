@@ -31,7 +31,8 @@ public:
         std::string silenceState = {}; ///< Empty if it has no silence.
         std::vector<std::string> peers = {"01A", "01B"};
         int successfulAttempts = 3, failedAttempts = 0; ///< Notification requests to the webhook.
-        int unsentNotifications = 0; ///< Started, but still pending or suppressed.
+        /// Notifications that were started but have caused no request, because they are pending or suppressed.
+        int unsentNotifications = 0;
         bool sendsResolved = true;
         std::string alertStatusJson = R"({"state":"active"})";
         std::string startTime = "2026-12-18T08:00:00Z";
@@ -40,7 +41,7 @@ public:
     Prometheus p1{.name = "prometheus-1"}, p2{.name = "prometheus-2"};
     Alertmanager a1{.name = "alertmanager-1", .peerName = "01A"}, a2{.name = "alertmanager-2", .peerName = "01B"};
     std::string rateLimitedPath = {}; ///< All servers respond to this path with status 429.
-    /// Why the servers that have an error are unavailable.
+    /// The reason reported for each server that has a non-empty `error`.
     running::UnavailableReason absence = running::UnavailableReason::Down;
 
     /// Passes the current state to `watcher` as a poll made `seconds` after 10:00 UTC.

@@ -1,5 +1,5 @@
-// Tests the linter on a running cluster: a healthy one gets no live findings, and each fault is reported at the server
-// that shows it.
+// Tests the linter on a running cluster. A healthy cluster must get no findings from live rules. Each injected fault
+// must add findings of exactly the expected rule, with a server URL as their location.
 
 #include "base/text.h"
 #include "check/accepted.h"
@@ -113,7 +113,8 @@ private Q_SLOTS:
         QCOMPARE(found, QStringList{rule});
     }
 
-    /// Covers only live rules, because these minimal configurations trigger some of the static ones.
+    /// A healthy cluster must get no finding from a live rule. Findings from static rules are tolerated, because these
+    /// minimal configurations trigger some.
     void healthyClusterHasNoLiveFinding()
     {
         for (const auto& finding : checkCluster(healthyCluster())) {
@@ -130,8 +131,8 @@ private Q_SLOTS:
         QVERIFY(found.front().message.find("hunter2") == std::string::npos);
     }
 
-    /// Live rules can be accepted in .halab.yaml like any other. Such an entry causes no complaint when only files are
-    /// checked.
+    /// An `accept` entry in .halab.yaml may name a live rule. Live rules do not run when only files are checked, so the
+    /// entry must not be reported as stale then.
     void liveRulesCanBeAccepted()
     {
         const auto entries = deploy::lint::parseAcceptEntries(

@@ -12,8 +12,8 @@
 
 namespace halab::test {
 
-/// Two fake Prometheus servers and two fake Alertmanagers. They started a day before 2026-01-01, when the simulated
-/// world begins.
+/// Two fake Prometheus servers and two fake Alertmanagers. Their reported start time is one day before the simulated
+/// world's start, 2026-01-01.
 class EditablePair {
 public:
     EditablePair()
@@ -115,7 +115,8 @@ public:
             page(metrics.laterPings, metrics.laterHealth, metrics.received + metrics.receivedMeanwhile);
     }
 
-    /// Makes prometheus-1 report, as 3.13 does, that it dropped counts[i] of 1,000 alerts for the i-th Alertmanager.
+    /// Makes prometheus-1 report dropped alerts per Alertmanager: counts[i] of 1,000 alerts for alertmanager-<i+1>.
+    /// Both Prometheus servers then report release 3.13, which has these metrics.
     void setDroppedAlerts(const std::vector<int>& counts)
     {
         replaceInResponse("prometheus", "/api/v1/status/buildinfo", "2.53.3", "3.13.2");

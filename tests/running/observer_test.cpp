@@ -116,8 +116,8 @@ private Q_SLOTS:
             QVERIFY2(response.body.find("hunter2") == std::string::npos, path.c_str());
     }
 
-    /// Referenced files are looked up next to the client configuration, then in its parent directory, as older amtool
-    /// and promtool do.
+    /// A relative `password_file` is looked up first in the directory of the client configuration, then in the parent
+    /// of that directory. The fallback matches older amtool and promtool.
     void readsCredentialsFromClientConfig()
     {
         RunningCluster cluster;
@@ -283,7 +283,8 @@ private Q_SLOTS:
         QVERIFY(!deployment.resources.at(0).replicas.has_value());
     }
 
-    /// Behind a proxy there is always a response, so availability follows from the status code.
+    /// A proxy responds even if the server behind it is down, so the server's availability must be derived from the
+    /// status code.
     void tracksAvailabilityBehindProxy()
     {
         RunningCluster cluster;
@@ -333,7 +334,8 @@ private Q_SLOTS:
         QCOMPARE(restoreEmptyRelabelValues(job + rest), job + "    separator: \"\"\n    replacement: \"\"\n" + rest);
     }
 
-    /// With port forwarding every server is at 127.0.0.1, so the name must include the port.
+    /// A server is normally named after its host. The port is added if two servers share a host, and for 127.0.0.1,
+    /// where port forwarding puts every server.
     void derivesUniqueServerNames_data()
     {
         QTest::addColumn<QStringList>("addresses");

@@ -18,8 +18,8 @@ Q_DECLARE_METATYPE(PairChange)
 class OnCallTest : public QObject {
     Q_OBJECT
 
-    /// Adds a row that expects one finding of `rule` with the severity `level` and containing `message`, or no finding
-    /// if `level` is empty.
+    /// Adds a data row that applies `change` to a healthy pair. The row expects exactly one finding of `rule`, with the
+    /// severity `level` and a text that contains `message`. If `level` is empty, the row expects no finding of `rule`.
     static void addCase(
         const char* rule, const char* name, const char* level, const char* message, const PairChange& change)
     {
@@ -239,8 +239,8 @@ class OnCallTest : public QObject {
             [](EditablePair& pair) { pair.servers["alertmanager-3"] = pair.servers["alertmanager-1"]; });
     }
 
-    /// Returns one line for each piece of information that the check could not obtain, with the lint rules that need
-    /// it.
+    /// Returns one line for each piece of information that the check could not obtain. Each line ends with the affected
+    /// lint rules in brackets.
     static std::string formatCoverageGaps(const running::ClusterObservation& observation)
     {
         std::string out;
@@ -296,8 +296,8 @@ private Q_SLOTS:
         page("alertmanager-1/api/v2/silences", "everything-muted");
         page("alertmanager-1/metrics", "receiver-fails");
     }
-    /// An unreadable endpoint causes no error finding. It is listed as missing information, with the lint rule that
-    /// needs it.
+    /// An unreadable endpoint must not cause a new error finding. Instead, the endpoint is listed as a coverage gap,
+    /// together with the lint rule that depends on it.
     static void reportsUnreadableEndpointAsGap()
     {
         QFETCH(const QString, page);

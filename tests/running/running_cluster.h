@@ -113,7 +113,7 @@ public:
     std::unique_ptr<World> world;
     Host& clientHost;
     std::vector<std::string> requests; ///< One entry per request, such as "GET prometheus-1/metrics".
-    /// One entry per request.
+    /// The Authorization header of each entry in `requests`, or an empty string if the request had none.
     std::vector<std::string> authorizationHeaders;
     /// Status codes to return instead of the canned response, for one path ("prometheus-1/metrics") or a whole server
     /// ("prometheus-1").

@@ -1,4 +1,5 @@
-// Tests the lab copy of a running cluster: it starts, fires the same alerts as the original, and has the same silences.
+// Tests the lab copy of a running cluster. The copy must start, and reproduce the original's firing alerts, broken
+// links and up to 500 active silences.
 
 #include "base/text.h"
 #include "exercise/exercise.h"
@@ -35,7 +36,7 @@ running::ClusterObservation observePairWithFiringAlert()
             "- name: team\\n  slack_configs:\\n  - api_url: <secret>\\n    channel: '#on-call'\\n");
         replaceAll(pages["/api/v2/silences"], "\"id\":\"s1\"",
             "\"id\":\"s1\",\"endsAt\":\"2026-01-01T02:00:00Z\",\"comment\":\"quiet\",\"createdBy\":\"me\"");
-        // otherwise it would silence everything
+        // Turn the silence's matcher a!="b" into a="b". Otherwise the silence would mute every alert.
         replaceAll(pages["/api/v2/silences"], "\"isEqual\":false", "\"isEqual\":true");
         cluster.serve(name, 9093, pages);
     }
@@ -110,8 +111,8 @@ test::ResponsesByPath healthyAlertmanagerResponses(const std::string& name)
     return pages;
 }
 
-/// Returns the cluster copy of a healthy pair after applying `edits` to its responses. The Prometheus servers are
-/// called eye-N and the Alertmanagers horn-N.
+/// Builds the canned responses of a healthy pair, applies `edits` to them, and returns the lab files that copy this
+/// cluster. The Prometheus servers are called eye-N, and the Alertmanagers horn-N.
 Result<deploy::ClusterFiles> copyEditedPair(
     const std::vector<ResponseEdit>& edits, const std::string& alertmanagerPathPrefix = {})
 {
@@ -139,8 +140,8 @@ class ClusterCopyTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Servers on the same host fail together. Whether two hosts are different machines cannot be observed, which a
-    /// note must say.
+    /// Each host becomes one machine in the copy, so servers on the same host fail together. Two hosts might really be
+    /// one machine, which cannot be observed. The copy must have a note that says so.
     void mapsEachHostToMachine()
     {
         RunningCluster cluster;

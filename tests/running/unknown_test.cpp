@@ -47,8 +47,8 @@ private Q_SLOTS:
         row("/api/v1/targets?state=active", 2, "targets_up", "targets unknown");
         row("/api/v1/status/runtimeinfo", 2, "started", "Could not be read");
     }
-    /// No events may be produced when an endpoint is read for the first time, or when it fails between two successful
-    /// polls.
+    /// The endpoint alternates between status 429 and success. While it fails, its values must be shown as unknown,
+    /// except for a start time that is already known. Neither the failure nor the recovery may produce an event.
     static void showsUnreadableEndpointAsUnknown()
     {
         QFETCH(const QString, path);
@@ -97,7 +97,8 @@ private Q_SLOTS:
         QVERIFY(!stateContains(watcher, "does not answer"));
     }
 
-    /// Since 3.10 the drops are counted for each Alertmanager.
+    /// Since 3.10, Prometheus counts dropped alerts separately for each Alertmanager. A loss is reported only if the
+    /// counters of all Alertmanagers have increased.
     static void reportsLossOnlyIfDroppedForAllAlertmanagers()
     {
         const auto makeObservation = [](int second, int sentToFirst, int droppedForFirst, int droppedForSecond) {
@@ -135,8 +136,8 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(watcher.takeEvents(), kind::notificationSent, &Event::kind), 1);
     }
 
-    /// A suppressed resolved notification increments notifications_total. It must not be reported as sent, and the next
-    /// delivery must not be mistaken for it.
+    /// With `send_resolved: false`, a resolved alert increments notifications_total although nothing is sent. The
+    /// watcher must not report a sent notification. It also must not label the next real delivery as resolved.
     static void ignoresSuppressedResolvedNotification()
     {
         CannedCluster cluster;

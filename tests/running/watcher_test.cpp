@@ -1,5 +1,5 @@
-// Tests the events that the watcher derives for the GUI and the terminal, from differences between two polls and from
-// logs.
+// Tests the events that the watcher produces for the GUI and the terminal. The watcher derives them from logs and from
+// the differences between two polls.
 
 #include "explain/alertmanager_log.h"
 #include "explain/evidence.h"
@@ -98,8 +98,9 @@ private Q_SLOTS:
         QCOMPARE(WatcherTest::formatEvents(watcher.takeEvents()), told);
     }
 
-    /// If only one group has changed, a counter increase is attributed to that group, and the peer is inferred to have
-    /// deduplicated the notification.
+    /// The notification counter does not say which group was notified. If only one group has changed, the watcher
+    /// attributes the notification to that group. If the peer sends nothing by the end of its wait, the watcher infers
+    /// that the peer deduplicated it.
     static void infersNotificationGroupAndDeduplication()
     {
         CannedCluster cluster;
@@ -167,7 +168,8 @@ private Q_SLOTS:
                 "alertmanager-2 does not send: deduplicated, a peer has sent it [all concluded]"}));
     }
 
-    /// The log may show the restart before or after the server's API does.
+    /// A restart shows up both in the log and in the server's API, possibly in different polls. It must be reported
+    /// only once.
     static void reportsRestartOnce_data()
     {
         QTest::addColumn<bool>("isSilent");
@@ -228,7 +230,8 @@ private Q_SLOTS:
                 "alertmanager-2 > webhook"}));
     }
 
-    /// The user reaches an Alertmanager through a forwarded port, while Prometheus addresses it by host name.
+    /// The user reaches an Alertmanager through a forwarded port, while Prometheus addresses it by host name. The two
+    /// addresses are matched by the process start time, unless two servers have the same start time.
     static void identifiesForwardedServerByStartTime_data()
     {
         QTest::addColumn<double>("other");

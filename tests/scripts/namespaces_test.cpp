@@ -1,4 +1,5 @@
-// Tests the advice of `halab run --runtime=binaries` on a system that does not allow user namespaces.
+// Tests the error message of `halab run --runtime=binaries` on a system that does not allow user namespaces. The
+// message must name the sysctl setting to change.
 
 #include "scripts/shell.h"
 #include "support/registry.h"

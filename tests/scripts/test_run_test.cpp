@@ -7,7 +7,8 @@ using namespace halab::test;
 
 namespace {
 
-/// Calls test.sh's run_tests on the fake tests that the shell snippet `tests` registers with `add NAME LABEL COMMAND`.
+/// Runs fake tests through run_tests, the function that test.sh uses. `tests` is a shell snippet that registers each
+/// fake test with `add NAME LABEL COMMAND`.
 Ran runFakeTests(const QString& tests)
 {
     return runBash("add() { echo \"add_test($1 sh -c [[$3]])\nset_tests_properties($1 PROPERTIES LABELS $2 "

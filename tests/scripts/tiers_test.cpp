@@ -1,4 +1,4 @@
-// Tests which of this build's tests the arguments of ./test.sh select.
+// Tests how the arguments of ./test.sh select tests from this build.
 
 #include "scripts/shell.h"
 #include "support/registry.h"
@@ -8,8 +8,8 @@
 class TiersTest : public QObject {
     Q_OBJECT
 
-    /// Returns the selected test names, piped through `filter`. ctest runs in a temporary folder, because it would
-    /// overwrite the log of the current test run.
+    /// Returns the names of the tests that `test.sh <arguments>` would run, piped through the shell command `filter`.
+    /// ctest runs in a temporary folder, so that it does not overwrite the log of the current test run.
     static QStringList selectedBy(const QString& arguments, const QString& filter = "cat")
     {
         const auto result = halab::test::runBash(QStringLiteral(R"sh(
@@ -53,7 +53,8 @@ private Q_SLOTS:
         const auto modules =
             QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         QVERIFY(modules.contains("base"));
-        // These modules share a test program with their main user, whose fixtures they need.
+        // These modules have no test program of their own, because they need the fixtures of the module that mainly
+        // uses them. Each maps to a test that covers it.
         const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"cluster", "lab.faults"},
             {"drill", "lab.drill"}, {"check", "deploy.rules"}, {"export", "deploy.exports"},
             {"routetest", "deploy.route_tests"}, {"share", "deploy.links"}, {"analysis", "deploy.causes"}};

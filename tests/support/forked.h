@@ -11,9 +11,14 @@
 
 namespace halab::test {
 
-/// Runs `checks` in a child process, and fails the current test if they fail or crash there. The parent sees none of
-/// their changes, so several cases can continue from one expensive set-up, such as a simulated lab at a late step.
-/// The test must not have started any thread. (runBranches() never forks in a test, because of QtTest's idle watchdog.)
+/// Runs `checks` in a child process, and fails the current test if they fail or crash. Does nothing if the test has
+/// already failed.
+///
+/// The child's changes do not affect the parent. Several cases can therefore start from one expensive set-up, such as a
+/// simulated lab at a late step.
+///
+/// The test must not have started any thread. runBranches() is no alternative: it never forks in a test, because of
+/// QtTest's idle watchdog thread.
 inline void verifyInFork(const std::function<void()>& checks)
 {
     if (QTest::currentTestFailed())

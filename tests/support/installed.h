@@ -10,8 +10,8 @@
 
 namespace halab::test {
 
-/// Returns the Alertmanager release that tests compare against and our nodes emulate: HALAB_LIKE if it starts with
-/// "0.", otherwise Debian 12's 0.25.
+/// Returns the Alertmanager release under test. Our nodes emulate this release, and tests compare them with the real
+/// program. The result is HALAB_LIKE if that starts with "0.", and otherwise Debian 12's 0.25.
 inline QString comparedAlertmanager()
 {
     const auto like = qEnvironmentVariable("HALAB_LIKE");
@@ -32,8 +32,8 @@ inline QString upstreamReleasesDir()
     return qEnvironmentVariable("HALAB_ORIGINALS", cache + "/halab/originals");
 }
 
-/// Returns the path of the executable `name`, or an empty string if it is not installed. Prometheus, Alertmanager and
-/// their tools count as installed only in the compared release.
+/// Returns the path of the executable `name`, or an empty string if it is not installed. Prometheus, Alertmanager,
+/// promtool and amtool count as installed only if their version matches comparedPrometheus() or comparedAlertmanager().
 inline QString findInstalledProgram(const QString& name)
 {
     static const auto alertmanager = comparedAlertmanager(), prometheus = comparedPrometheus();

@@ -1,7 +1,7 @@
 #pragma once
 
-// A test fixture that opens generated cluster files as a lab, runs it in the simulated world, and records its alert,
-// notification, target and silence events.
+// A test fixture that opens generated cluster files as a lab and runs it in the simulated world. It records selected
+// alert, notification, target and silence events; see `recordedKinds` in the constructor.
 
 #include "analysis/cluster/cluster.h"
 #include "base/json.h"
@@ -48,7 +48,7 @@ public:
     halab::lab::Session& session() { return *m_session; }
     /// Returns the generated lab.yaml, including its notes, for failure messages.
     const char* labYaml() const { return m_labYaml.c_str(); }
-    /// Returns true if a note about how the cluster was converted contains `text`.
+    /// Returns true if `text` occurs in the notes that were produced when the cluster was converted to a lab.
     bool hasNote(const std::string& text) const { return m_notes.find(text) != std::string::npos; }
 
     void runFor(Duration duration)
@@ -61,8 +61,8 @@ public:
             qFatal("%s cannot be stopped\n%s", node.c_str(), labYaml());
     }
 
-    /// Counts the recorded events of `kind` whose fields contain the given substrings. The field name "node" matches
-    /// the node of the event.
+    /// Counts the recorded events of `kind` that match all `fields`. Each entry is a field name and a substring that
+    /// the field must contain. The special name "node" refers to the event's node.
     int count(std::string_view kind, const std::vector<std::pair<std::string, std::string>>& fields = {}) const
     {
         return int(std::ranges::count_if(m_events, [&](const Event& event) {

@@ -1,8 +1,8 @@
 #pragma once
 
-// Unusual and malformed HTTP responses, with the result of Go's HTTP client as Prometheus 2.42 reported it in a
-// target's last error. Our HTTP client's tests check against these messages, and the oracle tests send the responses to
-// both programs.
+// Unusual and malformed HTTP responses, each with the error that Go's HTTP client returns for it. The errors are those
+// that Prometheus 2.42 showed as a target's last error. The tests of our HTTP client expect the same messages. The
+// oracle tests send these responses to both the real programs and ours.
 
 #include <string>
 #include <vector>

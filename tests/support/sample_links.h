@@ -30,7 +30,8 @@ inline lab::RecordedLab recordedCourseLab(const std::string& name)
     return links::loadLabFromFolder(sampleLinkLabsDir() + "/" + name, "classroom").value();
 }
 
-/// Solves the exercise `name` and returns a link draft for its final state, with the trace digest at that point.
+/// Solves the exercise `name` and returns a draft share link to its final state. The draft includes the trace digest of
+/// that state.
 inline links::ShareLink solvedExerciseLinkDraft(const std::string& name)
 {
     lab::LessonController::Listener nullListener;

@@ -17,7 +17,9 @@ private Q_SLOTS:
     void acceptsSamplesWithinWindow_data()
     {
         QTest::addColumn<qint64>("window");
-        QTest::addColumn<qint64>("t"); ///< The head's newest sample is at 100 minutes, and this series' newest at 90.
+        /// The timestamp of the appended sample. Its series ends at 90 minutes, and the head's newest sample is at 100
+        /// minutes.
+        QTest::addColumn<qint64>("t");
         QTest::addColumn<int>("outcome");
         QTest::newRow("no window") << qint64{0} << 80 * minute << int(AppendOutcome::OutOfOrder);
         QTest::newRow("no window, older than half a block")
@@ -54,7 +56,8 @@ private Q_SLOTS:
         QCOMPARE(head.stats().lateSamplesAppended, std::size_t(3));
     }
 
-    /// Appends hours of samples in random order and compares the result with a std::map.
+    /// Appends 3,000 samples per seed, about a third of them at random earlier times. The head must return the same
+    /// samples as a std::map of the accepted ones, and its chunks must not overlap.
     void matchesReferenceModel()
     {
         constexpr int seeds = 20, samples = 3000;

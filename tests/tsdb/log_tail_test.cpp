@@ -1,4 +1,5 @@
-// Tests that a reader tailing the write-ahead log gets each record once and in order, however far it lags behind.
+// Tests a reader that tails the write-ahead log. Even a lagging reader must get each record once and in order, unless
+// the record's segment has been deleted.
 
 #include "host/world.h"
 #include "support/registry.h"
@@ -35,7 +36,8 @@ struct WalFixture {
         records.samples = commit;
         QVERIFY(log.log(records));
     }
-    /// Reads up to `recordsMax` records, verifies that their timestamps continue from `lastTimestamp`, and advances it.
+    /// Reads up to `recordsMax` records, and verifies that the sample timestamps continue from `lastTimestamp` without
+    /// a gap. Sets `lastTimestamp` to the last timestamp read.
     void readAndVerify(LogTail& tail, std::int64_t& lastTimestamp, int recordsMax)
     {
         std::string_view record;

@@ -17,8 +17,9 @@ inline QString webBuildPath(const QString& file)
     return found.exists() ? found.absoluteFilePath() : QString();
 }
 
-/// Returns why the web build cannot be tested, or nullptr if it can. A build older than the sources is rejected, unless
-/// HALAB_WEB is set, because passing would prove nothing about the current code.
+/// Returns the reason to skip tests of the web build, or nullptr if they can run. The build must exist and must not be
+/// older than the sources, because a stale build proves nothing about the current code. The age is not checked if
+/// HALAB_WEB is set.
 inline const char* webBuildSkipReason()
 {
     const auto page = webBuildPath("page/index.html");

@@ -1,7 +1,7 @@
 // Tests a class whose students use only a browser: they open the teacher's URL, enter a name and join.
 //
-// HALAB_STUDENTS=N opens N browsers and simulates the rest of thirty students with processes. The default is one
-// browser and four simulated students.
+// By default the class has one browser and four students that are simulated by processes. HALAB_STUDENTS=N uses N
+// browsers and 30 - N simulated students.
 
 #include "classroom/classroom.h"
 #include "classroom/saved_class.h"
@@ -166,7 +166,7 @@ private:
         return processes;
     }
 
-    /// Counts the connected students who have `points`, or all of them if `points` is 0.
+    /// Counts the connected students who have exactly `points` points. If `points` is 0, counts all connected students.
     static std::size_t countConnectedStudents(const classroom::Classroom& room, int points)
     {
         return std::size_t(std::ranges::count_if(room.roster().seats(), [&](const auto& entry) {

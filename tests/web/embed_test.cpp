@@ -74,8 +74,8 @@ private:
             {{"type", "mouseWheel"}, {"x", 100}, {"y", 200}, {"deltaX", 0}, {"deltaY", 120}});
     }
 
-    /// Verifies that Tab moves from the field before the frame through the app to the field after it, and Shift+Tab
-    /// back.
+    /// Verifies that the frame does not trap the keyboard focus. Tab must lead from the input before the frame, through
+    /// the app, to the input after the frame. Shift+Tab must lead back.
     void verifyTabTraversesFrame()
     {
         constexpr int stopsMax = 100, shift = 8;
@@ -93,8 +93,8 @@ private:
         }
     }
 
-    /// Verifies that a timer set in the frame, as the app sets its own, does not fire while the frame is scrolled out
-    /// of view.
+    /// Verifies that a setTimeout() timer in the frame does not fire until the frame is scrolled back into view. The
+    /// app sets its own timers in the same way.
     void verifyTimersPauseOutOfView()
     {
         m_blog->evaluate("new Promise(done => { scrollTo(0, 3000); new frames[0].IntersectionObserver((changes) => "

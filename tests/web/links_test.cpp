@@ -16,8 +16,9 @@ namespace halab::test {
 class WebLinksTest : public QObject {
     Q_OBJECT
 
-    /// Returns a JavaScript function that opens each link through the URL fragment and collects the digest texts that
-    /// the page shows. It can run in the page or in its parent frame.
+    /// Returns the source of a JavaScript function `async (page, fragments)`. The function visits each link fragment in
+    /// the window `page`, and returns the digest text shown for each. The first link must already be open. `page` may
+    /// be the caller's own window or a child frame.
     static QString visitLinksScript()
     {
         return QStringLiteral(

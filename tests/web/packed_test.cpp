@@ -1,5 +1,5 @@
-// Tests that the page's loader either starts the app or explains the failure, however a web server compresses, rewrites
-// or loses its files. Needs no web build.
+// Tests the page's loader against simulated web servers that compress, rewrite or lose its files. In each case the
+// loader must start the app, reload the page or explain the failure. Needs no web build.
 
 #include "scripts/shell.h"
 #include "support/registry.h"

@@ -27,8 +27,8 @@ private Q_SLOTS:
     /// The total download must stay below 15 MB, to keep the students' wait short.
     void loadsWithinDownloadBudget()
     {
-        // Our server cannot respond while the test attaches to the browser tab. Navigate afterwards, so that those 2 s
-        // are not measured.
+        // Start on a blank page and navigate afterwards. Attaching to the browser tab blocks our server for 2 s, which
+        // must not count as load time.
         m_page = std::make_unique<WebAppTab>("about:blank");
         QVERIFY2(m_page->isReady(), m_page->log().constData());
         m_page->call("Page.navigate", {{"url", m_server->address()}});

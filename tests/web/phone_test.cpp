@@ -78,8 +78,8 @@ private Q_SLOTS:
         QVERIFY(m_page->waitForWidget("Picture of the cluster"));
     }
 
-    /// The browser zooms unless the page prevents the default action. Ctrl+1 is the control case, which the app does
-    /// handle.
+    /// The app must not call preventDefault() on the zoom shortcuts, or the browser would not zoom. Ctrl+1 is the
+    /// control case: the app handles it and does call preventDefault().
     void leavesZoomKeysToBrowser()
     {
         tap({"Picture"});

@@ -120,8 +120,8 @@ private:
         return tree;
     }
 
-    /// Returns the first enabled node with `role` and, if given, `state` whose name starts with `name`, or an empty
-    /// object.
+    /// Returns the first enabled accessibility node that has `role` and a name starting with `name`. If `state` is
+    /// given, such as "focused", the node must also have that state. Returns an empty object if no node matches.
     QJsonObject find(const QString& role, const QString& name, const QString& state = {})
     {
         for (const QJsonValue node : fetchAccessibilityTree())
@@ -142,8 +142,8 @@ private:
             WebAppTab::timeoutMs);
     }
 
-    /// Triggers a node's default action. The DevTools protocol has no command for this, so it calls click() on the
-    /// element, as Chromium does.
+    /// Waits for the node and triggers its default action, as a screen reader would. The DevTools protocol has no
+    /// command for that, so this function calls click() on the element, as Chromium does.
     void activate(const QString& role, const QString& name)
     {
         QJsonObject node;

@@ -19,8 +19,8 @@ private Q_SLOTS:
         QVERIFY(writeSmallLab(m_folder.filePath("own-one")));
     }
 
-    /// Covers lesson modes, rejected calls and results that must never be lowered. Runs in Node.js and needs no web
-    /// build.
+    /// Runs scorm_visits.js in Node.js, so it needs no web build. The script tests lesson modes and rejected SCORM
+    /// calls, and checks that a stored result is never lowered.
     void sessionsFollowScormRules()
     {
         if (findInstalledProgram("node").isEmpty())

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(storedClusters(second), "cluster cluster-2");
         QCOMPARE(storedClusters(first), "cluster cluster-2");
 
-        QVERIFY(waitForDownload("cluster-2.zip")); // the page must be able to reopen it
+        QVERIFY(waitForDownload("cluster-2.zip")); // the app must be able to reopen the downloaded archive
         first.drop({m_downloads.filePath("cluster-2.zip")}, 600, 400);
         QVERIFY(first.waitForWidget("Add a node"));
         first.evaluate("history.back()");

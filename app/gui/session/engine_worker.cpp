@@ -11,14 +11,16 @@ namespace halab::app {
 
 namespace {
 
-/// Delays until the next snapshot is published. publishAfterEventMs applies after an event. Otherwise a snapshot is
-/// published every publishIntervalMs to advance the displayed clocks, or every idlePublishIntervalMs if only clocks
-/// that show whole seconds are changing.
+/// Delays until the next snapshot is published. publishAfterEventMs applies after an event. Without events,
+/// publishIntervalMs keeps the displayed clocks moving. idlePublishIntervalMs applies instead if all moving clocks show
+/// whole seconds.
 constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 200;
-/// The cost of a snapshot grows with its links, so snapshots are spaced by one millisecond per link, up to this limit.
+/// Upper limit for the spacing between snapshots. The spacing is one millisecond per link between nodes, because each
+/// link makes a snapshot more expensive.
 constexpr std::size_t snapshotSpacingMsMax = 400;
 
-/// Returns true for events that occur several times a second in an idle lab and that no view needs to show promptly.
+/// Returns true for background events such as gossip and scrapes. They occur several times a second even in an idle
+/// lab, and no view needs to show them promptly.
 bool isRoutine(const Event& event)
 {
     static constexpr std::array<std::string_view, 6> routineKinds{
@@ -26,8 +28,8 @@ bool isRoutine(const Event& event)
     return std::ranges::find(routineKinds, event.kind) != routineKinds.end();
 }
 
-/// Returns true if the lab runs at normal speed or slower and no node shows a wait countdown, so that infrequent
-/// updates suffice.
+/// Returns true if infrequent snapshots suffice: the lab runs at normal speed or slower, and no node shows a wait
+/// countdown.
 bool showsOnlySeconds(const lab::Snapshot& snapshot)
 {
     return snapshot.speed <= 1 &&

@@ -69,15 +69,15 @@ public:
     bool isPaused() const override { return m_isPaused; }
     /// Returns why the lab paused itself. The text is empty if the lab is running or the user pressed Pause.
     lab::PauseView pauseReason() const { return m_isPaused ? m_pause : lab::PauseView(); }
-    /// Runs lab time until the given condition. When stepping to the next event during a pause, the arrival of a
-    /// message that is still being animated counts as that event.
+    /// Runs lab time until the given condition. There is one exception, for RunUntil::NextEvent during a pause: if
+    /// updates are waiting for animated messages, those messages arrive and the lab stays paused.
     void runUntil(lab::RunUntil until);
     /// Runs lab time until the given condition while the lab plays the solution of the current step.
     void solveUntil(lab::RunUntil until);
     /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on);
-    /// Set this if the guide keeps showing a finished step until the student continues. The lab then pauses before a
-    /// time-sensitive step, until that step is shown or the student acts.
+    /// Sets whether the lab pauses before a time-sensitive step. The pause ends when the guide shows that step or the
+    /// student acts. Enable this if the guide keeps showing a finished step until the student continues.
     void setWaitsForReader(bool on);
     bool waitsForReader() const { return m_waitsForReader; }
     /// Returns true if the lab is paused until the guide shows the next step. See setWaitsForReader().
@@ -92,9 +92,9 @@ public:
     void noteOpened(const QString& what) override;
     void answerQuestion(const QString& questionId, const QString& value);
     void showHint(int index);
-    /// Restarts the current step from the state in which it began. The history is delivered as by openReplay(). If that
-    /// is impossible, or the step cannot be passed from that state, falls back to replayFinishedSteps() or emits
-    /// retryWouldDiscardEdits().
+    /// Restarts the current step from the state in which the step began. The history is delivered as by openReplay().
+    /// That state may be impossible to restore, or may not allow passing the step. In both cases, falls back to
+    /// replayFinishedSteps() or emits retryWouldDiscardEdits().
     void tryStepAgain();
     /// Restarts the current step after replaying the reference solutions of the finished steps. Their points are kept.
     void replayFinishedSteps();
@@ -144,8 +144,8 @@ Q_SIGNALS:
     void opened();
     /// Emitted when the current step restarts. Views must discard the run that they show.
     void restarting();
-    /// Emitted if tryStepAgain() did nothing because it would overwrite files or flags that the student edited before
-    /// the step.
+    /// Emitted if tryStepAgain() did nothing, to protect the student's work. A retry would overwrite files or flags
+    /// that were edited before the step.
     void retryWouldDiscardEdits();
     void notice(const QString& text); ///< Informs the student that a request was carried out in an unexpected way.
     void replayProgress(double fraction); ///< Reports the progress of openReplay() or of a step restart, from 0 to 1.
@@ -169,8 +169,8 @@ private:
     /// Returns a function with which the engine thread posts a callback to the GUI thread. The callback is dropped if
     /// `context` has been destroyed or the lab closed by then.
     std::function<void(std::function<void()>)> makeGuiDispatcher(QObject* context);
-    /// Sets the pause text to the description of the first of `events` that has one. Called when the user has stepped
-    /// to the next event and animated messages have arrived as a result.
+    /// Shows the first notable event in `events` as the pause text. Called when animated messages arrive because the
+    /// user stepped to the next event.
     void describeArrivalInPauseText(const std::vector<Event>& events);
     /// Updates the pause state if `snapshot` shows that the engine has paused itself.
     void handleEnginePause(const lab::Snapshot& snapshot);
@@ -181,8 +181,8 @@ private:
     lab::SnapshotPtr m_snapshot; ///< The snapshot that the views currently show.
     PresentationQueue m_presentation;
     QTimer m_frameTimer;
-    /// Calls of run() that the engine has not handled yet. Until it has, the speed and pauses that it reports are
-    /// stale.
+    /// The number of run() calls that the engine has not handled yet. While this is nonzero, the speed and pause in the
+    /// engine's snapshots are stale.
     int m_pendingRunCommands = 0;
     lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
     lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.

@@ -11,7 +11,7 @@
 
 namespace halab::app {
 
-/// How long after it was sent, in lab time, a message is drawn as in flight when viewing the past.
+/// When the past is viewed, a message is drawn as in flight for this much lab time after it was sent.
 inline constexpr Duration pastMessageTravelTime = std::chrono::milliseconds{700};
 
 /// Returns the messages to draw as in flight at a past `moment`. `events` must be sorted by time.

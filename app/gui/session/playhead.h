@@ -9,7 +9,7 @@
 
 namespace halab::app {
 
-/// The point in time that all views show: the latest one in the live view, otherwise a past one. The lab keeps running
+/// The point in time that all views show: the present in the live view, otherwise a past moment. The lab keeps running
 /// either way.
 class Playhead : public QObject {
     Q_OBJECT

@@ -19,8 +19,8 @@ constexpr std::chrono::milliseconds waitTimeoutMargin{300};
 /// Events that arrive this soon after a pause began were already in progress, and are not user actions.
 constexpr std::chrono::milliseconds pauseSettleTime{500};
 
-/// Returns true if `event` is a successful scrape of one server by another, for which the topology view draws no line.
-/// Always returns false if the current step shows samples, because the line is then drawn.
+/// Returns true if `event` is a successful scrape of one server by another. The topology view normally draws no line
+/// for such a scrape. Always returns false if the current step shows samples, because the line is then drawn.
 bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
     const auto& steps = snapshot.guide.steps;
@@ -272,9 +272,9 @@ lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
-/// Like snapshotBefore(), but never returns a snapshot from before the exercise step that the views already know about.
-/// The first snapshot with that step may also show the effects of in-flight messages. It must be used anyway, because
-/// no other snapshot follows during a pause.
+/// Returns the snapshot from which the guide is shown. Works like snapshotBefore(), but never goes back before an
+/// exercise step whose start the views have received. The first snapshot of that step may reveal the effects of
+/// in-flight messages. That snapshot must be used anyway, because no other follows during a pause.
 lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {
     const auto firstWithStep = std::find_if(

@@ -31,7 +31,7 @@ class PresentationQueue {
 public:
     using Clock = MessageAnimator::Clock;
 
-    /// A node's API response, which is held back so that it reveals nothing that the topology view does not show yet.
+    /// A node's API response that is held back until the topology view has caught up with the node.
     struct PendingResponse {
         std::uint64_t requestId = 0;
         std::string node;
@@ -62,9 +62,11 @@ public:
     void pause(Clock::time_point now, qreal minProgress = 0);
     void resume(Clock::time_point now);
     bool isPaused() const { return m_isPaused; }
-    /// Treats messages sent before both `event` and lab time `at` as having arrived. Used after a jump in time.
+    /// Ends the animations of old messages after a jump in time. A message counts as arrived if it was sent before
+    /// `event` and also before lab time `at`.
     void landBefore(EventId event, Time at);
-    /// Lets the in-flight messages arrive without ending the pause.
+    /// Lets the in-flight messages arrive without ending the pause. Does nothing if no updates are waiting for a
+    /// message.
     void landAll();
     /// Returns true if updates are waiting for an in-flight message.
     bool hasDelayedUpdates() const { return !m_queue.empty(); }
@@ -103,7 +105,8 @@ private:
     void trackCauses(const std::vector<Event>& events);
     /// Releases an event immediately if nothing blocks it, and otherwise queues it.
     void add(Item item, Clock::time_point now);
-    /// Returns true if the message that caused `item` is still in flight and the item has not timed out.
+    /// Returns true if the message that caused `item` is still in flight and the item has not timed out. Items do not
+    /// time out during a pause. A message with only routine effects blocks nothing.
     bool mustWait(const Item& item, Clock::time_point now) const;
     /// Returns true if the last landBefore() call covers `message`.
     bool hasLanded(EventId message) const;
@@ -119,12 +122,13 @@ private:
     void pruneLandedMessages();
     /// Returns the events in m_ready as one batch, or nullptr if there are none.
     lab::EventBatch takeEvents();
-    /// Returns the newest snapshot, with the guide and the nodes that have queued events rolled back to their earlier
-    /// state.
+    /// Builds the snapshot for the views from the newest snapshot. Each node with queued non-routine events is rolled
+    /// back to its state before those events. The guide is rolled back too.
     lab::SnapshotPtr composeSnapshot();
     /// Returns the newest snapshot taken before item `sequence`, or the oldest snapshot if there is none.
     lab::SnapshotPtr snapshotBefore(Sequence sequence) const;
-    /// Works like snapshotBefore(), but does not go back beyond the step that the views already know about.
+    /// Returns the snapshot from which the guide is shown. Works like snapshotBefore(), but never goes back before an
+    /// exercise step whose start the views have received.
     lab::SnapshotPtr guideSnapshotBefore(Sequence sequence) const;
 
     MessageAnimator m_animator;

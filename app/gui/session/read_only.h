@@ -8,8 +8,8 @@
 
 namespace halab::app {
 
-/// Returns the user-visible reason why nothing can be changed if `snapshot` shows live servers, which HA Lab only
-/// watches. Returns an empty string for a lab, although a lab's past is read-only too.
+/// Returns the "only reads from running servers" message if `snapshot` shows a watched live cluster. Returns an empty
+/// string for a lab, although a lab's past is read-only too.
 QString readOnlyReason(const lab::Snapshot& snapshot);
 
 } // namespace halab::app

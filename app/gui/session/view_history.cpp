@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-/// Number of event times stored per node or link. No more events than this occur within the detection delay.
+/// The maximum number of event times stored per node or link. This is assumed to cover the detection delay.
 constexpr std::size_t eventTimesMax = 64;
 
 /// Returns the key of a link in m_eventTimes. Event::node cannot be the key, because link events are emitted by the

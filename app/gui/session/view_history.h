@@ -23,9 +23,9 @@ namespace halab::app {
 class ViewHistory {
 public:
     static constexpr std::size_t bytesMax = 25 * 1024 * 1024;
-    /// Real time between a change and its detection by polling the node. A change is backdated to its node's event
-    /// within this period, so that the moment of an event shows its effect. If there is no such event, it is backdated
-    /// by the full period.
+    /// The assumed real time between a change in a node and its detection by polling. A change is backdated to the
+    /// node's first event within this period, so that jumping to the event shows its effect. Without such an event, the
+    /// change is backdated by the full period.
     static constexpr std::chrono::milliseconds detectionDelay{150};
 
     /// Records the times of `events` for backdating. Call it before adding the snapshots that show their effects.

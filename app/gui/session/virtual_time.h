@@ -29,7 +29,8 @@ public:
     void setUntil(lab::RunUntil until);
     /// Runs at maximum speed while `on`. Used when the finished steps of a resumed lab are replayed.
     void setFastForward(bool on);
-    /// If the lab is paused, advances its time just enough for a pending request to get its response.
+    /// If the lab is paused, advances lab time until `hasResponse` returns true, but by at most 20 ms. This lets a
+    /// pending request complete.
     void advanceUntilResponse(const std::function<bool()>& hasResponse);
 
 Q_SIGNALS:

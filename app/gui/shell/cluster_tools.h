@@ -1,8 +1,8 @@
 #pragma once
 
-// The lab page's tools for a user's own cluster, which has no steps. A panel for adding nodes and viewing findings
-// replaces the guide, and "Fire an alert" can replace the inspector. Also tracks unsaved work, for exercises as well as
-// clusters.
+// The lab page's tools for a user's own cluster, which has no steps. The guide is replaced by a panel for adding nodes
+// and viewing findings. The inspector can be replaced by "Fire an alert". This class also tracks unsaved work, for
+// exercises as well as clusters.
 
 #include "exercise/site_edit.h"
 #include "exercise/snapshot.h"

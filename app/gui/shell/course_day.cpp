@@ -23,8 +23,8 @@ namespace halab::app {
 
 namespace {
 
-/// Builds the certificate from the exercises finished on this machine. In a class, only those finished since the
-/// student joined count, because others may have used the machine before.
+/// Builds the student's certificate from the exercises finished on this machine. In a class, an exercise counts only if
+/// it was finished after the student joined, because others may have used the machine before.
 Certificate buildOwnCertificate(const QList<LabInfo>& labs, const SavedSeat& seat)
 {
     const bool isInClass = seat.canRejoin(QDateTime::currentDateTime());

@@ -1,7 +1,8 @@
 #pragma once
 
-// The window's content when it is embedded in another page with ?embed (gui/kit/platform/frame.h): the panes of a run
-// without their header, above a slim control bar. Instead of the start page, it shows what is missing from the URL.
+// The window's content when HA Lab is embedded in another page with ?embed (gui/kit/platform/frame.h). It shows the
+// panes of a run without their header, above a slim control bar. There is no start page: if the URL names nothing to
+// open, a message says what is missing.
 
 #include <QWidget>
 

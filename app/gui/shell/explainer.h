@@ -17,8 +17,8 @@ class Explainer : public QObject {
 public:
     Explainer(WindowPages& pages, LabOpener& labs);
 
-    /// Explains the running lab. If given, `group`, `receiver` and the time `received` select one notification. Asks
-    /// for log files if no lab is shown.
+    /// Explains the notifications of the running lab. The optional `group`, `receiver` and `received` (a time) select
+    /// one notification. Asks for log files instead if no lab is shown.
     void explain(const QString& group = {}, const QString& receiver = {}, const QString& received = {});
     /// Explains the logs and snapshots in `paths`, which may be files or folders.
     void openLogs(const QStringList& paths);

@@ -40,7 +40,8 @@ const std::array<LinkDegradation, 3>& linkDegradations()
 
 QIcon faultMenuIcon(Symbol symbol) { return symbolIcon(symbol, Theme::instance().colors().text); }
 
-/// Marks the first letter of `label` that is not in `taken` as its mnemonic, and adds that letter to `taken`.
+/// Returns `label` with "&" inserted before its first letter that is not in `taken`. Adds that letter to `taken`.
+/// Returns `label` unchanged if all its letters are taken.
 QString withUniqueMnemonic(const QString& label, QString& taken)
 {
     const auto isFree = [&](QChar c) { return c.isLetter() && !taken.contains(c, Qt::CaseInsensitive); };

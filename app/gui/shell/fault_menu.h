@@ -1,7 +1,7 @@
 #pragma once
 
-// Context menus for nodes, links, machines and zones. They offer the entries of the lab's fault table that currently
-// apply.
+// Context menus for nodes, links, machines and zones. Each menu offers the faults from the lab's fault table that apply
+// in the current state.
 
 #include "cluster/nodes/faults.h"
 #include "exercise/snapshot.h"
@@ -24,8 +24,8 @@ QMenu* makeNodeMenu(
 /// Creates the context menu for the link between two nodes. It deletes itself when closed.
 QMenu* makeLinkMenu(const lab::Snapshot& snapshot, const QString& nodeA, const QString& nodeB, QWidget* parent,
     const LabCommandHandler& perform);
-/// Adds the currently applicable faults for the machine or zone `name`; `target` says which of the two it is. Adds none
-/// if it does not exist.
+/// Adds the currently applicable faults of a machine or zone to `menu`. `target` says whether `name` is a machine or a
+/// zone. Adds no actions if `name` does not exist.
 void fillMachineOrZoneMenu(QMenu& menu, const lab::Snapshot& snapshot, lab::FaultDefinition::Target target,
     const QString& name, const LabCommandHandler& perform);
 

@@ -113,8 +113,8 @@ void FileOpener::open(const QStringList& paths)
     m_pages.cluster()->open(paths);
 }
 
-/// Asks for confirmation so that an accidental drop cannot close the running lab, unless the unsaved-work prompt will
-/// appear anyway.
+/// Opens dropped files. Asks for confirmation first if that would close the running lab, because the drop may be
+/// accidental. Skips the question if the unsaved-work prompt will appear anyway.
 void FileOpener::openDropped(const QStringList& paths)
 {
     const auto open = [this, paths] { this->open(paths); };

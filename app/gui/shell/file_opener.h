@@ -32,8 +32,8 @@ protected:
 
 private:
     void openDropped(const QStringList& paths);
-    /// Switches to the cluster page unless a lab is open, because errors in opened files are shown only on the cluster
-    /// page or the lab page.
+    /// Makes sure that errors in opened files can be seen. Only the cluster page and the lab page show them, so this
+    /// switches to the cluster page if no lab is open.
     void ensureErrorsAreVisible();
     void showDropHint(const QString& hint);
 

@@ -96,7 +96,8 @@ private:
     TabStrip* m_levelTabs = nullptr;
     SearchField* m_search = nullptr;
     TrackSelector* m_trackSelector = nullptr; ///< Either a track or a level can be selected, never both.
-    WrapLabel* m_searchRemark = nullptr; ///< Says where the search matched, if not in the exercises' texts.
+    /// Explains where the search term was found when the exercises' texts do not contain it.
+    WrapLabel* m_searchRemark = nullptr;
     QWidget* m_emptyState = nullptr; ///< Replaces the chapter list if no exercise matches.
     WrapLabel* m_emptyStateLabel = nullptr;
     CourseList* m_list = nullptr;

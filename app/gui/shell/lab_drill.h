@@ -34,7 +34,8 @@ Q_SIGNALS:
 
 private:
     void open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes);
-    /// Applies the difference between the two clusters to the running lab. Returns false if that is not possible.
+    /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
+    /// open or the nodes differ in structure.
     bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
     void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding);
 

@@ -332,7 +332,8 @@ void LabHeader::fitTitle()
         margins.left() + row()->sizeHint().width() + hiddenWidth + margins.right() <= parentWidget()->width());
 }
 
-/// In a small window, or with large text, the menus and rarely used controls move behind two buttons.
+/// Adapts the header to the window size. In a small window, or with large text, the menus and rarely used controls move
+/// behind two buttons.
 void LabHeader::updateLayout()
 {
     constexpr double fullWidthMin = 74, fullHeightMin = 40, speedLabelWidthMin = 96; // in characters

@@ -1,8 +1,8 @@
 #pragma once
 
-// The header bar of a running lab: its title, time controls, speed and world. In an exercise's calm view (details
-// hidden), it shows the steps and little else. In that view and in small windows it also replaces the menu bar, and
-// rarely used controls move into the "More" menu.
+// The header bar of a running lab: its title, time controls, speed and runtime. In an exercise's calm view (details
+// hidden), the header shows the steps and little else. In the calm view and in small windows, the header also replaces
+// the menu bar. Rarely used controls then move into the "More" menu.
 
 #include "exercise/snapshot.h"
 #include "gui/workspace/panes/run_header_bar.h"
@@ -78,7 +78,8 @@ private:
     void updatePauseButtonText();
     void fillMoreMenu();
     void updatePositionLabel();
-    /// Moves the title and the buttons before it to a row of their own on phone-sized screens, and back otherwise.
+    /// On phone-sized screens, moves the title, the menu button and the back button to a separate row. On larger
+    /// screens, moves them to the main row.
     void placeTitle();
     /// Hides a less important label if the title would otherwise be elided.
     void fitTitle();
@@ -102,7 +103,8 @@ private:
     TimeButtons* m_time;
     QLabel* m_liveIndicator;
     QComboBox* m_speed;
-    QWidget* m_spacer; ///< Hidden in the calm (simplified) view, which aligns all controls to the right.
+    /// A stretching spacer. The calm (simplified) view hides it, so that all controls align to the right.
+    QWidget* m_spacer;
     QToolButton* m_details;
     QToolButton* m_worldBadge;
     Worlds* m_worlds; ///< Provides the menu of m_worldBadge.

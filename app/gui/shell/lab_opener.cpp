@@ -223,8 +223,8 @@ void LabOpener::leaveLab(const std::function<void()>& then)
     askToLeave(then);
 }
 
-/// Calls `then` once `location` may be opened. A browser tab stores only one cluster, so the user must confirm before
-/// another cluster replaces one with unsaved changes.
+/// Calls `then` once `location` may be opened. A browser tab stores only one cluster. If the stored cluster has unsaved
+/// changes, the user must confirm that a new cluster replaces it.
 void LabOpener::leaveFor(const PageLocation& location, const std::function<void()>& then)
 {
     const PageLocation cluster{.page = PageLocation::cluster};
@@ -306,7 +306,8 @@ void LabOpener::saveAndThen(const std::function<void()>& then)
         tr("Save the rest"), [this, then] { writeCluster(then); });
 }
 
-/// Saves edited files as they are, even if no node has loaded them, as any editor would.
+/// Asks for a folder, saves the cluster there and calls `then`. Edited files are saved as shown in the editor, even if
+/// no node has loaded them.
 void LabOpener::writeCluster(const std::function<void()>& then)
 {
     m_pages.lab()->inspector()->configurationPage()->sendAllEdits();

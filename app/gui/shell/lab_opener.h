@@ -60,15 +60,16 @@ public:
     const QList<LabInfo>& labs() const; ///< Returns the current content of list().
     /// Returns the ID under which the open lab's progress is stored. The ID of an external lab contains "@".
     const QString& openLabId() const { return m_openLabId; }
-    /// Returns the next unfinished exercise after the open one, or else the first unfinished one. Returns std::nullopt
-    /// if all are finished.
+    /// Returns the next unfinished exercise after the open lab, wrapping around to the start of the course. Takes the
+    /// level and track selected on the start page into account. Returns std::nullopt if no exercise is left.
     std::optional<LabInfo> nextExercise() const;
     void openNext();
 
     void showStartPage();
     /// Shows the page on which users build or open their own cluster.
     void showClusterPage();
-    /// Goes back one page, to where the cluster or lab was opened.
+    /// Goes up one page: from an overlay to the page beneath it, from a running cluster to the cluster page, and
+    /// otherwise to the start page.
     void goHome();
     /// Saves the cluster as shown, including edits that have not been applied to a node.
     void saveCluster() { saveAndThen({}); }
@@ -88,8 +89,8 @@ Q_SIGNALS:
 private:
     void openLab(const LabInfo& lab, const OpenOptions& overrides);
     void startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location);
-    /// Works like leaveLab(), but also asks for confirmation if opening `location` would replace an unsaved cluster
-    /// that the browser tab has stored.
+    /// Calls `then` once `location` may be opened. Works like leaveLab(), with one more confirmation: it asks before
+    /// replacing an unsaved cluster stored in the browser tab.
     void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);

@@ -1,7 +1,7 @@
 #pragma once
 
 // The page of a running lab: the guide or the cluster-building panel, the panes of the run, and the header with time
-// and speed. Each part is a separate class. This one creates and connects them, and resets them when a lab starts.
+// and speed. Each part is a separate class. LabPage creates and connects the parts, and resets them when a lab starts.
 
 #include "exercise/snapshot.h"
 #include "gui/learn/course/lab_info.h"
@@ -53,7 +53,8 @@ public:
     void select(const QString& node) { m_run->selectNode(node); }
     /// Shows and focuses a pane. `id` is "picture", "node" or the ID of a history page.
     void showPage(const QString& id);
-    /// Opens the expression page of the selected Prometheus, or of the first one if none is selected.
+    /// Opens the expression page of the selected Prometheus. Falls back to the lab's first Prometheus, and does nothing
+    /// if the lab has no Prometheus.
     void showExpression();
     void showChart(const QString& node, const QString& expression);
     /// Shows a line of a node's file in the inspector, or the node's flags if `file` is empty.
@@ -80,9 +81,9 @@ public:
     ClusterTools* cluster() const { return m_cluster; }
     LabHeader* header() const { return m_header; }
     Announcer* announcer() const { return m_announcer; } ///< Returns the object that makes screen reader announcements.
-    /// Returns the manager of the runs that branch off from this one.
+    /// Returns the controller for the runs that branch off from the current run.
     BranchController* branching() const { return m_branching; }
-    /// Returns the player of the variations started by a slider or a “What if”.
+    /// Returns the object that plays variations of the run. A slider or a “What if” in the guide starts a variation.
     Variations* variations() const { return m_variations; }
 
 Q_SIGNALS:

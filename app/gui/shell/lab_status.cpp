@@ -13,8 +13,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns a note that names the nodes that stand in for real services, so that nobody wonders whether the real Slack
-/// was notified.
+/// Returns the status bar note that nothing leaves this machine. The note lists any stand-ins for real services, so
+/// that nobody wonders whether the real Slack was notified.
 QString standInsText(const lab::Snapshot& snapshot)
 {
     QStringList standIns;

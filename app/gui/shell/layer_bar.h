@@ -9,8 +9,8 @@ namespace halab::app {
 
 class TopologyView;
 
-/// The toolbar above the topology view. It toggles the kinds of message that are drawn, and the table view. For a
-/// user's own cluster it also has buttons to fire an alert and start a drill.
+/// The toolbar above the topology view. Its buttons show or hide each kind of message, and switch to the table view.
+/// For a user's own cluster it also has buttons to fire an alert and start a drill.
 class LayerBar : public QFrame {
     Q_OBJECT
 

@@ -1,4 +1,4 @@
-// The part of LinkController that collects the links that can be made for the current screen.
+// The part of LinkController that builds the choices of the "Copy a link" dialog for the current screen.
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"

@@ -28,7 +28,7 @@ private:
     /// Wraps `action` in a callable that runs it only while a lab is shown.
     template <class Action> auto onlyInLab(Action action);
     void toggleTable();
-    /// Focuses the search field or event filter of the current page.
+    /// Focuses the event filter if a lab is shown, and otherwise the search field of the start page.
     void find();
     void updateForCurrentPage();
 

@@ -118,7 +118,7 @@ bool MainWindow::event(QEvent* event)
     return QMainWindow::event(event);
 }
 
-/// Sets the smallest size that is still readable, or less if the screen is too small for it.
+/// Sets the window's minimum size to the smallest readable size, but to at most 90% of the screen.
 void MainWindow::updateMinimumSize()
 {
     constexpr int widthMin = 36, heightMin = 22; // in characters

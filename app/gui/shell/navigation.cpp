@@ -89,8 +89,9 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     openInitialUrl();
 }
 
-/// Returns true if leaving the page needs a confirmation. Inside an iframe, such as on a blog or learning platform,
-/// finished steps alone need none, because the tab is not responsible for storing them there.
+/// Returns true if leaving the page needs a confirmation. Always returns false with ?embed. Inside an iframe (a blog or
+/// learning platform), finished steps do not count as unsaved work, because the tab is not responsible for storing them
+/// there.
 bool Navigation::shouldConfirmLeave() const
 {
     return m_sessionStore->shouldConfirmLeave(!m_bar->isFramed()) && !m_urlParameters.embed;
@@ -162,8 +163,8 @@ void Navigation::open(const PageLocation& location)
         tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
-/// Clears the previous page's notices. Warnings about URL parameters stay until the user interacts, because a link may
-/// finish opening and change the page after they have appeared.
+/// Replaces the previous page's notices and schedules an update of the browser history. Warnings about URL parameters
+/// stay until the user interacts. Otherwise a link that finishes opening would remove them by changing the page.
 void Navigation::onPageChanged()
 {
     m_notices->clear();

@@ -58,7 +58,7 @@ private:
     bool m_isLinkOpening = false; ///< While true, the URL is left unchanged.
 };
 
-/// Returns the valid URL parameter values with only the languages filled in.
+/// Returns a UrlParameterChoices that lists the supported languages. Its other members keep their defaults.
 UrlParameterChoices languageChoices();
 
 } // namespace halab::app

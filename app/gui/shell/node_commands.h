@@ -9,8 +9,8 @@ namespace halab::app {
 class LabController;
 class RunPanes;
 
-/// Handles all of the student's commands to nodes and links, whether from a menu, a button or a key. Rejects them while
-/// the past is shown.
+/// Handles the fault commands for nodes, links, machines and zones, whether from a menu, a button or a key. Rejects the
+/// commands while the past is shown.
 class NodeCommands : public QObject {
     Q_OBJECT
 

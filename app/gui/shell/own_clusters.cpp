@@ -26,7 +26,8 @@ struct ClustersText {
     Q_DECLARE_TR_FUNCTIONS(OwnClusters)
 };
 
-/// Records consent for a saved cluster. Its author knows what it starts and need not be asked when opening it.
+/// Marks a saved cluster as approved, so that its author gets no consent dialog when opening it. Grants no network
+/// access beyond the lab.
 void recordConsent(const QString& folder, const Disk& disk)
 {
     const auto saved = lab::loadExercise(disk, folder.toStdString());

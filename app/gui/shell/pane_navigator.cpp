@@ -22,7 +22,7 @@ PaneNavigator::PaneNavigator(RunPanes& run, QWidget& header, QStackedWidget& lef
 {
 }
 
-/// The order is header, guide, topology view, inspector, history.
+/// Sets the tab order: header, guide, topology view, inspector, step story, history.
 void PaneNavigator::updateTabOrder() const
 {
     QWidget* last = nullptr;

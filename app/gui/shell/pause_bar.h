@@ -10,8 +10,8 @@ class LabController;
 class RunPanes;
 class WrapLabel;
 
-/// A bar below the panes that says why the lab is paused and has a button to continue. It appears only while the pane
-/// with that information is hidden, for example behind a tab on a phone.
+/// A bar below the panes that says why the lab is paused and has a button to continue. The bar appears only if no
+/// visible pane explains the pause, for example on a phone, where panes are behind tabs.
 class PauseBar : public QFrame {
     Q_OBJECT
 

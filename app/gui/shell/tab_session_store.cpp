@@ -56,7 +56,8 @@ lab::SavedRun savedRunIn(const QCborMap& record)
     return lab::parseSavedRun(record.value(runField).toString().toStdString()).value_or(lab::SavedRun());
 }
 
-/// Returns the options for resuming a lab: this tab's run or, if that is empty, the saved run that all tabs share.
+/// Returns the options for resuming a lab from this tab's run. If that run has no finished steps and no edits, falls
+/// back to the saved run that all tabs share.
 LabOpener::OpenOptions resumeOptionsFor(const QString& labId, const QString& timing)
 {
     const auto record = readTabRecord(labStorageKey(labId));

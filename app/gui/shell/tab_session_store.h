@@ -1,8 +1,8 @@
 #pragma once
 
-// Stores the state of labs in the browser tab, so that Back, Forward and a reload lose no work. It covers the finished
-// steps and node edits of each exercise, the user's last own cluster, and the last lab dropped on the page. The desktop
-// build has no such store and asks before discarding work.
+// Stores the state of labs in the browser tab, so that the state survives Back, Forward and a reload. It covers the
+// finished steps and node edits of each exercise, the user's last own cluster, and the last lab dropped on the page.
+// The desktop build has no such store and asks before discarding work.
 
 #include "exercise/guide_view.h"
 #include "gui/shell/page_location.h"
@@ -31,14 +31,14 @@ public:
     /// Called before a lab starts. If the tab has a stored run at the same step, changes `options` to those of that run
     /// and later restores its edits.
     void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
-    /// Saves the running lab, as also happens automatically every few seconds. Returns false if a reload would still
-    /// lose it.
+    /// Stores the running lab now. This also happens automatically every few seconds. Returns false if a reload would
+    /// still lose the lab.
     bool save();
     /// Discards the stored edits of the running lab, or the whole record of a cluster, and stops storing the lab.
     void discard();
-    /// Reopens an exercise, the user's own cluster or a lab that was dropped onto the page, in the state in which the
-    /// user left it. Returns false if the browser tab has not stored it. `timing` applies to an exercise that starts
-    /// from the beginning.
+    /// Reopens `location` in the state in which the user left it. `location` is an exercise, the user's own cluster, or
+    /// a lab that was dropped onto the page. Returns false if the browser tab has not stored that cluster or dropped
+    /// lab. `timing` applies to an exercise that starts from the beginning.
     bool reopen(const PageLocation& location, const QString& timing = {});
 
     /// Returns true if the browser should ask before leaving the page. Browsers do not distinguish a reload from

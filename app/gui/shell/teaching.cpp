@@ -55,8 +55,8 @@ QMap<QString, int> countVotes(const classroom::Roster& roster, const QString& la
     return votes;
 }
 
-// Returns the settings key for data needed to resume an interrupted class that is not in its backup: the address, and
-// the folders of unlisted labs.
+// Returns the settings key "teaching/<name>". These settings hold the class's address and the folders of unlisted labs.
+// Both are needed to resume an interrupted class, and ClassBackup does not store them.
 QString classSettingsKey(const char* name) { return QStringLiteral("teaching/") + QLatin1String(name); }
 
 LabInfo labInFolder(const LabList& list, const QString& folder)

@@ -45,9 +45,9 @@ public:
     /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
     bool hasUnsavedResults() const;
-    /// Joins a class as a student. Asks for a name, and for the address if none is given. There is no dialog if a
-    /// student has already joined that class from this machine: the tab that joined rejoins at once, and any other tab
-    /// offers to rejoin.
+    /// Joins a class as a student. Normally shows a dialog for the address and the student's name. There is no dialog
+    /// if this machine already has a seat in the class at `address`. In that case, the tab that took the seat rejoins
+    /// at once, and any other tab offers to rejoin.
     void joinClass(const QString& address = {});
     ClassHost* classHost() const { return m_classHost; } ///< Returns nullptr until a class has been opened.
     ClassPage* page() const { return m_page; }
@@ -64,10 +64,11 @@ private:
     /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
     void askForAddress(const std::optional<classroom::SavedClass>& interrupted);
     void showJoinDialog(const QString& address, const QString& name);
-    /// Returns the exercise for a new class: the open one, else the next in the plan, else the next in the course.
+    /// Returns the exercise with which a new class starts. Prefers the open exercise, then the next exercise in the
+    /// day's plan, then the next exercise in the course.
     LabInfo firstExercise() const;
-    /// Returns the labs available to the class: the listed ones, the open one, and external ones that the class has
-    /// used.
+    /// Returns the labs available to the class: all labs on the start page, the open lab, and the external labs that
+    /// the class has used.
     QList<LabInfo> exercises() const;
     using TaskReadyCallback = std::function<void(const classroom::ClassTask& task, const std::string& bundle)>;
     /// Builds the class's task and the bundle of lab files for the students, and passes both to `then`.
@@ -78,7 +79,7 @@ private:
     void refreshLabs();
     void resendExercise();
     void chooseExercise();
-    /// Opens the exercise that the teacher has assigned, resuming `run` if it has steps and otherwise starting at
+    /// Opens the exercise that the teacher has assigned. Resumes `run` if it has finished steps. Otherwise starts at
     /// `step`.
     void openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run);
 

@@ -15,7 +15,8 @@ namespace halab::app {
 class TemporaryLabFolder {
 public:
     static Result<std::shared_ptr<TemporaryLabFolder>> make();
-    /// Deletes the folders whose process has ended. Those of other running instances are left alone.
+    /// Deletes the lab folders left by processes that have ended. Folders of running instances stay. Checks at most 200
+    /// folders.
     static void removeLeftovers();
 
     QString path() const { return m_folder.path(); }

@@ -27,8 +27,8 @@ constexpr std::array<std::pair<const char*, QString UrlParameters::*>, 7> urlPar
         {"theme", &UrlParameters::theme}, {"timing", &UrlParameters::timing}, {"speed", &UrlParameters::speed},
         {"class", &UrlParameters::classAddress}}};
 
-/// The result of validating one parameter: its canonical spelling in `text`, or an empty `text` and `advice` for the
-/// user.
+/// The result of validating one parameter. For a valid value, `text` is its canonical spelling. For an invalid value,
+/// `text` is empty and `advice` tells the user what to do.
 struct ParameterValue {
     QString text = {}, advice = {};
 };
@@ -75,8 +75,8 @@ ParameterValue validateSpeed(QString value)
     return {.advice = AddressText::tr("Use a number from %1 to %2.").arg(lab::speedMin).arg(lab::speedMax)};
 }
 
-/// Validates a join code or class address. Rejects a single word that is not a code: it could be a host name, but is
-/// more likely a typo.
+/// Validates a join code or class address. Rejects a bare host name without a dot or port, except "localhost", because
+/// such a word is more likely a mistyped code.
 ParameterValue validateClassAddress(const QString& value)
 {
     const auto address = classroom::parseClassAddress(value.toStdString());

@@ -1,7 +1,7 @@
 #pragma once
 
 // Parses and formats the query of the web page's URL, such as ?lab=silence-sync&language=de. The functions have no side
-// effects. Each invalid parameter is ignored and produces a warning.
+// effects. An invalid parameter is ignored with a warning. Tracking parameters such as utm_source are dropped silently.
 
 #include <QMap>
 #include <QString>
@@ -9,7 +9,7 @@
 
 namespace halab::app {
 
-/// The valid values of the URL parameters that depend on the installation.
+/// The languages, labs and timings that URL parameters may name. They depend on the installation.
 struct UrlParameterChoices {
     QStringList languages; ///< Language codes.
     QMap<QString, QStringList> timingsByLab = {}; ///< Maps each lab ID to the lab's timings.

@@ -9,8 +9,8 @@ class QWidget;
 
 namespace halab::app {
 
-/// Moves and shrinks `requested` so that it lies entirely within the screen area that it overlaps most.
-/// `titleBarHeight` is reserved above it for the window decoration.
+/// Returns `requested`, moved and shrunk to fit on one screen. Uses the screen area with the largest overlap. Reserves
+/// `titleBarHeight` at the top for the window decoration.
 QRect fitToScreens(const QRect& requested, const QList<QRect>& screenAreas, int titleBarHeight);
 
 /// Restores the saved geometry. On the first start, uses the default size, or maximizes the window if the screen is

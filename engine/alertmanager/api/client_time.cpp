@@ -7,14 +7,15 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-/// Timestamps before this one are not shifted between client time and lab time, because Go's zero time and 1970 mean
-/// "never" or "not set". The year 9999, which means "forever", is not shifted either.
+/// The earliest timestamp that is converted between client time and lab time. Go's zero time and 1970 mean "never" or
+/// "not set", so they must stay unchanged. The year 9999, which means "forever", is not shifted either.
 constexpr Time earliestShiftableTime{std::chrono::hours{24 * 365}};
 
 bool isTimestampField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }
 bool isUserTextField(std::string_view name) { return name == "labels" || name == "annotations"; }
 
-/// Returns `date` shifted by `shift`. It has three decimals if the input had three, otherwise as many as needed.
+/// Returns `date` shifted by `shift`, or unchanged if it is invalid or outside the shiftable range. The result has
+/// three decimals if the input had three, otherwise as many as needed.
 std::string shiftTimestamp(std::string_view date, Duration shift)
 {
     auto shifted = parseApiDateTime(date);
@@ -28,7 +29,7 @@ std::string shiftTimestamp(std::string_view date, Duration shift)
     return hasThreeDecimals ? formatRfc3339Milli(*shifted) : formatRfc3339Nano(*shifted);
 }
 
-/// Returns the index after the closing quote of the string that starts at `from`, or the size of `json` if it is
+/// Returns the index just past the JSON string whose opening quote is at `from`. Returns json.size() if the string is
 /// unterminated.
 std::size_t endOfString(std::string_view json, std::size_t from)
 {
@@ -48,7 +49,8 @@ std::string shiftTimestamps(std::string_view json, Duration shift)
     std::string out;
     out.reserve(json.size());
     std::string field;
-    int depth = 0, userTextDepth = 0; // The nesting depth of the enclosing labels or annotations is 0 outside them.
+    // userTextDepth is the depth of the enclosing labels or annotations object, or 0 outside such an object.
+    int depth = 0, userTextDepth = 0;
     for (std::size_t at = 0; at < json.size();) {
         const char c = json[at];
         if (c != '"') {

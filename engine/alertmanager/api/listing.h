@@ -23,8 +23,9 @@ using BatchWriter = std::function<bool(json::Writer&)>;
 /// Builds the HTTP response from the completed JSON array.
 using ListResponseBuilder = std::function<http::Response(std::string json)>;
 
-/// Returns a response with the array that the writer from `makeWriter` produces. It starts over if the configuration is
-/// reloaded meanwhile, so that no response mixes two configurations.
+/// Returns a deferred response that writes a JSON array, one batch per step. `makeWriter` creates the writer of the
+/// items, and `finish` builds the HTTP response. If the configuration is reloaded meanwhile, the listing starts over,
+/// so that no response mixes two configurations.
 DeferredResponse listInBatches(const ApiV2& api, std::function<BatchWriter()> makeWriter, ListResponseBuilder finish);
 
 /// Lists all stored alerts with listInBatches(), including resolved ones. Calls `write` for each, in fingerprint order.

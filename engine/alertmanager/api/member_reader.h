@@ -91,8 +91,8 @@ private:
             recordError(formatTypeError(value, type));
         return isOfType;
     }
-    /// Checks that a timestamp or URI is a string. These Go types have their own unmarshaler, so the error of
-    /// encoding/json v2 does not name the field.
+    /// Returns true if `value`, a timestamp or URI, is a JSON string. Any other value except null records a type error.
+    /// With encoding/json v2 that error does not name the field, because these Go types have their own unmarshaler.
     bool checkCustomType(const JsonValue& value)
     {
         if (m_traits.usesJsonV2 && !value.isNull() && !value.isString())

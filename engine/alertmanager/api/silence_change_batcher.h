@@ -28,8 +28,8 @@ public:
     {
     }
 
-    /// Queues `change`. The response is its result, or that of `onStoreError` if the change could not be stored and was
-    /// rolled back.
+    /// Queues `change` and returns its deferred response. If storing fails, the change is rolled back and
+    /// `onStoreError` builds the response instead.
     DeferredResponse enqueue(Change change, StoreErrorHandler onStoreError);
 
 private:

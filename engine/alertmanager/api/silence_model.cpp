@@ -10,8 +10,9 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-/// Parses the matcher at `index` of a silence. Sets `error` and `missingField` unless they are already set. Among
-/// several missing fields, the first in alphabetical order is reported.
+/// Parses the matcher at `index` of a silence. Reports a decoding error in `error`, and the path of a missing required
+/// field in `missingField`. Neither is overwritten if it is already set. Among several missing fields, the first in
+/// alphabetical order is reported.
 pb::Matcher readMatcher(
     const JsonValue& value, const Traits& traits, std::size_t index, std::string& error, std::string& missingField)
 {

@@ -131,7 +131,8 @@ HttpConfigError checkBasicAuth(const Settings& basic)
     return {};
 }
 
-/// Validates the credentials for requesting a token: a client secret, or since 0.33 a key that signs a JWT.
+/// Checks that the OAuth 2.0 credential has at most one source. The credential is a client secret, or since 0.33 a key
+/// that signs a JWT. For a JWT, also validates the signature algorithm.
 HttpConfigError checkOauth2Secret(const Settings& oauth2)
 {
     static constexpr std::string_view signedGrant = "urn:ietf:params:oauth:grant-type:jwt-bearer";
@@ -168,7 +169,8 @@ HttpConfigError checkOauth2(const Settings& oauth2)
     return {};
 }
 
-/// Rejects http_headers that the HTTP client sets itself.
+/// Returns an error if http_headers contains a reserved header, such as Authorization. The HTTP client sets those
+/// itself.
 HttpConfigError checkReservedHeaders(const Settings& http)
 {
     static constexpr std::array<std::string_view, 18> reserved{"Authorization", "Host", "Content-Encoding",

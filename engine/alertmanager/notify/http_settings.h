@@ -21,8 +21,8 @@ std::optional<outbound::JwtBearerGrant> signedGrant(const Settings* settings);
 /// Alertmanager has no secret manager, and reports this when it creates the receiver: `unable to use password: cannot
 /// use secret ref without manager`.
 std::string secretRefError(const Settings& settings);
-/// Returns the same error as secretRefError() for the tls_config of the oauth2 block. That one is only detected when a
-/// notification is sent.
+/// Like secretRefError(), but checks the tls_config inside the oauth2 block. Alertmanager reports a secret reference
+/// there only when it sends a notification.
 std::string oauth2SecretRefError(const Settings* settings);
 
 /// Converts a tls_config block.

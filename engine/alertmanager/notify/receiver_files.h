@@ -8,10 +8,10 @@
 
 namespace halab::alertmanager {
 
-/// Checks that a receiver's integrations can be created, as upstream Alertmanager does when it builds the receiver.
-/// Their tls_config files, and for some their token files, must be readable, and they must not refer to a secret
-/// manager. Returns all errors, joined by "; ". Files that are used later (for an OAuth 2.0 token or an e-mail's
-/// tls_config) are not checked.
+/// Checks the files that upstream Alertmanager reads when it builds a receiver. The tls_config files must be readable,
+/// and so must the token files of incident.io and Rocket.Chat. An http_config must not refer to a secret manager.
+/// Returns the first error of each integration, joined by "; ". Files that are used later (for an OAuth 2.0 token or an
+/// e-mail's tls_config) are not checked.
 Status checkReceiverFiles(const Disk& disk, const ReceiverConfig& receiver, const Traits& traits);
 
 } // namespace halab::alertmanager

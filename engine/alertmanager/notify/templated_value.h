@@ -8,9 +8,9 @@
 
 namespace halab::alertmanager {
 
-/// Renders every string in `value`, including member names. A rendered value is parsed as YAML, so it can become a
-/// number, or a list or map whose strings are rendered in turn. An empty one becomes null. Errors are recorded in
-/// `rendering`.
+/// Renders every string in `value` as a template, including member names. Each rendered value is then parsed as YAML,
+/// so it can become a number, a list or a map. Strings inside such a list or map are rendered too. A value that renders
+/// as an empty string becomes null. Errors are recorded in `rendering`.
 json::Value renderValue(const json::Value& value, Rendering& rendering);
 
 } // namespace halab::alertmanager

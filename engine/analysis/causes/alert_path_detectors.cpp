@@ -1,4 +1,4 @@
-// Root cause detectors that find where an alert stopped between its condition and the Alertmanagers.
+// Root cause detectors for alerts that did not fire in time or did not reach the Alertmanagers.
 
 #include "analysis/causes/cause_detectors.h"
 #include "analysis/causes/repairs.h"

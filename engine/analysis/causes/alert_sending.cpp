@@ -1,4 +1,5 @@
-// Root cause detectors for an alert that reached the Alertmanagers but was notified never, late or twice.
+// Root cause detectors for an alert that reached the Alertmanagers, but whose notification was missing, late or
+// duplicated.
 
 #include "alertmanager/defaults.h"
 #include "analysis/causes/cause_detectors.h"

@@ -16,8 +16,8 @@ namespace halab::deploy {
 struct DrillRepair {
     std::vector<edit::TextEdit> edits;
     std::vector<edit::ChangedLines> changedLines; ///< The same edits as changed lines, for display.
-    /// True if, with the edits applied, the same injected failures no longer violate the guarantees (DrillPromise) that
-    /// the findings are about.
+    /// True if the repair works. To find out, the same failures are injected again with the edits applied. The repair
+    /// works if that drill finds no avoidable violation of the affected guarantees (DrillPromise).
     bool isEffective = false;
     /// For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
     std::string resultText = {};

@@ -45,9 +45,11 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context);
 /// Detects that the Alertmanager `node` did not learn of the silence through gossip. Otherwise tries
 /// detectLabelMismatch().
 std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context, const std::string& node);
-/// Detects that a server of this kind restarted without its data before the violation.
+/// Detects that a server of this kind restarted without its data before the violation. For Alertmanagers, this counts
+/// only if no running peer still had the data.
 std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKind kind);
-/// Builds the cause for gossip that did not reach `node`. `isPartitioned` means that it does not see all of its peers.
+/// Builds the cause for gossip that did not reach `node`. `isPartitioned` means that `node` does not see all of its
+/// peers.
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned);
 /// Builds the cause for an alert that is routed to a receiver without integrations.
 RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision);

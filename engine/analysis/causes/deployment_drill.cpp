@@ -21,8 +21,8 @@ namespace drill = lab::drill;
 
 constexpr std::size_t analyzedFindingsMax = 60, testedRepairsMax = 10;
 
-/// Returns true if all alerting rules were read. An unread one, such as a chart's default rule, may be the one that
-/// reports a failure.
+/// Returns true if all alerting rules were read. This matters because an unread rule, such as a chart's default rule,
+/// might alert on the injected failure.
 bool wereAllRulesRead(const Deployment& deployment)
 {
     return std::ranges::none_of(gapsOf(deployment), [](const GapWithServers& listed) {
@@ -40,8 +40,8 @@ drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment
     return options;
 }
 
-/// Returns true if both have the same keyword, advice and first location. Without locations, the explanations are
-/// compared.
+/// Returns true if both causes have the same keyword, advice and first location. If either cause has no location, the
+/// explanations are compared in place of the locations.
 bool isSameCause(const RootCause& a, const RootCause& b)
 {
     if (a.keyword != b.keyword || a.advice != b.advice)
@@ -138,8 +138,9 @@ void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
     existing->findingIndices.push_back(findingIndex);
 }
 
-/// Starts a drill of the repaired deployment. For each guarantee (DrillPromise) that `cause` violates, it repeats the
-/// failures of the first finding, at every injection time.
+/// Starts a drill that tests the repair of `cause`. The drill checks each guarantee (DrillPromise) that the cause's
+/// findings violate. For each guarantee, it takes the failures of the first such finding and repeats them at every
+/// injection time.
 void DeploymentDrill::State::startRepairTest(RootCause& cause)
 {
     auto changed = withRepairApplied(input, cause.repair->edits);

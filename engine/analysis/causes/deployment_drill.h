@@ -20,10 +20,11 @@ namespace halab::deploy {
 
 struct DeploymentDrillResult {
     lab::drill::DrillReport report;
-    /// Causes of the avoidable findings, in their order. Several findings can share one. Empty until all runs are done.
+    /// Causes of the avoidable findings, in the order of the findings. Several findings can share a cause. Empty until
+    /// all runs are done.
     std::vector<RootCause> causes;
 
-    /// Returns the cause of a finding, or nullptr if it is unavoidable or has not been analyzed yet.
+    /// Returns the cause of a finding, or nullptr if the finding is unavoidable or has not been analyzed yet.
     const RootCause* causeOf(std::size_t findingIndex) const;
 };
 

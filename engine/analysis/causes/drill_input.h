@@ -38,8 +38,8 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source);
 /// Fails if a server's configuration was not read.
 Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster);
 
-/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the first one. Returns the lab
-/// loader's errors.
+/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the lab's first timing preset. Returns
+/// the lab loader's errors.
 Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing = {});
 /// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab
 /// uses.

@@ -36,13 +36,15 @@ struct FindingContext {
     const DeployedServer& server(const std::string& node) const;
     /// Returns the test alert that the finding is about, or nullptr.
     const lab::drill::DrillTestAlert* testAlert() const;
-    /// Returns the events of this kind from `since` on. If the finding names a receiver, only those about it.
+    /// Returns the events of this kind from `since` on. If the finding names a receiver, only the events about that
+    /// receiver are returned.
     TraceEventPointers receiverEvents(std::string_view kind, Duration since = {}) const;
     /// Returns the alerting rule `name` of a Prometheus, or nullptr. Prefers one whose labels match the test alert.
     const AlertRule* rule(const std::string& node, const std::string& name) const;
     /// Returns the configured integration that a notification event refers to, or nullptr.
     const DeployedIntegration* integration(const Event& event) const;
-    /// Returns the routes of the Alertmanager `node` that match the alert, or an empty list if it never received it.
+    /// Returns the routes of the Alertmanager `node` that match the finding's alert. Returns an empty list if `node`
+    /// never received the alert.
     std::vector<const DeployedRoute*> matchingRoutes(const std::string& node) const;
     /// Returns the location of the value at `path` in the node's configuration, or of the whole file if there is no
     /// such key.

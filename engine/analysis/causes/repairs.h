@@ -1,7 +1,8 @@
 #pragma once
 
-// Adds to a diagnosed RootCause the user's lines that are responsible for it, and the edits that should repair it. If a
-// file does not have the expected form, a function adds only the location.
+// Functions that complete a diagnosed RootCause. Each adds the responsible lines of the user's files, and edits that
+// should repair the problem. The edits are only suggestions; no file is changed. If a file does not have the expected
+// form, only the location is added.
 
 #include "analysis/causes/cause.h"
 #include "analysis/causes/finding_context.h"
@@ -13,41 +14,43 @@ namespace halab::deploy {
 /// Adds `location` and the text of its line to `cause`. Does nothing if `cause` already has that line or has four
 /// locations.
 void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location);
-/// Adds the locations, edits and advice of the first of `rules` that `halab check` reports. Returns that finding, or
-/// nullptr.
+/// Adds the results of `halab check` to `cause`. Uses the first rule in `rules` that has findings, and copies their
+/// locations, edits and advice. Returns that rule's first finding, or nullptr if no rule has any.
 const lint::CheckFinding* addCheckFinding(
     const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules);
 
-/// Changes the value of a flag on all servers of one kind that set it.
+/// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
 void setFlag(
     const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);
-/// Changes the duration under `key` in the mapping that begins at `map`.
+/// Suggests changing the duration under `key`, in the mapping that begins at `map`.
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration);
-/// Removes the list item that begins at `item`.
+/// Suggests removing the list item that begins at `item`.
 void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item);
-/// If no Alertmanager has --cluster.peer, lists all of them on each one, under the names that Prometheus uses.
+/// Suggests giving each Alertmanager a --cluster.peer list of all Alertmanagers. The peers' host names are taken from
+/// the Prometheus configuration. Does nothing if any Alertmanager already has the flag.
 void addPeers(const FindingContext& context, RootCause& cause);
-/// Gives the rule `name` the most urgent severity that the deployment uses.
+/// Suggests changing the severity label of the rule `name` to the most urgent severity that the deployment uses.
 void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name);
-/// Raises the timeout of the integration that `failure` names, on every Alertmanager.
+/// Suggests a timeout of 15s for the integration that `failure` names. Applies to every Alertmanager on which that
+/// integration already has a `timeout` key.
 void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure);
-/// Makes every Prometheus drop these external labels from its alerts.
+/// Suggests that every Prometheus drop these external labels from its alerts. Discards any earlier edits of `cause`.
 void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
-/// Publishes the Compose ports at the locations of `cause` for UDP, too.
+/// Suggests also publishing Compose ports for UDP. The locations already in `cause` identify the TCP ports.
 void publishUdpPorts(const FindingContext& context, RootCause& cause);
 /// Adds the source locations of the storage settings of the `lost` nodes to `cause`. If the input is a lab, also adds
 /// edits that give these nodes a volume.
 void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost);
-/// Gives the Prometheus `node` the target or job that `alert` needs.
+/// Suggests giving the Prometheus `node` the target or job that `alert` needs.
 void copyScrapeTarget(
     const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
-/// Gives the Prometheus `node` the rule of `alert`, which another server must have.
+/// Suggests copying the rule of `alert` to the Prometheus `node`. The first server in alert.servers must have the rule.
 void copyRule(
     const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
-/// Restores the default timeout for sending alerts.
+/// Suggests resetting each configured timeout for sending alerts to the default, 10s.
 void resetSendTimeouts(const FindingContext& context, RootCause& cause);
-/// Adds an alerting rule to every Prometheus.
+/// Suggests a new alerting rule for every Prometheus that already has alerting rules.
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 

@@ -20,9 +20,9 @@ using TraceEventPointers = std::vector<const Event*>;
 
 class TraceQuery {
 public:
-    /// Repeats the finding's run and records its trace. Alert and group events are retained only for the finding's test
-    /// alert, or for all test alerts if it names none. For a finding about DrillPromise::Noticed, they are retained for
-    /// the alerts that became pending or firing because of the failure.
+    /// Repeats the finding's run and records its trace. Alert and group events are retained only for the relevant
+    /// alerts. Normally that is the finding's test alert, or all test alerts if the finding names none. For
+    /// DrillPromise::Noticed, the relevant alerts are those that the failure made pending or firing.
     static Result<TraceQuery> replay(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
 
     /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the

@@ -1,4 +1,4 @@
-// Root cause detectors for a failure that makes no alert fire in time.
+// Root cause detectors for unnoticed failures, for which no alert fires in time.
 
 #include "analysis/causes/cause_detectors.h"
 #include "analysis/causes/repairs.h"

@@ -46,9 +46,9 @@ struct NotificationReplaySpec {
 };
 ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
-/// Converts a deployment into a lab folder. Its servers run with their own files, and the addresses in these resolve to
-/// lab nodes. What is unreachable in the deployment is unreachable in the lab. Stand-ins replace receivers and targets.
-/// Errors come from our Prometheus and Alertmanager, with the user's file and line.
+/// Converts a deployment into a lab folder. The servers run with their own configuration files, whose addresses resolve
+/// to lab nodes. An address that is unreachable in the deployment stays unreachable. Stand-ins replace receivers and
+/// targets. Errors come from our Prometheus and Alertmanager, with the user's file and line.
 Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.

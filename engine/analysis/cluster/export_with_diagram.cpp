@@ -20,7 +20,7 @@ Result<std::string> renderExportDiagram(const ExportResult& exported)
         texts[file.path] = textOf(file.lines);
     auto cluster = makeClusterNodes(readDeployment(std::move(texts)).deployment);
     HALAB_TRY(cluster);
-    // Remove the nodes that a lab only adds to have some activity.
+    // Remove the filler nodes, which a lab adds only to generate some activity.
     std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
         return node.plays.empty() && std::ranges::none_of(cluster->nodeNameByServer, [&](const auto& entry) {
             return entry.second == node.name;

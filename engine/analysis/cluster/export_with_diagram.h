@@ -8,8 +8,8 @@ namespace halab::deploy {
 
 inline constexpr char exportDiagramFileName[] = "cluster.svg";
 
-/// Calls exportDeployment() and adds the diagram next to README.md. If none can be drawn from the files, the README
-/// says why.
+/// Calls exportDeployment() and adds a topology diagram next to README.md. If the diagram cannot be drawn from the
+/// exported files, the README says why.
 Result<ExportResult> exportWithDiagram(
     const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers);
 

@@ -1,5 +1,5 @@
-// Converts a deployment into a lab cluster. Its servers run with their own files, the addresses in these resolve to lab
-// nodes, and stand-ins replace what is missing.
+// Converts a deployment into a lab cluster. The servers run with their own configuration files, whose addresses resolve
+// to lab nodes. Stand-ins replace the services that the lab lacks.
 
 #include "analysis/cluster/operated_nodes.h"
 #include "analysis/cluster/reachability.h"
@@ -23,7 +23,8 @@ namespace translation {
 
 namespace {
 
-/// Returns the time needed for startup, two scrapes and two evaluations. Intervals count as two minutes at most.
+/// Returns how long the cluster needs to settle: 15 s for startup, plus twice the longest scrape or evaluation
+/// interval. The interval is capped at two minutes.
 Duration settlingTimeOf(const Deployment& deployment)
 {
     constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};

@@ -13,9 +13,9 @@ namespace {
 
 using PlacedBy = ServerPlacement::Source;
 
-/// Returns the key that identifies the server's machine. It includes the server's site (the scope in which its host
-/// names resolve) only if the machine's name may be ambiguous without it. Two containers of one machine can be on
-/// separate networks, and so in separate sites.
+/// Returns the key that identifies the server's machine. An ambiguous machine name is prefixed with the server's site,
+/// which is the scope in which its host names resolve. A unique name gets no prefix, because two containers on one
+/// machine can be on separate networks, and so in separate sites.
 std::string machineKey(const DeployedServer& server)
 {
     const std::string& machine = server.placement.machine;
@@ -23,8 +23,9 @@ std::string machineKey(const DeployedServer& server)
     return isGloballyUnique ? machine : server.site + "|" + machine;
 }
 
-/// Returns a short name, such as "mon1" for "Docker of compose project hosts/mon1". If such a machine is the
-/// deployment's only one, returns "machine", because its folder name carries no information.
+/// Returns a short machine name for the lab, such as "mon1" for "Docker of compose project hosts/mon1". `isOnlyOne`
+/// means that the deployment has a single machine. A Docker or Podman host is then just called "machine", because its
+/// folder name carries no information.
 std::string shortMachineName(const ServerPlacement& placement, bool isOnlyOne)
 {
     std::string name = placement.machine.substr(0, placement.machine.find('|'));
@@ -162,8 +163,8 @@ void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes,
         if (server.placement.isZoneAssumed && !machine->zone.empty())
             zones.insert(machine->zone);
         (server.placement.source == PlacedBy::Scheduler ? scheduledMachines : declaredMachines).insert(machine->name);
-        // Machines from one set of files are known to be distinct. Those from two sets, or two addresses, may be the
-        // same.
+        // Machines from the same set of files are known to be distinct. Machines from different sets of files, or with
+        // different addresses, may really be the same machine.
         const std::string key = machineKey(server);
         if (server.placement.source != PlacedBy::Scheduler)
             sources.insert(key.substr(0, key.find('|')));

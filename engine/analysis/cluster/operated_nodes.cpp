@@ -70,9 +70,9 @@ std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vect
               {formatFileAndLine(entry.location), joined(targets)});
 }
 
-/// Replaces a platform's service discovery with a static list, if it is the only way in which a Prometheus finds its
-/// Alertmanagers. A lab has no platform to query. The list has the Alertmanagers of the same site, such as the same
-/// Compose project or Kubernetes cluster.
+/// Replaces platform service discovery of Alertmanagers with a static list, because a lab has no platform to query.
+/// Applies only if `server` has a single `alertmanagers` entry that relies on such discovery alone. The list has the
+/// Alertmanagers of the same site, such as the same Compose project or Kubernetes cluster.
 void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
 {
     const auto& entries = server.prometheus->alertmanagers;
@@ -136,9 +136,9 @@ std::string formatAlertingSection(
         (items.empty() ? "" : "  alertmanagers:\n" + items);
 }
 
-/// Returns the scrape configs for `job` if it is a ServiceMonitor with which kube-prometheus-stack scrapes its own
-/// servers, otherwise an empty string. Such a monitor is named after the servers' Kubernetes resource, and scrapes two
-/// ports of each pod under one job.
+/// Returns static scrape configs that replace a self-monitoring ServiceMonitor of kube-prometheus-stack. Returns an
+/// empty string if `job` is not such a monitor. The monitor is named after the Kubernetes resource of the servers that
+/// it scrapes. It scrapes two ports of each pod under one job.
 std::string formatChartMonitorJobs(const Deployment& deployment, const ScrapeJob& job)
 {
     std::string servers, reloaders, path;
@@ -200,8 +200,9 @@ std::string formatScrapeConfigs(
     return out.empty() ? "scrape_configs: []\n" : "scrape_configs:\n" + out;
 }
 
-/// Returns a rule file with the alerts of `setup` that `loaded` lacks: a chart's own, or those of a rejected file.
-/// Returns an empty string if there are none.
+/// Returns a rule file with the alerts that are in `setup` but not in `loaded`. These are a chart's built-in alerts, or
+/// the alerts of a rejected file. Alerts with an unknown name or expression are skipped. Returns an empty string if no
+/// alerts remain.
 std::string formatRemainingRules(const PrometheusSetup& setup, const PrometheusSetup& loaded)
 {
     std::string rules;
@@ -221,8 +222,8 @@ std::string formatRemainingRules(const PrometheusSetup& setup, const PrometheusS
     return rules.empty() ? rules : "groups:\n- name: alerts\n  rules:\n" + rules;
 }
 
-/// Generates prometheus.yml and the rule files for a Prometheus without a configuration file, and points --config.file
-/// at it.
+/// Generates prometheus.yml and the rule files for a Prometheus that has no configuration file. Sets --config.file to
+/// the generated prometheus.yml.
 void generatePrometheusFiles(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
 {
     const auto add = [&](const std::string& name, const std::string& text) {

@@ -10,8 +10,9 @@
 
 namespace halab::deploy {
 
-/// Returns `deployment` with the files that the operator would generate, and the targets that it would discover among
-/// the servers. Appends the differences to `notes`.
+/// Returns a copy of `deployment` with the configuration files that prometheus-operator would generate. Where
+/// Prometheus would discover the deployment's own servers, the files list them as static targets. Appends to `notes`
+/// how the result differs from the real deployment.
 Deployment withOperatorFiles(const Deployment& deployment, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

@@ -19,8 +19,8 @@ enum class ServerPortRole {
     Other, ///< Another program on the same machine or pod may listen there.
 };
 
-/// Returns what listens on the port that an address leads to on `server`. `reach` is the resolved address, and `host`
-/// is the address's host name.
+/// Classifies the port that an address reaches on `server`. `reach` is the resolved address, and `host` is the
+/// address's host name. Assumes the web port if the port cannot be determined.
 ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
     const lint::ResolvedAddress& reach, const std::string& host);
 
@@ -29,8 +29,8 @@ ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer
 std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
     const std::vector<lint::CheckFinding>& findings, const DeployedServer& from, const DeployedServer& to);
 
-/// Returns true if a lab does not reproduce the finding, because it replaces what causes it: machines, disks or a
-/// failing start.
+/// Returns true if the fault in `finding` does not occur in a lab. A lab uses its own machines and disks, and works
+/// around settings that would make the start fail. Always false for hints.
 bool isMaskedByLab(const lint::CheckFinding& finding);
 
 } // namespace halab::deploy

@@ -37,8 +37,8 @@ NodeKind toNodeKind(ServerKind kind)
     return kind == ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
 }
 
-/// Returns the key or item of `original` that corresponds to `line` of `reparsed`, or nullptr. Both trees hold the same
-/// document, but only `original` has the line numbers of the user's file.
+/// Finds the YAML node that starts at `line` in `reparsed`, and returns its counterpart in `original`, or nullptr. Both
+/// trees hold the same document, but only `original` has the line numbers of the user's file.
 const yaml::Node* findOriginalYamlNode(const yaml::Node& reparsed, const yaml::Node& original, int line)
 {
     if (reparsed.items.size() != original.items.size() || reparsed.members.size() != original.members.size())
@@ -97,8 +97,8 @@ bool hasScrapeConfigs(const ServerFile& file)
     return file.document.root && file.document.root->find("scrape_configs");
 }
 
-/// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name", with a line of the document's
-/// text.
+/// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name". The line number refers to the
+/// document's text, and is mapped to the user's file.
 void noteIgnoredKey(std::string_view key, const SourceDocument& document, std::vector<std::string>& notes)
 {
     SourceLocation location{.file = document.location.file};
@@ -156,8 +156,9 @@ std::string emulatedReleaseName(const NodeSpec& node)
                                                          : lab::alertmanagerReleaseOf(node).name);
 }
 
-/// Returns the --like values to try: the closest to the server's release, then fallbacks in case it rejects the files.
-/// An older release is a fallback only for a Prometheus 2 or one of unknown release.
+/// Returns the --like values to try for `server`, best match first. The other values are fallbacks for when the best
+/// match rejects the server's files. Only a Prometheus 2, or a Prometheus of unknown release, can fall back to an older
+/// release.
 std::vector<std::string> candidateReleases(const DeployedServer& server)
 {
     const bool isPrometheus = server.kind == ServerKind::Prometheus;
@@ -177,8 +178,8 @@ std::vector<std::string> candidateReleases(const DeployedServer& server)
         std::string(prometheus::defaultRelease().name)};
 }
 
-/// Sets the node's --like to the first candidate release that accepts its files and flags. If none does, returns the
-/// error of the closest one.
+/// Sets the node's --like to the first candidate release that accepts the server's files and flags. If all candidates
+/// reject them, returns the first candidate's error.
 Status chooseRelease(const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node,
     std::vector<std::string>& notes)
 {
@@ -274,8 +275,9 @@ void copyLabelEnvironment(const DeployedServer& server, NodeSpec& node)
                 node.environment[variable] = found->second.value;
 }
 
-/// Replaces variables in receiver URLs such as "api_url: ${SLACK_HOOK}", which a deployment expands before Alertmanager
-/// reads the file. Each gets its default, as in "${HOOK:=https://…}", or else the name of a stand-in.
+/// Replaces variables in receiver URLs, such as "api_url: ${SLACK_HOOK}". A real deployment expands them before
+/// Alertmanager reads the file. A variable with a default, as in "${HOOK:=https://…}", gets that default. Other
+/// variables get a stand-in's address. Variables in a URL's path are left unchanged.
 std::string expandUrlVariables(std::string text, std::vector<std::string>& notes)
 {
     constexpr std::string_view key = "url:";

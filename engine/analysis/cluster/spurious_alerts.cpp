@@ -18,12 +18,13 @@ namespace halab::deploy {
 namespace {
 
 constexpr std::size_t standInSeriesMax = 200; ///< Maximum number of series added to a stand-in.
-/// If an alert has more spurious series than this and no genuine ones, it gets a single silence on its name instead of
-/// one per series.
+/// Threshold for silencing an alert by its name instead of series by series. Above this many spurious series, one
+/// silence covers the whole alert, provided that it has no genuine series.
 constexpr std::size_t silencesPerAlertMax = 5;
 constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 
-/// Calls `visit` with each alerting rule and each of its selectors whose absence can make it fire.
+/// Calls `visit(rule, selector)` for each selector that can make its alerting rule fire by matching no series. In an
+/// expression with absent_over_time, unless or vector(), every selector counts.
 template <class Visitor> void forEachAbsenceSelector(const Deployment& deployment, const Visitor& visit)
 {
     std::set<std::string> seen; // Replicas have the same rules.
@@ -56,7 +57,8 @@ bool isTargetMetric(const std::string& metric)
         std::ranges::none_of(builtInPrefixes, [&](std::string_view prefix) { return metric.starts_with(prefix); });
 }
 
-/// Formats a series with the labels that `selector` requires. Omits job and instance, which Prometheus adds.
+/// Formats a series from the metric name and the equality matchers of `selector`. Other matchers are ignored. Omits job
+/// and instance, which Prometheus adds.
 std::string formatMatchingSeries(const promql::VectorSelector& selector)
 {
     std::map<std::string, std::string> labels;
@@ -74,7 +76,8 @@ using LabelSetsByAlert = std::map<std::string, std::set<std::string>>;
 /// The alerts that became active during dryRunCluster().
 struct DryRunAlerts {
     LabelSetsByAlert persistent; ///< Pending or firing at the end.
-    LabelSetsByAlert transient; ///< Fired before the first scrape, and then resolved.
+    /// Fired and then resolved during the dry run, typically because the first scrape had not happened yet.
+    LabelSetsByAlert transient;
 };
 
 DryRunAlerts dryRunCluster(const ClusterNodes& cluster)
@@ -103,8 +106,8 @@ DryRunAlerts dryRunCluster(const ClusterNodes& cluster)
     return out;
 }
 
-/// Adds silences for the spurious alerts in `fired`, on every Alertmanager because gossip may be broken. Returns the
-/// names of the silenced alerts.
+/// Adds silences for the spurious alerts in `fired`, and returns the names of the silenced alerts. Each silence is
+/// created on every Alertmanager, because gossip may be broken.
 std::set<std::string> addSpuriousAlertSilences(
     ClusterNodes& cluster, const LabelSetsByAlert& fired, const SpuriousAlertPredicate& isSpurious, Duration duration)
 {

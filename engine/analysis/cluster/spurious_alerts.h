@@ -15,7 +15,8 @@ namespace halab::deploy {
 /// Returns the names of the alerts that can fire when a series is missing.
 std::set<std::string> findAbsenceAlerts(const Deployment& deployment);
 
-/// Makes the stand-ins for targets expose the series whose absence an alert reports, and adds a note about it.
+/// Keeps absence alerts from firing: the stand-in targets are made to expose the series that those alerts expect. Adds
+/// a note about this.
 void addExpectedSeries(
     const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes);
 

@@ -69,8 +69,8 @@ private:
     };
 
     Status addServers();
-    /// Returns the addresses by which the Prometheus configurations refer to a server that is known only by its
-    /// configuration file.
+    /// Returns the static target addresses that appear to refer to `configOnlyServer` in the Prometheus configurations.
+    /// A config-only server is known only by its configuration file, so its own host names are unknown.
     std::vector<std::string> addressesOf(const DeployedServer& configOnlyServer) const;
     /// Adds a copy of `node` for each instance that `server` represents.
     void addInstances(const DeployedServer& server, const NodeSpec& node);
@@ -99,7 +99,8 @@ private:
     void addStandIns();
     /// Gives a Prometheus node the default configuration files from lab::workshopNode(), adapted to the existing nodes.
     void assignWorkshopFiles(NodeSpec& prometheus) const;
-    /// Adds nodes for everything that is referenced but was not read, and those needed to make an alert fire.
+    /// Adds nodes for the services, targets and Alertmanagers that are referenced but were not read. If there is no
+    /// Prometheus, also adds a Prometheus and a target, so that an alert can fire.
     void addMissingNodes();
     /// Publishes each server's web UI on its default port, or on the next free one.
     void publishWebPorts();
@@ -108,8 +109,8 @@ private:
     /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
     void keepUnreachable(const UnreachableAddress& unreachable);
 
-    /// Returns the machine that the server `from` reaches at `host`, or an empty string if it is unknown. Localhost
-    /// counts as unknown if `from` has several nodes, because it is a different machine for each.
+    /// Returns the machine that the server `from` reaches at `host`, or an empty string if that is unknown. If `from`
+    /// has several nodes, localhost counts as unknown, because each node has a different localhost.
     std::string machineAt(const DeployedServer& from, const std::string& host)
     {
         const bool isAmbiguous = lint::isLoopback(host) && nodesOf(from).size() > 1;

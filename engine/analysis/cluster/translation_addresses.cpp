@@ -18,8 +18,8 @@ namespace halab::deploy::translation {
 
 namespace {
 
-/// Returns true if `host` is a Compose service that runs on several machines, so that the name means the container on
-/// the caller's machine.
+/// Returns true if `host` means a different container on each machine. This happens when several machines run a Compose
+/// service of that name. `resolved` holds the servers that `from` reaches at `host`.
 bool isMachineLocalName(const Deployment& deployment, const DeployedServer& from,
     const std::vector<const DeployedServer*>& resolved, const std::string& host)
 {
@@ -304,8 +304,9 @@ void DeploymentTranslator::blockGossip(const DeployedServer& server)
     }
 }
 
-/// Keeps an address that is unreachable in the deployment unreachable in the lab, if possible. It could otherwise
-/// become reachable, because a lab node can have a name that the original server does not have.
+/// Keeps an address unreachable in the lab if it is unreachable in the deployment. This is needed because a lab node
+/// can have a name that the original server lacks. Only links that carry alerts can be blocked. A note says whether the
+/// address stays unreachable.
 void DeploymentTranslator::keepUnreachable(const UnreachableAddress& unreachable)
 {
     const lab::NodeNameResolver names(m_nodes);

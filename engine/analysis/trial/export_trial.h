@@ -7,11 +7,11 @@
 
 namespace halab::deploy {
 
-/// Tests the exported configuration in a simulation, and returns the export with the outcomes added, both as results
-/// and in its README.
+/// Tests the exported configuration in a simulation. Returns the export with the outcomes recorded in its results and
+/// described in its README.
 ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress = {});
-/// Returns a function that does runExportTrial() step by step, for callers that must repaint in between. Its last call
-/// returns the export.
+/// Returns a step function for runExportTrial(), for callers that must repaint between steps. Call the function
+/// repeatedly. It returns std::nullopt until the trial is finished, and then the export.
 std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress);
 
 } // namespace halab::deploy

@@ -93,11 +93,13 @@ private:
 
     /// Starts a run and simulates it for as long as its failure lasts.
     void simulate(drill::DrillRun run);
-    /// Evaluates `promises` on the latest run. Returns the first violation, or else testAlertDelivery().
+    /// Evaluates `promises` on the latest run. Returns the outcome for the first violation that has no exemption. If
+    /// there is no such violation, returns testAlertDelivery().
     PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome for `finding`, with its root cause if that can be found.
     PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
-    /// Returns a successful outcome with the delay and the receivers of the last test alert in the latest run.
+    /// Builds the success outcome for the latest run, without checking anything. It reports the delay and the receivers
+    /// of the last test alert.
     PromiseOutcome testAlertDelivery();
     /// Calls the progress callback. Returns false if the trial has been cancelled.
     bool shouldContinue();
@@ -343,7 +345,8 @@ PromiseOutcome Trial::testAlertmanagerStop()
     return evaluateRun({drill::DrillPromise::Notified, drill::DrillPromise::Once});
 }
 
-/// Evaluates the heartbeat notifications of all runs, including those with a stopped server.
+/// Checks that at least one heartbeat was notified, and reports the longest gap between heartbeats. Covers all runs,
+/// including those with a stopped server. A long gap does not fail the test.
 PromiseOutcome Trial::testHeartbeat()
 {
     m_previousResults.push_back(m_player->result());

@@ -1,7 +1,7 @@
 #pragma once
 
-// The lines of a file that HA Lab writes or edits for a user. Each records whether it is the user's own, or else why it
-// was added or changed.
+// The lines of a file that HA Lab writes or edits for a user. Each line is marked as unchanged, added or changed. Added
+// and changed lines also carry the reason for the edit.
 
 #include <string>
 #include <string_view>

@@ -55,15 +55,18 @@ public:
     /// Returns the unindented lines of the block list item whose content begins at `item`.
     std::vector<std::string> linesOfItem(const SourceLocation& item) const;
 
-    /// Adds `element` to a list, after the scalar at `location`, which must begin with `last`.
+    /// Proposes adding `element` to a list, after the existing element at `location`. That existing element must begin
+    /// with the text `last`.
     std::optional<TextEdit> addElement(
         const SourceLocation& location, const std::string& last, const std::string& element) const;
-    /// Adds `member` at the start of the mapping that begins at `map`.
+    /// Proposes adding `member` at the start of the mapping that begins at `map`.
     std::optional<TextEdit> addMember(const SourceLocation& map, const std::string& member) const;
-    /// Replaces `before`, which must occur exactly once between `location` and the end of its line.
+    /// Proposes replacing `before` with `after`. `before` must occur exactly once between `location` and the end of
+    /// that line.
     std::optional<TextEdit> replace(
         const SourceLocation& location, const std::string& before, const std::string& after) const;
-    /// Inserts a new block list item before the one whose content begins at `item`.
+    /// Proposes inserting `lines` as a new block list item. It goes before the existing item whose content begins at
+    /// `item`.
     std::optional<TextEdit> insertItem(const SourceLocation& item, const std::vector<std::string>& lines) const;
     std::optional<TextEdit> removeItem(const SourceLocation& item) const;
 

@@ -39,7 +39,8 @@ public:
     static Result<YamlEditor> openVerbatim(std::string_view text, std::string file);
 
     const yaml::Node& root() const { return m_root; }
-    /// Returns the node at `path`, or nullptr if it is missing or null.
+    /// Returns the node at `path`, or nullptr if the node is missing or null. Members that a merge key adds count as
+    /// missing.
     const yaml::Node* at(const YamlPath& path) const;
     /// Returns true if `path` exists, even with a null value.
     bool has(const YamlPath& path) const { return find(path).value != nullptr; }
@@ -47,9 +48,9 @@ public:
     bool hasAnchor(const yaml::Node& node) const;
     const AnnotatedLines& lines() const { return m_lines; }
 
-    // A `block` argument is YAML with two-space indentation and unindented lists. Its comments precede the line that
-    // they describe; when adding to a flow collection, they go above the collection's line. An empty first line is
-    // preserved.
+    // A `block` argument is YAML with two-space indentation and unindented lists. A comment in a block stands above the
+    // line that it describes. If the block is added to a flow collection, its comments go above the collection's line.
+    // An empty first line in a block is preserved.
 
     /// Adds one or more "key: value" members to a map. Creates the map if it is missing or null.
     Status addMembers(
@@ -62,9 +63,9 @@ public:
     Status removeItem(const YamlPath& item, const EditReason& reason);
     /// Removes a member of a block mapping, if it exists. Its key must be the first thing on its line.
     Status removeMember(const YamlPath& member);
-    /// Calls `edit` for each block mapping in a list, with an editor that contains only that item. Every edit reparses
-    /// its editor's whole document, so separate editors keep the time to edit all items linear in the length of the
-    /// list.
+    /// Edits the items of a list one by one. `edit` is called with an editor that contains only one item. Items that
+    /// are not block mappings are skipped. Every edit reparses the editor's whole document, so an editor per item keeps
+    /// the total time linear in the length of the list.
     Status editItems(const YamlPath& list, const std::function<Status(YamlEditor& item)>& edit);
     /// Replaces the scalar at a path with the YAML text `source`, which is neither quoted nor reformatted. If the last
     /// key of the path is missing, it is added as the first member of its mapping. The path may lead through merge
@@ -75,8 +76,9 @@ public:
     /// Replaces both the key and the scalar value of a member, for example password with password_file.
     Status replaceMember(
         const YamlPath& scalar, std::string_view key, std::string_view value, const EditReason& reason);
-    /// Replaces any node, including a list or a block, with `value`. It is inserted verbatim if YAML can parse it that
-    /// way ("[a, b]" is a list), otherwise in quotes. Does nothing if the file already has that value.
+    /// Replaces any node, including a list or a block, with `value`. A valid plain scalar or flow collection is
+    /// inserted verbatim, so "[a, b]" becomes a list. Any other value is quoted. Does nothing if the node already has
+    /// that value.
     Status set(const YamlPath& path, std::string_view value, const EditReason& reason);
     /// Inserts `text` as a comment above the first line of an item or member, unless it is already there. Each line is
     /// prefixed with "# ".

@@ -37,7 +37,8 @@ int lastStartLine(const yaml::Node& node)
 
 } // namespace
 
-/// Prefers a mapping's own member to one that a merge key has added.
+/// Returns the member or list item of `parent` that `name` selects. A mapping's own member takes precedence over a
+/// member added by a merge key.
 YamlEditor::PathMatch YamlEditor::findChild(const yaml::Node& parent, const std::string& name)
 {
     PathMatch found{.value = sequenceItemAt(parent, name)};

@@ -87,9 +87,10 @@ std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
 
 bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
 
-/// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one map for each
-/// existing node of a kind, and a key counts if its value in the last map is unique. With only one node, a key counts
-/// if its name suggests a replica or its value is the node's name, `sibling`.
+/// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one map per existing
+/// node of a kind, and `sibling` is the name of the last node. With several nodes, a key counts if no other node has
+/// the last node's value. With one node, a key counts if its name suggests a replica or its value equals `sibling`.
+/// Values that contain "$" never count.
 std::set<std::string> findReplicaKeys(
     const std::vector<std::map<std::string, std::string>>& siblingValues, const std::string& sibling)
 {
@@ -272,8 +273,8 @@ Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, co
     return {};
 }
 
-/// Returns the flag with which the node lists Alertmanagers, as peers or as load balancer backends. Empty if it has
-/// none.
+/// Returns the name of the flag in which the node lists Alertmanagers: its peers, or a load balancer's backends.
+/// Returns an empty string if this kind of node has no such flag.
 std::string_view alertmanagerListFlag(const NodeSpec& node)
 {
     return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
@@ -294,7 +295,7 @@ void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added)
         return std::ranges::any_of(
             values, [&](const std::string& value) { return names.resolve(other, value) == std::vector{name}; });
     };
-    // all members share one peer list
+    // If a member lists itself, the members are assumed to share one peer list.
     const bool peersListThemselves = std::ranges::any_of(nodes, [&](const NodeSpec& other) {
         return other.kind == added.kind && other.name != added.name &&
             listsNode(other, flagValuesOf(other, peerFlag), other.name);

@@ -12,14 +12,14 @@
 
 namespace halab::lab {
 
-/// Returns a new node that is configured like the existing ones of its kind, or like the workshop's if there are none.
-/// Its name differs from those of `nodes` and from `reservedNames`.
+/// Returns a new node of this kind, modelled on the last existing node of the kind. If there is no such node, the
+/// workshop's default node is used. The new name differs from all names in `nodes` and `reservedNames`.
 NodeSpec makeAdditionalNode(
     const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames);
 
-/// Returns `nodes` with `node` added. Nodes that scrape, send alerts to or peer with other nodes of its kind are
-/// configured to do the same with the new node. A new receiver gets a route. Returns an error with the line if a file
-/// cannot be edited.
+/// Returns `nodes` with `node` added and connected. The new node joins the scrape, Alertmanager and peer lists that
+/// contain other nodes of its kind. A new receiver gets a route. Returns an error with the line if a file cannot be
+/// edited.
 Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpec node);
 
 /// Returns `nodes` without the named node, which is also removed from all scrape, Alertmanager and peer lists.

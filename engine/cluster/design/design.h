@@ -18,8 +18,9 @@ inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///
 /// discarded.
 Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change);
 
-/// Returns the best machine for a new node of this kind: the one with the fewest nodes of that kind, then the fewest in
-/// its zone, then the fewest nodes overall. Returns an empty string if there are no machines.
+/// Returns the best machine for a new node of this kind, or an empty string if there are no machines. The best machine
+/// has the fewest nodes of that kind. Ties go to the machine whose zone has the fewest such nodes, and then to the
+/// machine with the fewest nodes overall.
 std::string safestMachine(const Site& site, const std::vector<NodeSpec>& nodes, NodeKind kind);
 
 } // namespace halab::lab

@@ -22,8 +22,9 @@ struct ClusterMetadata {
     Site site = {};
 };
 
-/// Returns the file contents by their paths in the folder. The nodes' `sources` are the preferred paths. Nodes share a
-/// file if its preferred path and content are the same.
+/// Generates lab.yaml and the nodes' configuration files. Returns the contents, keyed by path within the lab folder.
+/// NodeSpec::sources gives each file's preferred path. Nodes share a file if both the preferred path and the content
+/// are the same.
 std::map<std::string, std::string> generateLabFiles(
     const ClusterMetadata& metadata, const std::vector<NodeSpec>& nodes);
 

@@ -10,10 +10,11 @@
 
 namespace halab::lab {
 
-/// Adds the receiver and its route, unless the file already refers to it. Returns an error if the file cannot be
-/// edited.
+/// Adds `receiver` and its route to the Alertmanager's configuration. Does nothing if a URL there already points to the
+/// receiver. Returns an error if the receiver's name is taken or the file cannot be edited.
 Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver);
-/// Removes the route and receiver that addReceiverRoute() added. Routes that the user wrote are preserved.
+/// Undoes addReceiverRoute(). Removes the receiver's route that has no matchers and `continue: true`. All other routes
+/// stay, including the fallback route. The receiver is removed too, unless another route uses it.
 Status removeReceiverRoute(NodeSpec& alertmanager, const std::string& receiver);
 
 } // namespace halab::lab

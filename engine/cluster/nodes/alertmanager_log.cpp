@@ -21,8 +21,8 @@ namespace {
 using explain::HistoryEventKind;
 
 constexpr std::size_t trackedGroupsMax = 10'000; ///< per Alertmanager; further groups get no flush deadline
-/// Extra time to wait for a logged send attempt after an Alertmanager's wait for its peers has ended. It can be short,
-/// because any attempt follows that wait immediately.
+/// Margin added to a flush's deadline, on top of the longest peer wait. It can be short, because an Alertmanager logs
+/// any send attempt immediately after its peer wait.
 constexpr Duration sendGracePeriod = std::chrono::seconds{1};
 
 /// Maps the reason text that notifications carry since 0.32 to our reason constant. Returns an empty string if it is

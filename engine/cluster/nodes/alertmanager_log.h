@@ -1,8 +1,8 @@
 #pragma once
 
 // Converts the log of a running, real Alertmanager into events of its node (see program_log.h). The explain module
-// parses the lines. This class adds what requires a lab: host names, what the receivers got, and the deadline after
-// which a flush is known to have sent nothing.
+// parses the lines. This class adds facts that only the lab knows: the host names, and what the receivers got. It also
+// concludes that a flush sent nothing if no send attempt is logged before a deadline.
 
 #include "base/json.h"
 #include "exercise/exercise.h"

@@ -65,8 +65,8 @@ public:
 
     // Machines and zones (fleet_machines.cpp). `isZone` selects what `machineOrZone` names.
 
-    /// Switching off kills the nodes, and their addresses drop all traffic without refusing it. Switching on starts the
-    /// nodes that were running.
+    /// Switches a machine or zone off or on. Switching off kills its nodes. Traffic to their addresses is then dropped,
+    /// not refused. Switching on starts the nodes that were running before.
     Status setPower(bool isZone, const std::string& machineOrZone, bool isOn, Actor by);
     /// Isolates or reconnects a machine or zone. Isolated nodes reach only each other, but the student and external
     /// programs still reach them.
@@ -81,13 +81,13 @@ public:
 
     // Changes to a running cluster (fleet_changes.cpp).
 
-    /// Matches the slots to the exercise's current nodes. A new node gets a host. A removed node's slot is retained in
-    /// case it is restored, and its spec must be in `removedSpecs`.
+    /// Updates the slots to match the exercise's current nodes. A new node gets a host. A removed node keeps its slot,
+    /// in case the node is restored. `removedSpecs` must hold the spec of every removed node.
     void syncNodes(Exercise& exercise, std::map<std::string, NodeSpec>& removedSpecs);
     /// Applies the files, flags, machine and placement settings of `newSpec` to the node of that name, without a
     /// restart. A running node reloads changed files. A move fails while either machine is off.
     Status applySpec(const NodeSpec& newSpec, Actor by);
-    /// Starts the node now or, if its machine is off, when that is switched on.
+    /// Starts the node. If its machine is off, the start is deferred until the machine is switched on.
     Status startWhenPowered(const std::string& node, Actor by);
     void recordNodeEvent(const std::string& node, std::string_view kind, Actor by);
 
@@ -155,7 +155,7 @@ private:
     void crash(NodeSlot& slot, Actor by, Fields extraFields);
     /// Simulates replacing the container, which loses the data of a node without a volume.
     void wipeIfNoVolume(NodeSlot& slot);
-    /// Performs the actions at once if the node is down, and otherwise stops it first.
+    /// Stops the node and then performs the `afterStop` actions. If the node is already down, performs them at once.
     Status restartWith(const std::string& node, const AfterStopActions& afterStop, Actor by);
     Status runAfterStopActions(NodeSlot& slot, const AfterStopActions& afterStop, Actor by);
     /// Enters the state Starting, and calls launch() after `startupTime` or a WAL replay.

@@ -145,8 +145,8 @@ void Fleet::syncSite()
     recordCutLinkChanges();
 }
 
-/// Records the isolation of machines and zones as link.changed events, so that the code that explains duplicate
-/// notifications need not know about machines.
+/// Records a link.changed event for each link that was cut or restored by isolating or reconnecting a machine or zone.
+/// With these events, the code that explains duplicate notifications need not know about machines.
 void Fleet::recordCutLinkChanges()
 {
     decltype(m_reportedCutLinks) cutLinks;

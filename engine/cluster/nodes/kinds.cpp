@@ -81,7 +81,7 @@ template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo
     return out;
 }
 
-/// As in a container, the program listens on its host's address unless a flag overrides that.
+/// Creates an emulated Alertmanager. As in a container, it listens on its host's address unless a flag overrides that.
 Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 {
     auto options = defaultOptions<alertmanager::Options>();

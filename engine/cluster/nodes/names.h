@@ -33,8 +33,8 @@ private:
     kernel::HostAliasTable m_aliases;
 };
 
-/// Returns all aliases of a node with their ports. By default, an alias with a port that the node does not listen on
-/// leads to the node's web port.
+/// Returns all aliases of a node, each with the node port that it leads to. An alias may name that port explicitly.
+/// Otherwise the alias's own port is used if the node listens on it, and the web port if not.
 std::vector<HostAlias> aliasesOf(const NodeSpec& node);
 
 } // namespace halab::lab

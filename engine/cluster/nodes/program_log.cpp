@@ -78,8 +78,9 @@ private:
         m_host.trace().log("error", "", text);
     }
 
-    /// Records config.reloaded for every configuration load except the initial one. Newer Alertmanagers do not log the
-    /// initial load, so the "Listening on" line, which follows it in every release, also marks it as done.
+    /// Records config.reloaded if `message` reports a configuration load other than the initial one. Newer
+    /// Alertmanagers do not log the initial load. Every release logs "Listening on" after that load, so this line also
+    /// marks the initial load as done.
     void detectReload(const std::string& message, const std::string& error)
     {
         if (m_alertmanagerTranslator && message.starts_with("Listening on"))

@@ -14,8 +14,8 @@ namespace halab::lab {
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node);
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 
-/// Returns the flag for a Prometheus or Alertmanager of a user's own cluster, such as "--like=3.5". It selects the
-/// newest release that was compared with the real program.
+/// Returns the --like flag for a Prometheus or Alertmanager in a user's own cluster, such as "--like=3.5". The flag
+/// selects the newest release whose emulation was compared with the real program.
 std::string workshopReleaseFlag(NodeKind kind);
 
 } // namespace halab::lab

@@ -1,7 +1,8 @@
 #pragma once
 
-// Simulates a Prometheus that replays a large write-ahead log for NodeSpec::replay. A lab's own log loads instantly, so
-// this node runs first. As upstream, it serves /-/healthy and /metrics, and responds with 503 otherwise.
+// Simulates a Prometheus that is replaying a large write-ahead log. A lab's own log loads instantly, so this
+// placeholder node runs first, for the duration NodeSpec::replay. Like upstream, it serves /-/healthy and /metrics, and
+// responds with 503 otherwise.
 
 #include "exercise/exercise.h"
 #include "host/host.h"

@@ -59,7 +59,8 @@ std::string titleOf(const DiagramFrame& frame)
         title = formatText(frame.isZone ? I18n::tr("zone %1") : I18n::tr("machine %1"), {title});
     if (frame.isOff)
         return formatText(I18n::tr("%1 · off", "a machine or a zone"), {title});
-    if (frame.isCordoned && !frame.isCutOff) // without "machine", so that it fits where "cut off" does
+    // omits the word "machine", so that the title fits the width reserved for "cut off"
+    if (frame.isCordoned && !frame.isCutOff)
         return formatText(I18n::tr("%1 · cordoned", "a machine"), {escapeLineForDisplay(frame.name)});
     return frame.isCutOff ? formatText(I18n::tr("%1 · cut off", "a machine or a zone"), {title}) : title;
 }

@@ -34,7 +34,7 @@ struct Figure {
 
     Kind kind = Kind::Box;
     Box box = {}; ///< the bounding box; a text is left-aligned and vertically centred in it
-    /// `color` is that of the stroke or the text.
+    /// `color` is the stroke or text colour, and `fill` is the interior colour.
     DiagramColor color = DiagramColor::None, fill = DiagramColor::None;
     double opacity = 1;
     double width = 1; ///< the stroke width, or the font size of a text
@@ -61,7 +61,7 @@ struct DiagramScene {
 struct DiagramFocus {
     std::string hovered = {}, selected = {};
     std::optional<LinkView> selectedLink = {};
-    /// the plan's frame that is selected or that a node is dragged over
+    /// The selected frame, or the frame under a dragged node. Points into DiagramPlan::frames.
     const DiagramFrame* highlightedFrame = nullptr;
     std::set<LinkLayer> hiddenLayers = {};
     std::set<std::string> cardsWithScrapeCount = {}; ///< cards that show how often they are scraped
@@ -88,11 +88,14 @@ Box dotBox(const DiagramScene& scene, const std::string& card, std::size_t dot);
 void addJobCardContent(const DiagramScene& scene, const NodeView& card, const std::string& selected, Figures& out);
 
 enum class LinkVisibility { Hidden, Separate, InBundle };
-/// Decides how to draw a link. Scrapes between servers would clutter the diagram, so they appear only if they are
-/// faulty or in focus. A bundled link is drawn separately if it is in focus or has a fault that no frame shows.
+/// Decides whether a link is hidden, drawn separately or drawn as part of a bundle. Scrapes between servers are
+/// normally hidden to avoid clutter, but a fault or the focus can reveal them. A bundled link is drawn separately if it
+/// is in focus or faulty. A cut does not count as a fault if a cut-off frame already shows it.
 LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus);
 Polyline linkPath(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus);
-/// Returns true if the link carries traffic, or would if its destination were up.
+/// Returns true if the link is drawn as busy. Gossip links are always active, and scrape links never are. Other links
+/// are active if they carry messages. An alert link is also active while its source has firing alerts, even if the
+/// destination is down.
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link);
 void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus, Figures& out);
 /// Adds all bundles, and all links that are drawn separately.

@@ -30,7 +30,8 @@ struct LayoutBlock {
     std::vector<LayoutBlock> children = {};
 };
 
-/// Places each block as high as the earlier blocks in its columns allow. Returns the total height.
+/// Stacks the blocks from the top down and returns the total height. Each block goes below all earlier blocks that
+/// share a column with it.
 double stackBlocks(const std::vector<LayoutBlock*>& blocks, double extraGap)
 {
     std::array<const LayoutBlock*, columnCount> lowest{};
@@ -167,8 +168,9 @@ private:
         }
     }
 
-    /// Computes the size of a frame once it has all its children. It covers at least the columns of `minimumSpan`. An
-    /// empty frame goes into a server column.
+    /// Computes the height and column span of a frame whose children have all been added. The span includes the columns
+    /// of `minimumSpan`. If the span is still empty, the frame goes into the Prometheus column, or into the
+    /// Alertmanager column if the Prometheus column is unused.
     LayoutBlock finishFrame(LayoutBlock frame, const LayoutBlock& minimumSpan)
     {
         const double em = m_metrics.em;

@@ -15,8 +15,8 @@ namespace halab::lab::picture {
 struct DiagramMetrics {
     struct Card {
         Size size; ///< the minimum size; the card is widened to its column
-        /// The side length of a shape at the top of the card to which links attach. If 0, they attach to the card's
-        /// edge.
+        /// The side length of the anchor, a square at the top centre of the card. Links attach to the anchor. If 0,
+        /// links attach to the card's edge.
         double anchorSize = 0;
     };
 
@@ -45,7 +45,7 @@ struct ColumnGeometry {
 
 /// The lines of a link bundle: a shared trunk with a stub to each card.
 struct BundleGeometry {
-    /// by card name, from the card to the trunk; gossip has only source stubs
+    /// The line from each card to the trunk, by card name. A gossip bundle has only source stubs.
     std::map<std::string, Polyline> sourceStubs, targetStubs;
     std::vector<Polyline> trunk;
     Polyline crossing; ///< the part of the trunk that crosses other columns, from sources to targets; may be empty

@@ -22,7 +22,8 @@ bool isSelected(const LinkView& link, const DiagramFocus& focus)
         touches(link, focus.selectedLink->to);
 }
 
-/// Returns the hovered or else the selected card, whose links are emphasized. Empty if there is none.
+/// Returns the name of the card whose links are emphasized. The hovered card takes precedence over the selected card.
+/// Returns an empty string if there is neither.
 const std::string& focusedCard(const DiagramFocus& focus)
 {
     return focus.hovered.empty() ? focus.selected : focus.hovered;

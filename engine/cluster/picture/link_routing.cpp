@@ -26,7 +26,8 @@ std::vector<Box> obstaclesIn(const DiagramLayout& layout, std::size_t column)
     return boxes;
 }
 
-/// Returns the y nearest to `preferredY` at which a link can cross the column. There is always one above all cards.
+/// Returns the y nearest to `preferredY` at which a link can cross the column. The search always succeeds, because the
+/// space above the top card is free.
 double nearestFreeY(const DiagramLayout& layout, std::size_t column, double preferredY)
 {
     const auto boxes = obstaclesIn(layout, column);
@@ -54,8 +55,8 @@ void bendTo(Polyline& path, const Point& end)
     curveTo(path, {middle, start.y}, {middle, end.y}, end);
 }
 
-/// Returns the horizontal segment from the card's anchor to its edge. A link that bent earlier would cross the name
-/// below the shape.
+/// Returns the horizontal segment from the card's anchor to the card's edge. A link must not bend inside the card, or
+/// it would cross the name below the anchor.
 Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
 {
     const double offsetMax = std::max(0.0, cardGeometry.anchor.height / 2 - 2);
@@ -64,8 +65,9 @@ Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
         {isRight ? cardGeometry.card.right() : cardGeometry.card.x, y}};
 }
 
-/// Returns the path through the columns between `from` and `to`, which is empty if there are none. It stays closer to
-/// the height of `start`, so that two crossing links pass a card on different sides.
+/// Returns the part of a link that crosses the columns between `from` and `to`. Returns an empty path if no used column
+/// lies between them. The path stays closer to the height of `start` than of `end`, so that two crossing links pass a
+/// card on different sides.
 Polyline crossInnerColumns(
     const DiagramLayout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
 {
@@ -103,8 +105,8 @@ Polyline routeAcrossColumns(
     return path;
 }
 
-/// Returns a straight line if nothing lies between the cards. Otherwise returns an arc on the right that widens with
-/// their distance.
+/// Routes a link between two cards in the same column. The path is a straight line if nothing lies between the cards.
+/// Otherwise it is an arc on the right, which is wider for cards that are further apart.
 Polyline routeWithinColumn(const DiagramLayout& layout, const CardGeometry& from, const CardGeometry& to, double offset)
 {
     const bool isDown = to.card.y > from.card.y;
@@ -134,7 +136,8 @@ std::size_t columnOfCards(const DiagramPlan& plan, const std::set<std::string>& 
     return lab::columnOf(plan.cardOf(*cards.begin())->kind);
 }
 
-/// Returns the bundles that have a trunk in the gap between two adjacent non-empty columns.
+/// Returns the bundles that have a trunk between the adjacent non-empty columns `column` and `next`. `isGossip` selects
+/// the gossip bundles within `column` instead of the bundles that cross the gap.
 std::vector<const LinkBundle*> trunksBetween(
     const DiagramPlan& plan, std::size_t column, std::size_t next, bool isGossip)
 {
@@ -222,8 +225,8 @@ private:
         return from + (to - from) * lane / double(trunks.size() + 1);
     }
 
-    /// Adds a stub from each card to the trunk at `x`, avoiding the stubs of other bundles. Returns the points where
-    /// they meet the trunk.
+    /// Adds a stub from each card to the trunk at `x`, and returns the points at which the stubs meet the trunk. Tries
+    /// several vertical offsets to avoid the stubs of other bundles.
     Polyline addStubs(
         const LinkBundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Polyline>& stubs)
     {

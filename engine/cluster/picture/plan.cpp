@@ -24,8 +24,8 @@ bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node)
         !hasIncomingLink(LinkLayer::Notification);
 }
 
-/// Returns a group number for each node. Alertmanagers that their peer flags connect, directly or transitively, get the
-/// same number.
+/// Returns a gossip group number for each node. Alertmanagers share a number if --cluster.peer flags connect them,
+/// directly or transitively.
 static std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
 {
     const auto gossips = [](const NodeSpec& node) {
@@ -85,7 +85,7 @@ namespace {
 
 /// Up to this many targets get their own cards, because the steps of an exercise refer to them by name.
 constexpr std::size_t separateTargetsMax = 5;
-/// If more machines than this run only targets, those machines get no frames.
+/// The limit on frames for target-only machines. If there are more such machines, none of them gets a frame.
 constexpr std::size_t targetMachinesMax = 6;
 /// Limits above which links are drawn as a bundle: the number of links between two columns, the number of cards on
 /// either side, and the number of gossip peers. Exceeding one limit is enough.
@@ -115,7 +115,8 @@ std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<Nod
     return framed;
 }
 
-/// Turns the first member's card into a job card for all `members`, which share a job, machine and zone.
+/// Turns the first member's card into a job card for all `members`, which share a job, machine and zone. A single
+/// target keeps its ordinary card, unless `hasManyTargets` is true or the card lies directly in a zone.
 void planJobCard(const std::string& name, JobCard job, const std::vector<const NodeView*>& members, bool hasManyTargets,
     DiagramPlan& plan)
 {
@@ -229,9 +230,10 @@ bool needsBundling(const LinkBundle& bundle)
                                              : from * to > unbundledLinksMax || std::max(from, to) > unbundledCardsMax;
 }
 
-/// Adds the bundles for one connected component of links. If at least three quarters of its possible links exist, it
-/// becomes one bundle and the absent links are marked as missing. Scrape links are never marked as missing, because
-/// servers may divide the jobs among them.
+/// Bundles one connected component of links, if the component is large enough. If at least three quarters of the
+/// possible links exist, adds one bundle and marks the absent links as missing. Otherwise, bundles only destinations
+/// that have the same sources. Scrape links are never marked as missing, because servers may divide the jobs among
+/// them.
 void addBundles(const LinkBundle& part, const SourcesByCard& sources, DiagramPlan& plan)
 {
     if (!needsBundling(part))

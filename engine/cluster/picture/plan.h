@@ -20,8 +20,8 @@ Snapshot staticSnapshotOf(const Exercise& exercise);
 
 namespace picture {
 
-/// A card for the targets of one scrape job on one machine or in one zone. A node that stands in for real targets has a
-/// dot for each address at which it is scraped.
+/// A card that shows the targets of one scrape job as dots. The targets share a machine or a zone. A lab node that
+/// represents several real targets gets one dot per scraped address.
 struct JobCard {
     struct Dot {
         std::string node;
@@ -57,10 +57,11 @@ struct LinkBundle {
 };
 
 struct DiagramPlan {
-    /// One entry per card. A job card with a single node has that node's name. A job card with several nodes has a name
-    /// that starts with "*", which no node's name can.
+    /// One entry per card. A job card with a single node has that node's name. The name of a job card with several
+    /// nodes starts with "*", so it cannot clash with a node name.
     std::vector<NodeView> nodes;
-    /// Links between cards. A merged link is cut if all its links are cut, and degraded if only some are.
+    /// Links between cards. The links of nodes that share a card are merged. A merged link is cut if all its parts are
+    /// cut. It is degraded if only some parts are cut, or if any part is degraded.
     std::vector<LinkView> links;
     std::map<std::string, JobCard> jobs; ///< by card name
     std::vector<DiagramFrame> frames; ///< zones first

@@ -193,8 +193,8 @@ private:
         return out;
     }
 
-    /// Returns true if `service` is an Alertmanager on several networks and all other Alertmanagers are on the same
-    /// ones.
+    /// Returns true if `service` is an Alertmanager with several networks, and every other Alertmanager has exactly the
+    /// same networks.
     bool sharesAllNetworksWithPeers(const ComposeService& service) const
     {
         const auto isAlertmanager = [](const ComposeService& other) {
@@ -264,8 +264,8 @@ private:
         addReplicas(service, container);
     }
 
-    /// Builds the server for the 1-based `replica` and sets its placement. A Swarm may put all containers with the same
-    /// constraints on one node.
+    /// Builds the server for the 1-based `replica` and sets its placement. For a Swarm it assumes the worst case:
+    /// containers with the same constraints share a node, unless the service allows only one replica per node.
     DeployedServer makeReplicaServer(const ComposeService& service, const DockerContainer& container, int replica)
     {
         constexpr std::string_view pinned = "|node.hostname==";
@@ -338,9 +338,10 @@ private:
     bool m_usesExternalNetwork = false;
 };
 
-/// Names the servers of a project that runs on several machines, and sets their host names. A server is reachable at
-/// the addresses on which its machine publishes ports, and by the names that `extraHosts` maps to those addresses.
-/// Returns false if `extraHosts` also points to machines outside the project.
+/// Assigns server names and host names for a project that runs on several machines. A server is reachable at every
+/// address on which its machine publishes ports. `extraHosts` supplies host names for these addresses. Also restricts
+/// gossip to the published ports, except on the host network. Returns false if `extraHosts` has an address outside the
+/// project.
 bool connectMachines(
     std::span<DeployedServer> servers, const std::vector<std::pair<std::string, std::string>>& extraHosts)
 {

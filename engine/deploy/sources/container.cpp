@@ -98,9 +98,9 @@ bool mountCovers(const std::string& target, const std::string& path)
     return folder == path || !relativeToFolder(folder, path).empty();
 }
 
-/// Returns the input path that is probably copied to the volume's source, or an empty string. Files mounted from
-/// elsewhere on the host ("~/monitoring/prometheus", "${HOME}/alertmanager.yml") are often stored next to the file that
-/// mounts them.
+/// Finds an input file or folder that is probably a copy of the volume's source. Returns its path, or an empty string.
+/// A mount may name a host path outside the input, such as "~/monitoring/prometheus" or "${HOME}/alertmanager.yml".
+/// Users often keep a copy next to the file that defines the container.
 std::string findLocalCopy(const DeploymentInput& input, const DockerContainer& container, const ContainerVolume& volume,
     const DeployedServer& server)
 {

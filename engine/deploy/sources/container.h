@@ -1,6 +1,6 @@
 #pragma once
 
-// Describes a container as read from a compose file, script or Dockerfile, and converts it to a Server.
+// Describes a container as read from a compose file, script or Dockerfile, and converts it to a DeployedServer.
 
 #include "deploy/sources/source.h"
 
@@ -39,11 +39,12 @@ struct DockerContainer {
     std::vector<PublishedPort> publishedPorts;
     /// Host names by which other containers reach this one.
     std::vector<std::string> names;
-    /// Whether it can detect the address at which its peers reach it.
+    /// Whether the container can detect an address of its own that its peers can reach.
     Tristate detectsOwnAddress = Tristate::Unknown;
     /// True if other machines reach it only through published ports.
     bool needsPublishedPorts = false;
-    /// Identifies the Swarm nodes that may run it. Data stored on one node is not available on the others.
+    /// Identifies the Swarm nodes that may run the container. It is part of the storage identity, because nodes do not
+    /// share their local data.
     std::string nodeConstraints;
     bool reusesAnonymousVolumes = false; ///< True if Compose reuses its anonymous volumes when recreating it.
     std::vector<Gap> gaps = {};
@@ -52,7 +53,8 @@ struct DockerContainer {
 /// Parses "[ADDRESS:][HOST_PORT:]CONTAINER_PORT[/PROTOCOL]", which may contain ranges, and adds the result to `ports`.
 /// Unresolved parts stay unspecified.
 void addPublishedPort(std::vector<PublishedPort>& ports, const SourceValue& spec);
-/// Adds `port` to `ports`, merging it with an entry for the same port and the other protocol.
+/// Adds `port` to `ports`. If an entry has the same port, host port and address, adds the protocols of `port` to that
+/// entry instead.
 void addPublishedPort(std::vector<PublishedPort>& ports, const PublishedPort& port);
 
 /// Parses "SOURCE:TARGET[:MODE]" or a bare target, as used by `docker run` and Compose. Does not resolve the source

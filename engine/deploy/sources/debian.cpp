@@ -216,9 +216,9 @@ private:
         m_input.deployment.servers.push_back(std::move(server));
     }
 
-    /// Returns the input file that probably ends up at `path` on the machine, or an empty string. Used for standalone
-    /// units, whose files are often in the same or a sibling folder: "prometheus/prometheus.yml" for
-    /// "systemd/prometheus.service".
+    /// Guesses which input file is installed at `path` on the machine. Returns an empty string if no file fits. Used
+    /// for units that are not inside a copy of /etc. Their files are often in the same or a sibling folder:
+    /// "prometheus/prometheus.yml" for "systemd/prometheus.service".
     std::string findNearbyCopy(std::string_view path) const
     {
         for (std::string folder = m_key.folder;; folder = folderOf(folder)) {

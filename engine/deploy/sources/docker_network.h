@@ -17,8 +17,8 @@ struct DockerNetwork {
     bool isHostLocal = true; ///< True for a bridge. False for macvlan, ipvlan and overlay, which span machines.
 };
 
-/// Returns whether a container on `networks` can detect an address at which its peers reach it. That requires a single,
-/// non-internal network with RFC 1918 addresses. nullptr stands for an unknown network.
+/// Returns whether a container on `networks` can detect an address of its own that its peers can reach. That requires a
+/// single, non-internal network with RFC 1918 addresses. nullptr stands for an unknown network.
 Tristate detectsOwnAddress(const std::vector<const DockerNetwork*>& networks);
 
 /// Returns true if other machines reach a container on `networks` only through published ports. Returns false if a

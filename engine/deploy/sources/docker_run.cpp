@@ -81,8 +81,8 @@ public:
         return true;
     }
 
-    /// Skips an unresolved variable such as "$OPTIONS" if a Prometheus or Alertmanager image follows later, because it
-    /// must then hold options. Returns true if it skipped one.
+    /// Skips the next word if it is an unresolved variable that holds options, such as "$OPTIONS". A variable is taken
+    /// to hold options if a Prometheus or Alertmanager image follows later. Returns true if the word was skipped.
     bool skipUnresolvedVariable()
     {
         if (m_nextIndex >= m_words.size() || m_words[m_nextIndex].known ||

@@ -151,7 +151,7 @@ private:
             volume.location = path.location;
             volume.source = {.value = resolvePath(m_buildContext, "./" + path.value), .location = path.location};
             volume.source.known = path.known && path.value.find_first_of("*?[") == std::string::npos;
-            // A file is copied into the target folder; for a folder, only its content is.
+            // As in Docker, a source file goes into the target folder. A source folder contributes only its content.
             const bool isFile = m_input.files.contains(volume.source.value);
             volume.target =
                 normalizePath(isFile && isTargetFolder ? target + "/" + std::string(fileNameOf(path.value)) : target);

@@ -8,8 +8,9 @@
 
 namespace halab::deploy {
 
-/// Applies the last stage of a Dockerfile as defaults to `container` and sets its image to that stage's base image.
-/// `context` is the build context folder. Records a gap if the Dockerfile is not among the input files.
+/// Fills in the settings that `container` lacks from the last stage of a Dockerfile. The container's image becomes the
+/// base image of that stage. `context` is the build context folder. Records a gap if the Dockerfile is not among the
+/// input files.
 void applyDockerfile(
     DeploymentInput& input, const std::string& dockerfile, const std::string& context, DockerContainer& container);
 

@@ -22,8 +22,9 @@ namespace {
 
 using namespace kubernetes;
 
-/// If exactly one namespace has both a Prometheus and an Alertmanager, marks its DNS names as fully known. A name in
-/// that namespace then counts as nonexistent unless the input defines it.
+/// Marks the DNS names of the monitoring namespace as fully known, so that an undefined name there counts as
+/// nonexistent. This requires that exactly one namespace has both a Prometheus and an Alertmanager. The cluster must
+/// also be completely read, and no pod may have custom DNS settings.
 void addKnownDomains(ClusterContext& site)
 {
     site.deployment.sitesWithExternalNames.push_back(site.cluster.site);
@@ -48,9 +49,10 @@ void addKnownDomains(ClusterContext& site)
             site.deployment.knownDomains.push_back({.name = nameSpace + suffix, .site = site.cluster.site});
 }
 
-/// Copies the cluster's gaps (unknown or assumed facts) to its servers, which start at index `firstServer`, and
-/// registers the cluster as a variant of the deployment. If the cluster has no servers, only gaps that mention
-/// Prometheus or Alertmanager are retained.
+/// Records the cluster's gaps (unknown or assumed facts) in the deployment. The cluster's servers start at index
+/// `firstServer`. Gaps with ServerAspect::Other go to the deployment itself, and all other gaps go to each server. A
+/// cluster with servers is also registered as a variant. A cluster without servers keeps only the gaps that mention
+/// Prometheus or Alertmanager.
 void addClusterGaps(DeploymentInput& input, const ManifestCluster& cluster, std::size_t firstServer)
 {
     std::vector<DeployedServer*> servers;

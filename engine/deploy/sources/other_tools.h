@@ -13,8 +13,9 @@ namespace halab::deploy {
 /// Returns true if `text` contains "prometheus" or "alertmanager", ignoring case.
 bool mentionsServers(std::string_view text);
 
-/// Records a Gap for each unsupported deployment tool, located at its most relevant file, and one for each other unread
-/// file that starts a server. Call it after all deployment readers have run.
+/// Reports input files in unsupported formats. Each unsupported tool gets one Gap, located at the tool's most relevant
+/// file. Any other unread file gets a Gap if it appears to start a server. Call this after all deployment readers have
+/// run.
 void reportUnsupportedTools(DeploymentInput& input);
 
 /// Returns a message that explains why the input yielded no server.

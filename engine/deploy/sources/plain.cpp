@@ -49,9 +49,9 @@ std::string serverNameFromPath(const std::string& file, std::string_view program
     return folder == folderOf(file) ? folderName : std::string(program) + " on " + folderName;
 }
 
-/// Uses `file` as the content of mounted files that have the same name and unknown content, for the servers defined in
-/// the folder of `file`. Returns true if there was such a mount. Compose files often mount the host's
-/// "/etc/prometheus/prometheus.yml", and the file to copy there is stored next to them.
+/// Uses `file` as the content of unresolved mounts that have the same file name. Returns true if such a mount exists.
+/// Only servers of `kind` that are defined in the folder of `file` are considered. Compose files often mount the host's
+/// "/etc/prometheus/prometheus.yml", and users keep a copy next to the compose file.
 bool attachToUnresolvedMounts(DeploymentInput& input, const std::string& file, ServerKind kind)
 {
     const std::string* site = nullptr;
@@ -72,8 +72,8 @@ bool attachToUnresolvedMounts(DeploymentInput& input, const std::string& file, S
     return site != nullptr;
 }
 
-/// Marks rule files as unknown rather than missing if a file of that name exists elsewhere in the input. An image build
-/// or an installer may put them in place.
+/// Marks a rule file as unknown rather than missing if a file of the same name exists elsewhere in the input. An image
+/// build or an installer may copy that file into place.
 void addRelocatedRuleFiles(const std::set<std::string_view>& inputFileNames, const yaml::Node* configuration,
     const std::string& configFolder, DeployedServer& server)
 {

@@ -34,8 +34,8 @@ bool isOfficialImage(std::string_view image);
 /// vendors' images do.
 bool hasDirectEntrypoint(std::string_view image);
 
-/// Adds a Gap to `server` for each reason why its actual flags may differ from those that were read. `hasEntrypoint` is
-/// true if the container specifies the program to start.
+/// Adds a Gap to `server` if a wrapper script or a custom image may change its flags. `hasEntrypoint` is true if the
+/// container specifies the program to start.
 void addStartupGaps(DeployedServer& server, bool hasEntrypoint);
 
 /// Records a gap if the server's release is unknown or assumed. Clears the version if the tag of a custom image cannot

@@ -9,7 +9,7 @@
 
 namespace halab::deploy {
 
-/// Returns true if the image name contains that of a supported proxy.
+/// Returns true if `image` contains the name of a supported proxy, such as "nginx".
 bool isProxyImage(std::string_view image);
 
 /// Finds the proxies among the servers from index `firstServer` on, and adds a frontend for each group of backends in

@@ -110,8 +110,9 @@ std::string machineLabel(const DeployedServer& server, bool usesFileName)
     return std::string(fileNameOf(folder.empty() ? server.location.file : folder));
 }
 
-/// Appends " on <qualifier>" to duplicate server names. Each machine or variant may have its own "prometheus", and
-/// findings and exports must identify which one they mean.
+/// Appends " on <qualifier>" to duplicate server names, so that findings and exports can tell the servers apart. For
+/// example, each machine or variant may have its own "prometheus". The names stay unchanged if no folder, file or site
+/// distinguishes the servers.
 void disambiguateServerNames(DeploymentInput& input)
 {
     std::map<std::string, std::vector<DeployedServer*>> byName;

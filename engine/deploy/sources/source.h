@@ -29,8 +29,8 @@ struct InputFiles {
     std::vector<Gap> gaps = {}; ///< Reports each limit that stopped the search for files, leaving the input incomplete.
 };
 
-/// Describes a site (a Compose project, a cluster or a set of machines) that may deploy the same servers as another
-/// site in a different way. An example is a second compose file.
+/// Marks a site as a possible alternative to other sites. For example, two compose files may deploy the same servers in
+/// different ways. A site is a Compose project, a cluster or a set of machines.
 struct DeploymentVariant {
     /// Equal for sites that may be alternatives: the compose files of one folder, or all Kubernetes sites.
     std::string family;
@@ -40,8 +40,8 @@ struct DeploymentVariant {
 /// The state that all sources share: the input files and the deployment read from them so far.
 struct DeploymentInput {
     std::map<std::string, std::string> files; ///< File contents by path; see InputFiles.
-    /// Copies of InputFiles::unread and InputFiles::individualFiles. A rule file is not reported as missing if it
-    /// exists but was not read, or if it may be next to a file that was given individually.
+    /// Copies of InputFiles::unread and InputFiles::individualFiles. They prevent false reports of missing rule files:
+    /// a rule file may exist but be unread, or lie next to an individually given file.
     std::set<std::string> unread, individualFiles;
     /// The user's environment variables, which override .env files. Empty by default.
     std::map<std::string, std::string> variables;
@@ -67,20 +67,22 @@ std::span<const DeploymentSource> deploymentSources();
 /// and links that lead out of a folder.
 Result<InputFiles> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
-/// Loads the files that individually given files refer to (rules, templates, compose mounts), and the bases of all
-/// kustomizations. If `folder` is set, only paths inside it are loaded; otherwise relative paths such as "../conf" are
-/// followed. Returns the number of files added.
+/// Adds referenced files to `files` and returns the number added. Follows the references in
+/// InputFiles::individualFiles, such as rules, templates and compose mounts. Also loads the bases of all
+/// kustomizations. If `folder` is set, only paths inside it are loaded. Otherwise relative paths such as "../conf" are
+/// followed.
 std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files);
 
 /// Runs every source on `files`, then parses the configurations of the servers found.
 DeploymentInput readDeployment(InputFiles files);
 DeploymentInput readDeployment(std::map<std::string, std::string> texts);
 
-/// Fills in `Server::prometheus` and `Server::alertmanager` for servers whose configuration is available.
+/// Fills in DeployedServer::prometheus and DeployedServer::alertmanager for servers whose configuration is available.
 void readSetups(Deployment& deployment);
 
-/// Records missing information (a Gap) for files that were not read, are invalid or contain placeholders. It is
-/// attached to the affected servers that are defined next to these files.
+/// Records missing information (a Gap) for files that were not read, are invalid or contain placeholders. Each gap goes
+/// to the affected servers that are defined near the file. An unreadable file that affects no server is recorded on the
+/// deployment.
 void addUnreadFileGaps(DeploymentInput& input);
 
 /// Returns the document's YAML syntax error with its line, or std::nullopt if it is valid.

@@ -20,8 +20,7 @@ SourceValue interpolateVariables(std::string_view text, SourceLocation location,
     std::set<std::string>* referenced = nullptr);
 
 /// Parses a .env file: NAME=VALUE lines with comments, quotes and "export". Values may refer to earlier lines and to
-/// `inherited`. If the file has too many variables and `gaps` is not nullptr, records there that it was only partly
-/// read.
+/// `inherited`. Stops after 10,000 variables, and reports the truncation in `gaps` unless that is nullptr.
 VariableMap readEnvironmentFile(std::string_view text, const std::string& file, const VariableMap& inherited = {},
     std::vector<Gap>* gaps = nullptr);
 

@@ -10,16 +10,16 @@ namespace halab::deploy {
 
 namespace {
 
-/// The Prometheus servers and Alertmanagers of one site, such as a Compose project, that may be an alternative way to
-/// deploy another site's servers.
+/// The Prometheus servers and Alertmanagers of one site, such as a Compose project. Stacks are compared to find sites
+/// that deploy the same servers in different ways.
 struct VariantStack {
     std::string site;
     DeploymentVariant variant;
     std::vector<const DeployedServer*> servers;
 };
 
-/// Returns true if an Alertmanager has a peer outside `stack`. The stack is then part of a larger deployment, not a
-/// variant.
+/// Returns true if an Alertmanager has a peer outside `stack`. Only hosts with a dot count as external. Such a stack is
+/// part of a larger deployment, not a variant.
 bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
 {
     std::set<std::string_view> names;
@@ -37,8 +37,8 @@ bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
     });
 }
 
-/// Returns true if both have the same kind, and either the same source location or the same pod or service name,
-/// ignoring the namespace.
+/// Returns true if `a` and `b` appear to be the same server in two variants. They must have the same kind. They must
+/// also share either the source location or the pod or service name. Namespaces are ignored.
 bool isSameServer(const DeployedServer& a, const DeployedServer& b)
 {
     const auto nameOf = [](const DeployedServer& server) {

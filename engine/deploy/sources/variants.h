@@ -7,9 +7,9 @@
 
 namespace halab::deploy {
 
-/// Returns the deployment. If the input has several variants of the same servers, keeps the variant with the most
-/// servers and lists the others as skipped in Deployment::gaps. Returns an error that explains why if there is no
-/// Prometheus or Alertmanager.
+/// Returns the deployment with only one variant of each stack. The variant with the most servers is kept, and the
+/// others are listed as skipped in Deployment::gaps. If the input has no Prometheus or Alertmanager, returns an error
+/// with the likely reason.
 Result<Deployment> selectDeploymentVariant(const DeploymentInput& input);
 
 } // namespace halab::deploy

@@ -67,7 +67,8 @@ struct TzifHeader {
     }
 };
 
-/// Returns the zone's periods, of which the first has no start. Returns an empty list for an invalid file.
+/// Parses a TZif file into periods, or returns an empty list if the file is invalid. The first period covers all time
+/// before the first transition, so its `start` is unused.
 std::vector<ZonePeriod> parseTzif(std::string_view bytes)
 {
     if (!bytes.starts_with("TZif"))

@@ -102,7 +102,8 @@ private:
     std::unique_ptr<Stream> m_stream;
 };
 
-/// Tries each name of the search list, querying one server after another until one gives a definite response.
+/// Resolves a name through the name servers in resolv.conf. Tries each name of the search list in turn. For each name,
+/// queries the servers in order until a response is either a success or NXDOMAIN.
 class NameServerLookup final : public Pending {
 public:
     NameServerLookup(Host& host, const std::string& name, DnsRecordType type, ResolvConf conf, LookupCallback done)

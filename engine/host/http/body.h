@@ -29,7 +29,7 @@ public:
 
     /// Consumes the body's bytes from the front of `buffer`.
     ParseProgress feed(std::string& buffer);
-    /// Called when the connection closes. Completes an UntilClose body, and fails any other.
+    /// Called when the connection closes. Returns Complete for UntilClose framing, and Failed for any other framing.
     ParseProgress finish(const std::string& buffer);
 
     std::string takeBody() { return std::exchange(m_body, {}); } ///< Returns the bytes received since the last call.

@@ -29,7 +29,7 @@ std::string hostOfAuthority(const std::string& authority)
     return host.ends_with('.') ? host.substr(0, host.size() - 1) : host;
 }
 
-/// Returns whether the Sec-Fetch-* headers mark the request as cross-site, other than a followed link.
+/// Returns true if the Sec-Fetch-* headers mark the request as cross-site. Following a link does not count.
 bool isCrossSiteSubrequest(const Request& request)
 {
     const auto& fields = request.headers;

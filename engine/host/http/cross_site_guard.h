@@ -1,7 +1,7 @@
 #pragma once
 
-// Protects a lab's servers from cross-site requests. They listen on well-known ports of a machine that also runs a
-// browser. Other clients are unaffected, because only browsers identify the page behind a request.
+// Protects a lab's servers from cross-site requests. The servers listen on well-known ports of a machine that also runs
+// a browser. Clients such as curl pass the origin check, because only browsers identify the page behind a request.
 
 #include "host/http/message.h"
 #include "host/network.h"
@@ -20,14 +20,14 @@ public:
     {
     }
 
-    /// Returns a 403 response for a cross-site request, or std::nullopt to allow the request. Rejects a foreign Origin,
-    /// a foreign Host name (DNS rebinding), and images, scripts, frames and forms of foreign pages. Following a link is
-    /// allowed.
+    /// Returns a 403 response for a cross-site request, or std::nullopt to allow the request. Rejects an untrusted
+    /// Origin, and an untrusted Host name (DNS rebinding). Also rejects requests made by another site's images,
+    /// scripts, frames and forms. Following a link is allowed.
     std::optional<Response> rejectIfCrossSite(const Request& request) const;
 
     /// Returns the only origin that may read the response, or an empty string if all origins may.
     std::string allowedOrigin(const Request& request) const;
-    /// Replaces `Access-Control-Allow-Origin: *` with `origin`, unless that is empty.
+    /// Replaces the `*` in `Access-Control-Allow-Origin: *` with `origin`. Does nothing if `origin` is empty.
     static void restrictCors(const std::string& origin, Response& response);
 
 private:

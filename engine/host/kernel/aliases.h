@@ -15,19 +15,18 @@ namespace halab::kernel {
 
 class HostAliasTable {
 public:
-    /// Suffix of an alias that resolves only on its host's machine, like a container name. For such an alias, machine
-    /// names are compared only up to their first newline. Text after the newline serves only to give a host its own
-    /// localhost.
+    /// Marks an alias that resolves only on its host's machine, like a container name. When such an alias is resolved,
+    /// any text after a newline in a machine name is ignored. That text serves only to give a host its own localhost.
     static constexpr std::string_view machineScopeSuffix = "@machine";
 
-    /// The endpoints that an alias resolves to. In each, `host` is a host's name or an IP address that the host has
-    /// released, and `port` is the port on the host itself.
+    /// The endpoints that an alias resolves to. Endpoint::host is a host's name, or its former IP address after
+    /// releaseAddress(). Endpoint::port is the host's own port, after any port mapping.
     using Endpoints = std::vector<Endpoint>;
 
     void add(const HostSpec& host);
     void setMachine(std::string_view host, const std::string& machine);
-    /// Called when `host` moves away from `address`. Its aliases that are IP addresses keep pointing to the old
-    /// address.
+    /// Called when `host` moves away from `address`. If an alias of the host is itself an IP address, that alias keeps
+    /// pointing to the old address.
     void releaseAddress(std::string_view host, const IpAddress& address);
     /// Returns the hosts that `endpoint` refers to when used on `machine`, in insertion order. Empty if there are none.
     Endpoints resolve(std::string_view machine, const Endpoint& endpoint) const;
@@ -38,14 +37,16 @@ public:
     bool expectsPlainText(std::string_view machine, const Endpoint& endpoint) const;
 
     static bool isLocalhost(std::string_view name);
-    /// Returns whether `endpoint` is a localhost address by which `host` reaches itself. Returns false if `host` has
-    /// this port mapped to a different one on its machine, and `endpoint` leads to another host there.
+    /// Returns true if `endpoint` is a localhost address by which `host` reaches itself. Port mappings can prevent
+    /// this. For example, if `host` publishes its port 9093 as 9094 and another host on the machine has 9093, then
+    /// localhost:9093 means the other host.
     bool refersToSelf(std::string_view host, std::string_view machine, const Endpoint& endpoint) const;
 
 private:
     struct Entry {
         std::string host, machine;
-        /// The alias's port (0 for any), and the host's port that it maps to (0 for the same).
+        /// `port` is the alias's port; 0 matches any port. `targetPort` is the port on the host; 0 keeps the requested
+        /// port.
         std::uint16_t port = 0, targetPort = 0;
     };
 

@@ -15,9 +15,9 @@ namespace halab::loopback {
 /// certificates.
 QList<QSslCertificate> readCaCertificates(const QStringList& files, const QStringList& folders);
 
-/// Returns the CA certificates, or std::nullopt if neither variable is set. SSL_CERT_FILE replaces the system's bundle,
-/// and the colon-separated SSL_CERT_DIR its folders; an unset variable keeps the system default. The result is cached
-/// until the variables change.
+/// Returns the CA certificates selected by SSL_CERT_FILE and SSL_CERT_DIR, or std::nullopt if neither is set.
+/// SSL_CERT_FILE replaces the system's bundle. SSL_CERT_DIR is a colon-separated list that replaces the system's
+/// folders. An unset variable keeps the system default. The result is cached until the variables change.
 std::optional<QList<QSslCertificate>> caCertificatesFromEnvironment();
 
 } // namespace halab::loopback

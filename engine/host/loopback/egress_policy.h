@@ -9,8 +9,8 @@
 
 namespace halab::loopback {
 
-/// Decides whether traffic to an address outside the lab is allowed. Each world has one. It checks resolved addresses,
-/// so their spelling in a configuration does not matter.
+/// Decides whether traffic to an address outside the lab is allowed. Each world has its own policy. Addresses are
+/// checked after name resolution, so their spelling in a configuration does not matter.
 class EgressPolicy {
 public:
     explicit EgressPolicy(Reach reach)

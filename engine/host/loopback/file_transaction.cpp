@@ -139,8 +139,8 @@ private:
         bool exists = false, isApplied = false;
     };
 
-    /// Returns `stem` followed by the process ID. Removes any such file that a killed process with the same ID left
-    /// behind.
+    /// Returns `stem` followed by the process ID. Deletes any existing file with that name, because a killed process
+    /// with the same ID may have left it behind.
     static std::string unusedName(const std::string& stem)
     {
         auto name = stem + std::to_string(::getpid());

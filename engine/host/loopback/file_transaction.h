@@ -18,11 +18,10 @@ struct FileError {
     int errorNumber = 0; ///< The errno.
 };
 
-/// Applies all changes or none. `resolve` maps each path to one of the real file system.
-///
-/// New content is first written to temporary files next to the targets, which are then renamed. After an error, the
-/// previous files are restored, and temporary files and new folders are removed. A SIGINT, SIGTERM or SIGHUP that would
-/// end the process is delayed until then. After SIGKILL or a power failure, each single file is either old or new.
+/// Applies all changes or none. `resolve` maps each path to a path on the real file system. New content is first
+/// written to temporary files next to the targets. The temporary files are then renamed. After an error, the previous
+/// files are restored, and temporary files and new folders are removed. A fatal SIGINT, SIGTERM or SIGHUP is delayed
+/// until the commit or rollback is done. After SIGKILL or a power failure, each single file is either old or new.
 std::optional<FileError> applyFileChanges(
     const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve);
 

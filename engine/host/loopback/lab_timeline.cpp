@@ -7,11 +7,11 @@ namespace halab::loopback {
 
 namespace {
 
-/// The longest delay, in real time, that the lab's clock makes up for after falling behind. The rest of a longer delay
-/// is never made up, so the lab runs slower.
+/// Limits how much the lab's clock catches up after falling behind, measured in real time. Any delay beyond this limit
+/// is dropped, so the lab runs slower.
 constexpr Duration catchUpMax = std::chrono::milliseconds{20};
-/// The most that lab time advances between two clock readings while the lab is busy, unless the speed factor is 1. Any
-/// time beyond this counts as a stall of the machine and is left out.
+/// Limits how far lab time advances between two clock readings while the lab is busy. Any time beyond this counts as a
+/// stall of the machine and is left out. Does not apply at speed factor 1.
 constexpr Duration busyStepMax = std::chrono::milliseconds{20};
 constexpr Duration speedMeasurementWindow = std::chrono::milliseconds{500};
 /// Smaller differences between the real wall clock and the lab's are treated as zero.
@@ -91,9 +91,9 @@ void LabTimeline::updateAchievedFactor(const ClockReading& now) const
 
 double LabTimeline::achievedFactor() const { return std::min(m_achievedFactor, m_factor); }
 
-/// Returns how far the machine's wall clock is ahead of the lab's. The offset is rounded up, so that an external
-/// program's "now" never lies in the lab's future, where it would not be in effect yet. It is also kept stable, so that
-/// repeated requests see the same timestamps despite clock jitter.
+/// Returns how far the machine's wall clock is ahead of the lab's. The offset is rounded up. Otherwise an external
+/// program's "now" could lie in the lab's future, and its request would not take effect yet. The offset is also kept
+/// stable, so that repeated requests see the same timestamps despite clock jitter.
 Duration LabTimeline::outsideAhead() const
 {
     const auto exact = lagBehindRealTime();

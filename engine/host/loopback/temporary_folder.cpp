@@ -13,11 +13,12 @@ namespace halab::loopback {
 
 namespace {
 
-/// Name prefix of the temporary folders. Unlocked folders with this prefix are removed as orphans, so it must differ
-/// from the prefix of older HA Lab releases, which do not lock the folders that they use.
+/// Name prefix of the temporary folders. Unlocked folders with this prefix are removed as orphans. Older HA Lab
+/// releases do not lock their folders, so this prefix must differ from theirs.
 constexpr std::string_view labFolderPrefix = "halab-lab-";
 
-/// Returns a descriptor that holds the folder's lock, or -1 if it is already locked or is not a folder of this user.
+/// Locks a folder without waiting, and returns the descriptor that holds the lock. Returns -1 if `path` is already
+/// locked, is not a folder, or belongs to another user.
 int tryLockFolder(const std::string& path)
 {
     const int folder = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);

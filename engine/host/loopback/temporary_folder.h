@@ -6,8 +6,8 @@
 
 namespace halab::loopback {
 
-/// Creates a folder in the system's temporary directory that only this user can read, and removes it on destruction.
-/// The folder is locked while in use. If the process is killed, the lock is released, and the next TemporaryFolder
+/// Creates a private folder in the system's temporary directory, and removes it on destruction. Only this user can read
+/// the folder. It is locked while in use. If the process is killed, the lock is released, and the next TemporaryFolder
 /// removes the orphan.
 class TemporaryFolder {
 public:

@@ -11,7 +11,7 @@
 
 namespace halab::outbound {
 
-/// Returns the X-Amz-Date and Authorization headers for a request whose URL has no query. The signature covers
+/// Returns the X-Amz-Date and Authorization headers that sign a request. `url` must have no query. The signature covers
 /// `headers`, Host and Content-Length, so these must be sent unchanged.
 http::Headers signForAws(const AwsKeys& keys, const std::string& method, const Url& url, const http::Headers& headers,
     const std::string& body, Time now);

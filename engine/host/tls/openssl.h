@@ -28,7 +28,7 @@ public:
     const void* (*digestByName)(const char*) = nullptr;
     int (*digestSignInit)(void*, void**, const void*, void*, void*) = nullptr;
     int (*digestSign)(void*, Byte*, std::size_t*, const Byte*, std::size_t) = nullptr;
-    /// Clears the thread's error queue, whose entries Qt would otherwise blame on its next connection.
+    /// Clears the thread's OpenSSL error queue. Otherwise Qt would attribute leftover errors to its next connection.
     void (*clearErrors)() = nullptr;
 
 private:

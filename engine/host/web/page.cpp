@@ -7,8 +7,8 @@ namespace halab::web {
 
 namespace {
 
-/// Nodes display untrusted data. If a page ever rendered it as markup, this policy would keep it from running or
-/// loading anything.
+/// The Content-Security-Policy of the nodes' pages, which display untrusted data. If a page ever rendered that data as
+/// markup, the policy would block inline scripts and resources from other origins.
 constexpr char contentPolicy[] = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
                                  "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 

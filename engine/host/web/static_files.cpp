@@ -121,8 +121,8 @@ StaticFiles::StaticFiles(const Disk& disk, std::string folder)
 {
 }
 
-/// Returns the best variant of the file, precompressed or plain, that the client accepts, or std::nullopt. Follows
-/// symbolic links only if they stay inside the served folder.
+/// Picks the first existing variant that the client accepts: Brotli, gzip, then the plain file. Returns std::nullopt if
+/// there is none. Follows symbolic links only if they stay inside the served folder.
 std::optional<StaticFiles::FileVariant> StaticFiles::findVariant(
     const std::string& name, const std::string& acceptEncoding) const
 {

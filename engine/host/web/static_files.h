@@ -17,8 +17,8 @@ namespace halab::web {
 
 class StaticFiles {
 public:
-    /// Files of at least `largeFileBytes` are queued while `inFlightBytesMax` of such files are being sent. This limits
-    /// memory use when an entire class opens the page at once.
+    /// Limits memory use when an entire class opens the page at once. A file of at least `largeFileBytes` counts as
+    /// large. Once `inFlightBytesMax` bytes of large files are being sent, further large files wait in a queue.
     static constexpr std::size_t largeFileBytes = 256 * 1024, inFlightBytesMax = 48 * 1024 * 1024;
 
     /// The folder's content may change while it is served. `disk` must outlive this object.
@@ -52,7 +52,7 @@ private:
 /// Returns the Content-Type for a file name's extension.
 std::string_view contentTypeOfFile(std::string_view name);
 
-/// Returns whether an Accept-Encoding header allows `encoding`.
+/// Returns true if an Accept-Encoding header lists `encoding` with a non-zero quality. The wildcard "*" is ignored.
 bool acceptsEncoding(std::string_view acceptEncoding, std::string_view encoding);
 
 } // namespace halab::web

@@ -69,8 +69,8 @@ std::optional<Obstacle> findFlagsAwaitingRestart(const std::string& node, const 
     return Obstacle{.text = formatText(text, {node}), .node = node, .repairAction = "restart"};
 }
 
-/// Returns whether a silence that the exercise defines could match a group with these labels. Unknown values count as
-/// matching.
+/// Returns true if one of the exercise's own silences could match a group with these labels. A matcher counts as
+/// matching if the group lacks its label, or if its value cannot be resolved.
 bool isSilencedOnPurpose(const std::map<std::string, std::string>& group, const Evidence& evidence)
 {
     const auto canMatch = [&](const std::pair<const std::string, std::string>& matcher) {
@@ -89,7 +89,7 @@ bool isSilencedOnPurpose(const std::map<std::string, std::string>& group, const 
         std::ranges::any_of(exercise.forks, [&](const Fork& fork) { return covers(fork.actions); });
 }
 
-/// Returns the creation event of an unexpired silence that `decision` names, or nullptr.
+/// Finds an unexpired silence among those listed in `decision`. Returns the event that created the silence, or nullptr.
 const Event* findActiveSilenceEvent(const Event& decision, const Evidence& evidence)
 {
     const auto silenceIds = decision.fieldText("silences");

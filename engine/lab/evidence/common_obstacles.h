@@ -10,11 +10,12 @@
 
 namespace halab::lab {
 
-/// Returns an obstacle for each node on which the student's file or flag change has not taken effect, despite a reload
-/// or start.
+/// Finds changes by the student that did not take effect. Reports an edited file that failed to load, and changed flags
+/// that got a reload instead of a restart. Returns at most one obstacle per node.
 std::vector<Obstacle> findUnappliedChanges(const Evidence& evidence);
 
-/// Returns an obstacle for each silence that suppressed a notification which the exercise never silences.
+/// Returns an obstacle for each unexpired silence that has recently suppressed a notification. Ignores alert groups
+/// that the exercise itself silences.
 std::vector<Obstacle> findUnintendedSilences(const Evidence& evidence);
 
 } // namespace halab::lab

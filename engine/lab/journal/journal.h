@@ -114,8 +114,8 @@ struct Journal {
     std::vector<JournalEntry> entries{}; ///< In chronological order.
 };
 
-/// Maximum number of entries in a journal. A session records no entries beyond it, and JournaledSession::isComplete()
-/// then returns false.
+/// Maximum number of entries in a journal. Further inputs are not recorded, and JournaledSession::isComplete() then
+/// returns false.
 inline constexpr std::size_t journalEntriesMax = 100'000;
 inline constexpr std::size_t journalBytesMax = 32 * 1024 * 1024; ///< Limit for the JSON form.
 

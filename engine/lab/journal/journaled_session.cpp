@@ -35,8 +35,8 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
 
 JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
 
-/// Records the journal position at which a step of the exercise started. If a simulation step is in progress, it is
-/// added to the position, because the world has not counted it yet.
+/// Records the journal position at which an exercise step started. Unless an input caused the start, this runs inside a
+/// simulation step. The world has not counted that simulation step yet, so one is added.
 void JournaledSession::onStepStarted(const Event& event)
 {
     auto now = position();

@@ -13,16 +13,16 @@ namespace halab::lab::journal {
 /// (ErrorKind::Canceled).
 using ReplayProgressCallback = std::function<bool(double done)>;
 
-/// Returns `options` with the settings that determine a run taken from `journal`. The lab folder and listeners are
-/// unchanged.
+/// Returns a copy of `options` for replaying `journal`. The settings that determine a run, such as the seed and timing,
+/// come from the journal. The lab folder and listeners are unchanged.
 SessionOptions replayOptions(const Journal& journal, const SessionOptions& options);
 
 /// Opens a new session and replays `journal` up to `until`. The session then runs at speed 1 and continues recording.
 Result<std::unique_ptr<JournaledSession>> replay(const Journal& journal, const JournalPosition& until,
     const SessionOptions& options, const ReplayProgressCallback& onProgress = {});
 
-/// Replays the remaining entries up to `until` in a run that has followed the same journal so far. Returns an error if
-/// the run diverges, which means that another version of HA Lab or of the lab wrote the journal.
+/// Replays the remaining journal entries up to `until`. `run` must have followed the same journal so far. Returns an
+/// error if the run diverges, which means that another version of HA Lab or of the lab wrote the journal.
 Status continueReplay(JournaledSession& run, const Journal& journal, const JournalPosition& until,
     const ReplayProgressCallback& onProgress = {});
 

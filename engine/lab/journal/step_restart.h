@@ -1,7 +1,7 @@
 #pragma once
 
-// Restarts the current step of an exercise, restoring the nodes, files, silences and alerts to their state at its
-// start. The student's actions and answers in that step are discarded. Hints stay shown and charged, and finished steps
+// Restarts the current step of an exercise. Nodes, files, silences and alerts return to their state at the start of the
+// step. The student's actions and answers in that step are discarded. Hints stay shown and charged, and finished steps
 // keep their points. The LessonController replaces the run to do this.
 
 #include "lab/journal/replay.h"
@@ -27,11 +27,13 @@ struct StepRestartPlan {
 /// Returns the plan for restarting the current step, or an error if no step is in progress.
 Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode mode = StepRestartMode::ExactReplay);
 
-/// Brings a newly opened run to the start of the step. A real-time run gets there later; this does not wait for it.
+/// Brings a newly opened run to the start of the step. For a real-time run, returns immediately; the run reaches the
+/// step later.
 Status applyStepRestart(
     JournaledSession& run, const StepRestartPlan& plan, const ReplayProgressCallback& onProgress = {});
 
-/// Returns whether, since the step began, an input may have changed the cluster or a check has failed for good.
+/// Returns true if restarting the current step could make a difference. That is the case if an input in this step may
+/// have changed the cluster, or if a check has failed permanently.
 bool isCurrentStepDirty(const JournaledSession& run);
 
 } // namespace halab::lab::journal

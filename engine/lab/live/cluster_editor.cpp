@@ -41,8 +41,9 @@ std::string chooseMachineForNewNode(NodeKind kind, const Exercise& exercise, con
 
 constexpr std::size_t undoDepthMax = 100;
 
-/// Rejects a new layout (`site` and `nodes`) that removes a switched-off or cut-off machine or zone, or changes what it
-/// contains.
+/// Protects machines and zones that are switched off or cut off. Returns an error if the new layout (`site` and
+/// `nodes`) removes such a machine or zone. Changing the machine's nodes, or the zone's number of machines, is also an
+/// error.
 Status checkFaultySitePartsUnchanged(
     const SiteView& currentSite, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
 {

@@ -12,8 +12,8 @@ namespace halab::lab {
 class Fleet;
 class SessionView;
 
-/// Changes the nodes, machines and zones of a running cluster for LabSession, and keeps what is needed to undo that.
-/// It also keeps each node's baseline configuration, which the student's edits are compared with.
+/// Edits the nodes, machines and zones of a running cluster, with undo. Used by LabSession. Also keeps each node's
+/// baseline configuration, to detect the student's edits.
 class ClusterEditor {
 public:
     /// All arguments must outlive the editor.
@@ -62,8 +62,8 @@ private:
     SessionView& m_view;
     std::vector<NodeSpec> m_baseline; ///< The node specs without the student's edits.
     std::map<std::string, MembershipChange> m_removals;
-    /// The node specs before and after each receiver was added, by receiver name. If the receiver is removed before
-    /// anything else changes, they restore the other nodes' files exactly.
+    /// The node specs before and after each receiver was added, by receiver name. Used to restore the other nodes'
+    /// files exactly if the receiver is removed before anything else changes.
     std::map<std::string, MembershipChange> m_receiverAdditions;
     std::vector<LayoutSnapshot> m_layoutUndoStack; ///< Newest last.
     std::map<std::string, NodeSpec> m_removedSpecs; ///< By node name. The fleet still refers to these specs.

@@ -14,7 +14,7 @@ namespace {
 
 constexpr Duration simulatedTimePerStep = std::chrono::seconds{5};
 
-/// Runs a drill scenario as a recorded lab session and performs the scheduled actions of one run in it.
+/// Replays one drill run in a lab session, in order to record it.
 class DrillReplay {
 public:
     DrillReplay(const Scenario& scenario, const DrillRun& run, const std::string& title)

@@ -12,8 +12,8 @@
 
 namespace halab::lab::drill {
 
-/// Builds a recording incrementally. Each call works for some tens of milliseconds and returns std::nullopt, until the
-/// last call returns the file content or an error.
+/// Builds a recording incrementally. Each call works for some tens of milliseconds. Returns std::nullopt while work
+/// remains, and finally the file content or an error.
 using RecordingSteps = std::function<std::optional<Result<std::string>>()>;
 /// Returns a function that replays and records `run` step by step.
 RecordingSteps beginRecording(const Scenario& scenario, const DrillRun& run, const std::string& title);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Tracks the alert that most recently started firing in the cluster. Each Alertmanager's card shows how it handled this
-// alert, because a count alone would not show which of them sent the last notification.
+// Tracks the alert that most recently started firing in the cluster. Each Alertmanager's card shows how that
+// Alertmanager handled this alert. A notification count alone would not show who sent the last notification.
 
 #include "host/trace.h"
 

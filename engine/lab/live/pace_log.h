@@ -22,7 +22,7 @@ public:
 
     /// Returns the speed to display: the requested speed, or the reached speed while the lab is running slow.
     double effectiveSpeed() const;
-    /// Returns how long due timers have been delayed by this computer since `since`. May overestimate.
+    /// Returns the total timer delay that this computer has caused after the time `since`. May overestimate.
     Duration lagSince(Time since) const;
 
 private:

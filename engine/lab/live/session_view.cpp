@@ -32,7 +32,7 @@ std::string formatElapsed(Duration d)
 
 std::string formatShortSeconds(double s) { return I18n::formatNumber(s, s < 10 && s != std::floor(s) ? 1 : 0); }
 
-/// Returns the event of the member's latest peer wait that is still running, or nullptr. Each group and integration has
+/// Returns the event that started the member's newest unfinished peer wait, or nullptr. Each group and integration has
 /// its own wait.
 const Event* findActivePeerWait(const explain::MemberDeliveryState& member, Time now)
 {
@@ -425,7 +425,7 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
     fillPeerWaitBadge(slot, out);
 }
 
-/// Marks gossip links between Alertmanagers of which neither lists the other as a peer. Every pair has a link, peered
+/// Sets `areNotPeers` on a gossip link if neither Alertmanager lists the other as a peer. Every pair has a link, peered
 /// or not.
 void SessionView::markUnpeeredLinks(Snapshot& out) const
 {
@@ -490,8 +490,8 @@ void SessionView::fillPeerWaitBadge(const Fleet::NodeSlot& slot, NodeView& out) 
     out.waitFraction = std::clamp(1 - remaining / total, 0.0, 1.0);
 }
 
-/// Sets the badge to how this Alertmanager handled the newest alert. Until it has decided about the resolution, the
-/// decision about the firing alert is shown.
+/// Sets the badge that shows how this Alertmanager handled the newest alert. After the alert resolves, the badge keeps
+/// showing the decision for the firing alert until the Alertmanager makes a new decision.
 void SessionView::fillOutcomeBadge(const Fleet::NodeSlot& slot, NodeView& out) const
 {
     const auto& name = slot.spec->name;

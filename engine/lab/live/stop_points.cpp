@@ -94,8 +94,8 @@ bool StopPoints::matchesRunUntil(const Event& event)
 }
 
 /// Returns true if `event` triggers pause `index` of `step`. A pause triggers again if the student continued without
-/// doing what the step asks. Events in quick succession do not retrigger it: some occur constantly, and two servers
-/// often report the same thing at once.
+/// doing what the step asks. Events less than 5 s apart do not retrigger the pause, because some events occur
+/// constantly and two servers often report the same thing at once.
 bool StopPoints::triggersLabPause(const Step& step, std::size_t index, const Event& event)
 {
     constexpr Duration retriggerGapMin = std::chrono::seconds{5};

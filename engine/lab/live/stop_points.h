@@ -29,19 +29,20 @@ public:
     void setLabPauses(bool on) { m_labPausesEnabled = on; }
     /// Sets whether the lab pauses before a time-dependent step until that step is displayed.
     void setWaitsForReader(bool on) { m_waitsForReader = on; }
-    /// Returns true, and records the pause, if the lab must pause until the step that just became current is displayed.
+    /// Returns true if the lab must pause until the new current step is displayed. This applies only to time-dependent
+    /// steps after the first step. Also records the pause.
     bool shouldPauseBeforeStep();
 
-    /// Returns true, and records the pause, if the lab must pause at `event`. Call it for each event, in order, while
+    /// Returns true if the lab must pause at `event`, and records that pause. Call it for each event, in order, while
     /// the lab runs.
     bool shouldPauseAt(const Event& event);
-    /// Returns true, and records the pause, if the lab must pause before the solution answers `question`, so that a
-    /// teacher can ask the class first.
+    /// Returns true if the lab must pause before the solution answers `question`, and records that pause. This lets a
+    /// teacher ask the class first. Pauses only with RunUntil::Moment, and only once per question.
     bool shouldPauseBeforeQuestion(const std::string& question);
     /// Tracks the user's actions. Call it for each event, also while the lab is paused.
     void onEvent(const Event& event);
-    /// Returns the latest pause. If the exercise defines that pause and the student has since made its `when` condition
-    /// false, its text is replaced by a generic "still paused" message.
+    /// Returns the latest pause. The text of an exercise's pause becomes outdated if the student makes the pause's
+    /// `when` condition false. A generic "still paused" message then replaces the text.
     PauseView lastPause() const;
 
 private:
@@ -58,7 +59,8 @@ private:
     bool m_labPausesEnabled = false;
     /// Whether to pause before a time-dependent step until it is displayed.
     bool m_waitsForReader = false;
-    /// For each exercise pause that has triggered, by step id and index: when its event last occurred.
+    /// When each exercise pause last saw its event, keyed by step id and pause index. Holds only pauses that have
+    /// triggered.
     std::map<std::pair<std::string, std::size_t>, Time> m_pauseTriggerTimes;
     /// (causing event, recipient) of gossip messages already sent.
     std::set<std::pair<EventId, std::string>> m_seenGossip;

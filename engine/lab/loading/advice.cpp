@@ -170,8 +170,9 @@ void checkReadyTimeouts(const AdviceContext& context)
     }
 }
 
-/// Returns when `predicate` should hold if `step` stops or kills one of two Alertmanagers, or std::nullopt for other
-/// steps. The survivor may not notice the loss before its peer wait ends.
+/// Predicts when `predicate` becomes true after `step` stops or kills one of two Alertmanagers. The survivor may not
+/// notice the loss before its peer wait ends. Returns std::nullopt for other steps, and for a kill that is detected
+/// within group_wait.
 std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {
@@ -191,8 +192,9 @@ std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
     return std::nullopt;
 }
 
-/// Returns the time window in which `predicate` should become true if `step` takes down a receiver that is a scrape
-/// target. The window is calculated as if the target were a Prometheus. Returns std::nullopt for other steps.
+/// Predicts when `predicate` becomes true after a scrape target goes down. Applies if the step's anchor is on a
+/// receiver node, which is assumed to be that target. The window is calculated as if the node were a Prometheus.
+/// Returns std::nullopt for other steps.
 std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {
@@ -204,7 +206,8 @@ std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     return expectedSpan(context.intervals, stepCopy, predicate);
 }
 
-/// Warns about checks whose time window can end before the expected event.
+/// Warns if a check's time window can end before the expected event. Covers only steps that take down a scrape target
+/// or an Alertmanager.
 void checkNarrowWindows(const AdviceContext& context)
 {
     for (std::size_t i = 0; i < context.exercise.steps.size(); ++i) {
@@ -245,7 +248,7 @@ void checkExpectedFindings(const AdviceContext& context)
     }
 }
 
-/// Warns about keys that should hold a list but do not. The loader treats them as empty lists.
+/// Warns if `setup`, `narration` or a step's `hints` is not a list. The loader treats such a value as an empty list.
 void checkNonListValues(const AdviceContext& context)
 {
     const auto checkIsList = [&](const yaml::Node& map, const std::string& key) {
@@ -260,8 +263,8 @@ void checkNonListValues(const AdviceContext& context)
         checkIsList(*context.stepNode(i), "hints");
 }
 
-/// Returns the line and column in `file` that follow the first `words` words of `text`. It counts words because the
-/// file may wrap the text differently.
+/// Finds a word of `text` in the source `file`, and returns its line and column. `words` is the number of words before
+/// it. Words are counted instead of characters, because the file may wrap the text differently.
 std::pair<int, int> locateWord(std::string_view file, const SourceText& text, std::size_t words)
 {
     constexpr std::string_view whitespace = " \n";

@@ -35,16 +35,16 @@ void reference(const std::string& name, const yaml::Node& where, const Exercise&
 
 void predicate(const PredicatePtr& predicate, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
-    if (!predicate) // it was complained about
+    if (!predicate) // a parse error was already reported
         return;
     for (const auto& name : predicate->referencedNodes())
         if (!name.empty())
             reference(name, where, exercise, reading);
 }
 
-/// Reports an error if the time window of an Eventually or Count check ends before the latest time at which its event
-/// is expected. A Count window must also start by the earliest expected time. An Eventually window need not, because
-/// its condition only has to hold at some point.
+/// Validates the time window of an Eventually or Count check against the expected timing of its event. The window must
+/// not end before the latest expected time. A Count window must also start by the earliest expected time. An Eventually
+/// window may start later, because its condition only has to hold at some point.
 void window(const Step& step, const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     using T = Temporal::Kind;
@@ -78,8 +78,8 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
     }
 }
 
-/// Reports an error if the command's fault targets a machine or zone that does not exist, or a kind of node to which
-/// the fault does not apply.
+/// Validates the target of the command's fault. A machine or zone must exist. A node must be of a kind that supports
+/// the fault.
 void faultTarget(const LabCommand& command, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* fault = faultNamed(command.fault);
@@ -118,8 +118,9 @@ void action(const Action& action, const yaml::Node& where, const Exercise& exerc
     reading.complain(where, "“solve” answers the question “" + action.id + "”, which does not exist");
 }
 
-/// Validates the `truth` of a prediction question, which names the checks that measure the actual outcome. They must be
-/// in a later step, and must match events if the outcome is a count or an interval.
+/// Validates the `truth` of a prediction question. `truth` names the checks that measure the actual outcome. These
+/// checks must be in a later step. If the outcome is a count or an interval, each check needs a `notification`,
+/// `decision` or `event` predicate.
 void truth(const Check& check, std::size_t step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (!check.predicate->question())
@@ -143,8 +144,8 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
     }
 }
 
-/// Reports each choice of the check's question whose `places` entry points to a path that does not exist in the node's
-/// file.
+/// Validates the `places` of the check's question. Each entry links a choice to a path in a node's file. Reports an
+/// error if that path does not exist.
 void places(const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* question = check.predicate->question();
@@ -156,7 +157,7 @@ void places(const Check& check, const yaml::Node& where, const Exercise& exercis
     }
 }
 
-/// Reports each chart of the step whose node is not a Prometheus or a store, and so cannot answer its query.
+/// Reports an error if a chart of the step is not `at` a Prometheus or a store. Other nodes cannot answer queries.
 void charts(const Step& step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     for (std::size_t i = 0; i < step.charts.size(); ++i) {
@@ -273,7 +274,7 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
 
 void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
-    // Then the first configuration says nothing about the times any more.
+    // After a change that affects timing, the initial configuration no longer predicts the time windows.
     bool isChanged = changeTheory(exercise.setup);
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         const auto& step = exercise.steps[i];
@@ -295,9 +296,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
-/// Validates `expect`, which lists the rules of `halab check` that the lab violates on purpose. A few violations would
-/// break any lesson, so the lab loads only if `expect` lists exactly those of them that occur. The other violations are
-/// left to `halab lint`.
+/// Validates `expect`, which lists the rules of `halab check` that the lab violates on purpose. Every entry must name
+/// an existing rule. A violation of a rule in `breaking` would break any lesson. Such a rule must be listed if and only
+/// if the lab violates it. The other violations are left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};
@@ -348,7 +349,7 @@ void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& 
     list("invariants", exercise.invariants);
     cross_references_detail::ports(nodes, exercise, reading);
     const auto* steps = root.find("steps");
-    if (!steps) // who tells whom is up to the cluster's owner: `halab check` has an opinion
+    if (!steps) // a user's cluster has no steps; its wiring is left to `halab check`
         return;
     if (!exercise.steps.empty())
         cross_references_detail::namesInSteps(*steps, exercise, reading);

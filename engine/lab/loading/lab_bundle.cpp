@@ -50,7 +50,8 @@ Status validateBundleFiles(const LabBundle::Files& files)
     return {};
 }
 
-/// Loads the lab in each timing. Returns it in the first timing, with the referenced files of all timings.
+/// Checks that the lab loads in every timing. Returns the exercise for the first timing. Its `material` also includes
+/// the files of the other timings.
 Result<Exercise> loadInAllTimings(const Disk& disk, const std::string& folder)
 {
     auto first = loadExercise(disk, folder);
@@ -123,7 +124,8 @@ Result<LabBundle> LabBundle::fromFiles(Files files)
     auto& host = world->addHost({.name = "bundle", .publishedPorts = {}, .mountedFiles = std::move(mounted)});
     const auto exercise = loadInAllTimings(host.disk(), folder);
     HALAB_TRY(exercise);
-    for (const auto& [source, text] : exercise->material) // the folder's name and siblings differ elsewhere
+    // on another machine, the lab folder has a different name and neighbours
+    for (const auto& [source, text] : exercise->material)
         if (std::ranges::count(splitAt(source, '/'), "..") > 0)
             return fail(ErrorKind::InvalidInput, "the file “" + source + "” is outside the lab");
     LabBundle out;

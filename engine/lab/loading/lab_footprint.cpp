@@ -30,7 +30,8 @@ public:
     {
     }
 
-    /// Adds `text` if it is a URL, or if it is "host:port" and `allowHostPort` is set.
+    /// Records the address in `text` if it is outside the lab. `text` must be a URL; "host:port" is also accepted if
+    /// `allowHostPort` is set.
     void add(const std::string& text, bool allowHostPort)
     {
         if (const auto url = text.find("://") != std::string::npos ? parseUrl(text) : fail(ErrorKind::NotFound, "");

@@ -1,4 +1,4 @@
-// Parses `readMoveRules` and `lost` of a step of kind `challenge`.
+// Parses `moves` and `lost` of a step of kind `challenge`.
 
 #include "base/text.h"
 #include "cluster/nodes/faults.h"

@@ -65,8 +65,8 @@ std::vector<std::string> readSliderValues(const yaml::Node& node, Reading& readi
     return out;
 }
 
-/// Returns the node's own value for the setting that `slider` controls, or std::nullopt if its file does not set one.
-/// An unset flag yields its default.
+/// Returns the node's configured value for the slider's setting. An unset flag yields its default. A setting that is
+/// missing from the node's file yields std::nullopt.
 std::optional<Duration> configuredSliderValue(const NodeSpec& node, const Slider& slider)
 {
     const auto durationOf = [](const std::string& text) {

@@ -92,7 +92,8 @@ std::vector<RoundDefinition> readRoundDefinitions(const yaml::Node& list, Readin
     return out;
 }
 
-/// Adds the checks of `list` that apply to `round` to the step, with `number` appended to their ids.
+/// Adds one round's checks to the step. Skips a check if its `in` key excludes `round`. Appends `number` to each
+/// check's id, as in "notified-2".
 void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t number, Step& out, Reading& reading)
 {
     yaml::Node roundChecks = list;
@@ -123,7 +124,7 @@ void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t numb
     }
 }
 
-/// Reports an error for each round name that a check lists under its `in` key but that is not one of `rounds`.
+/// Reports an error if a check's `in` key names a round that does not exist.
 void validateRoundReferences(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
 {
     for (const auto& item : checkList.items) {

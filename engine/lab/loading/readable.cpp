@@ -70,8 +70,8 @@ bool isListMarker(std::string_view token)
         (token.size() > 1 && token.ends_with('.') && token.find_first_not_of("0123456789") == token.size() - 1);
 }
 
-/// Returns the character of ".?!:" that ends `token`, ignoring trailing quotes, brackets and asterisks, or 0 if there
-/// is none.
+/// Returns the punctuation mark (one of ".?!:") at the end of `token`, or 0 if there is none. Ignores trailing quotes,
+/// brackets and asterisks.
 char trailingPunctuation(std::string_view token)
 {
     const auto isEnd = [](char c) {

@@ -62,7 +62,8 @@ bool containsNodeName(const std::string& text, const std::string& node)
     return false;
 }
 
-/// Returns true if a node name is also a translatable word, like "app" or "store" and unlike "alertmanager-1".
+/// Returns true if a node name consists only of letters, and so could also be a translatable word. True for "app",
+/// false for "alertmanager-1".
 bool isOrdinaryWord(const std::string& node) { return std::ranges::all_of(node, isLetterOrNonAscii); }
 
 /// Returns true if `text` refers to `node`. A name that is an ordinary word counts only if written as **word**.

@@ -31,8 +31,8 @@ struct TranslationIssue {
     std::string message;
     std::string_view rule;
 };
-/// Reports obsolete entries, texts that are too long, and texts whose placeholders, code, node names or buttons differ
-/// from the original.
+/// Checks a translation against the source texts. Reports obsolete entries and texts that are too long. Also reports
+/// changed placeholders or code, missing node names, and a different number of buttons.
 std::vector<TranslationIssue> findTranslationIssues(
     const LabTranslation& translation, const TranslatableTexts& sources);
 

@@ -16,12 +16,13 @@ struct Variation {
     std::optional<std::size_t> sliderValueIndex = {}; ///< Index into the slider's values; std::nullopt for a fork.
 };
 
-/// Loads the exercise for a what-if run. Applies the slider value, if any, to the nodes, and keeps only the selected
-/// fork, whose actions replace the solution of the step where it starts. Sets Exercise::picture to the diagram settings
-/// with which to display the run.
+/// Loads the exercise for a what-if run. Applies the slider value, if any, to the nodes. Keeps only the selected fork.
+/// The fork's actions replace the solution of its starting step. Sets Exercise::picture to the diagram settings for the
+/// run.
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
-/// Applies `value` to those `nodes` that the slider controls. Returns an error if one is missing or rejects the value.
+/// Sets the slider's flag or file setting to `value` on each node that the slider names. Returns an error if such a
+/// node is missing or the value cannot be set.
 Status applySliderValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes);
 
 } // namespace halab::lab

@@ -11,8 +11,9 @@ Autopilot::Autopilot(
     : m_exercise(session.exercise())
     , m_runner(runner)
     , m_setupSolver(session, runner, clock, resolve, Actor::Setup)
-    // If the setup hides something to find out, the button acts as the setup so that it does not reveal it. In a
-    // challenge it acts as the lab, so that its actions do not count as moves.
+    // Chooses the actor for a step's button. If the exercise has a setup, the button acts as Actor::Setup, to avoid
+    // revealing what the student must find out. In a challenge it acts as Actor::Lab, so that its actions do not count
+    // as moves.
     , m_playSolver(session, runner, clock, resolve,
           m_exercise.isChallenge()       ? Actor::Lab
               : m_exercise.setup.empty() ? Actor::Solve

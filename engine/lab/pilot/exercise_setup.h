@@ -10,18 +10,18 @@ namespace halab::lab {
 
 class ExerciseSetup {
 public:
-    /// `solver` acts as Actor::ExerciseSetup.
+    /// `solver` must act as Actor::Setup.
     ExerciseSetup(const Exercise& exercise, Solver& solver)
         : m_actions(exercise.setup)
         , m_solver(solver)
     {
     }
 
-    /// Performs the file and flag changes at the beginning of the setup actions, so that the nodes have them at their
-    /// first start.
+    /// Applies the setup's leading file and flag changes, so that they are in place when the nodes first start. Stops
+    /// at the first action of any other kind.
     Status applyInitialConfiguration();
-    /// Starts the remaining actions on the first call, which must come once the lab is ready. Returns true when they
-    /// have all succeeded.
+    /// Returns true once all remaining setup actions have succeeded. The first call starts these actions, so do not
+    /// call it before the lab is ready.
     bool pollDone();
     /// Returns true while the setup actions run, so that events can be attributed to them.
     bool isBusy() const { return m_isBusy; }

@@ -67,19 +67,20 @@ public:
     void openSolved(const SessionOptions& options);
     void close();
 
-    // The following methods only queue a request if it needs a new run; processRequests() carries it out.
+    // If one of the following methods needs a new run, it only queues the request. processRequests() carries it out.
 
     /// Runs the solution until the current step passes, restarting the step if necessary.
     void solveStep();
     /// Restarts the current step from a state in which it can be passed. That state is chosen by first trying the
-    /// step's solution in a hidden run.
+    /// step's solution in a hidden run. If the restart would discard the student's earlier edits, calls
+    /// Listener::onEditsWouldBeLost() instead.
     void retryStep();
     /// Restarts the current step after replaying the finished steps with the lab's own solutions.
     void replayFinishedSteps();
     void restartStep(journal::StepRestartMode beginning);
     void skipStep();
     void setLabPauses(bool on);
-    /// Sets whether the lab pauses before a time-dependent step until it is displayed, in this and later runs.
+    /// Sets whether the lab pauses until a time-dependent step is displayed. Applies to this run and later runs.
     void setWaitsForReader(bool on);
 
     /// Polls a running solution and returns true if the run must be replaced. It lets a caller release the run before

@@ -55,7 +55,7 @@ void Resumer::replayStep(const SavedStep& saved)
         if (action.kind == Action::Kind::Answer && savedAnswer != saved.answers.end() && !savedAnswer->second.empty())
             action.value = savedAnswer->second;
     }
-    // Leave predictions unanswered that were added since the save: the lab's answer would look like the student's.
+    // Skip prediction questions that were added since the save. The lab's answer would look like the student's.
     std::erase_if(actions, [&](const Action& action) {
         const auto* question = action.kind == Action::Kind::Answer ? m_exercise.question(action.id) : nullptr;
         return question && question->outcome.kind != PredictionOutcome::Kind::None && !saved.solved &&

@@ -16,7 +16,8 @@ class Resumer {
 public:
     static constexpr double replaySpeed = 10;
 
-    /// Replays the saved steps up to the first one that no longer matches the exercise.
+    /// Prepares to replay the saved steps; tick() performs the replay. Drops all steps from the first id that no longer
+    /// matches the exercise. Speeds up the clock if there is anything to replay.
     Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world);
 
     void tick();

@@ -1,7 +1,7 @@
 #pragma once
 
-// Runs the current step's solution until the step passes, whatever the student did in it before. If that needs a
-// restart of the step, the LessonController performs it and continues with the new run.
+// Runs the current step's solution until the step passes, regardless of the student's earlier actions. If the step must
+// be restarted, the supervisor asks the LessonController for a new run.
 
 #include "lab/journal/step_restart.h"
 
@@ -19,14 +19,16 @@ public:
     /// Advances the solution. Returns the state from which the step must restart, or std::nullopt if no restart is
     /// needed. Call it between events: after begin(), for each new run, and periodically.
     std::optional<journal::StepRestartMode> poll(journal::JournaledSession& run);
-    /// Returns and clears the reason for giving up, or an empty string. The step is restarted in that case too.
+    /// Returns the reason why the supervisor gave up, and clears it. Returns an empty string if it has not given up.
+    /// Giving up also restarts the step.
     std::string takeError();
 
 private:
     enum class State { Idle, Requested, WaitingToStart, Running };
 
     void start(journal::JournaledSession& run);
-    /// Returns the next starting state to try. If all have been tried, gives up and stores an error with `reason`.
+    /// Returns the next restart mode to try. If all modes have been tried, gives up: stores an error with `reason`, and
+    /// returns ExactReplay to reset the step for the student.
     std::optional<journal::StepRestartMode> requestRestart(const std::string& reason);
     std::string failureReason(journal::JournaledSession& run) const;
 

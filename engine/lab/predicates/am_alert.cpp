@@ -66,7 +66,8 @@ private:
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
     }
 
-    /// Returns whether all `equal_on` nodes have the alert, or std::nullopt until each of them has responded.
+    /// Returns whether all `equal_on` nodes have the alert. Returns std::nullopt if any of these nodes has not
+    /// responded yet.
     std::optional<bool> existsOnOtherNodes(
         const std::string& fingerprint, const EvidenceScope& scope, Evidence& evidence) const
     {

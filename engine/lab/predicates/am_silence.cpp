@@ -11,7 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns true if `matchers` has a positive matcher for each name and value in `wanted`.
+/// Returns true if each name and value in `wanted` appears literally in an = or =~ matcher. Regular expressions are
+/// compared as text, not evaluated.
 bool hasMatchers(
     const json::Value& matchers, const std::map<std::string, std::string>& wanted, const Evidence& evidence)
 {
@@ -38,7 +39,8 @@ Result<model::Matcher> matcherFromJson(const json::Value& object)
         object["isEqual"].boolOr(true) ? positive : negative, object["name"].text(), object["value"].text());
 }
 
-/// Returns true if `matchers` would silence an alert with exactly these labels, however they are written.
+/// Returns true if `matchers` would silence an alert with exactly these labels. Unlike hasMatchers(), this evaluates
+/// the matchers.
 bool matchersCoverLabels(
     const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
 {
@@ -54,8 +56,8 @@ bool matchersCoverLabels(
     return true;
 }
 
-/// Returns when the silence reached `state` on `node` according to the trace, or the current time if the trace does not
-/// show it.
+/// Estimates from the trace when the silence reached `state` on `node`. Uses the silence's last event for "expired",
+/// and its first event for any other state. Returns the current time if there is no such event.
 Time silenceStateSince(
     const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
 {
@@ -136,8 +138,8 @@ private:
         return created && isNamed(created->node, m_originNode, evidence);
     }
 
-    /// Returns whether all `equal_on` nodes have an identical silence, or std::nullopt until each of them has
-    /// responded.
+    /// Returns whether all `equal_on` nodes have an identical silence. Returns std::nullopt if any of these nodes has
+    /// not responded yet.
     std::optional<bool> isEqualOnOtherNodes(
         const json::Value& silence, const EvidenceScope& scope, Evidence& evidence) const
     {

@@ -73,8 +73,8 @@ void readChoiceLocations(const yaml::Node& map, Question& question, Reading& rea
     }
 }
 
-/// Returns all values that the variable can take if `text` is a variable reference such as "{{cause}}". Otherwise
-/// returns only `text`.
+/// Expands a variable reference such as "{{cause}}" to all possible values of the variable. Any other text is returned
+/// as the only element.
 std::vector<std::string> possibleValuesOf(const std::string& text, const Reading& reading)
 {
     const bool isVariable = text.starts_with("{{") && text.ends_with("}}");

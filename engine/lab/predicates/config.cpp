@@ -1,7 +1,7 @@
 // The predicate `config: {at, file, path, has}` or `{at, flag, has}`: checks a node's files or flags as last written.
 // With `in_use`, the node must also have loaded them. `has` matches a substring, `equals` a complete value, and
-// `at_least` a minimum duration. The result for a path in a file that is not valid YAML is unknown, so its `not` does
-// not hold either.
+// `at_least` a minimum duration. If the file is not valid YAML, a `path` check without `in_use` gives an unknown
+// result. Wrapping such a check in `not` therefore does not make it pass.
 
 #include "base/durations.h"
 #include "cluster/nodes/kinds.h"

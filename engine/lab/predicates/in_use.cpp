@@ -8,8 +8,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns the id of the last event of `kind` on `node`, or 0. If `field` and `value` are given, the event must match
-/// them.
+/// Returns the id of the last event of `kind` on `node`, or 0. If both `field` and `value` are non-empty, considers
+/// only events in which that field has that value.
 EventId lastEventId(std::string_view kind, const std::string& node, const Evidence& evidence,
     std::string_view field = {}, std::string_view value = {})
 {

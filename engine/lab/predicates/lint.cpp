@@ -52,7 +52,8 @@ public:
         if (isFaulty)
             return PredicateResult::no();
         const auto hasRejected = [&](const NodeSpec& node) { return hasRejectedConfig(node.name, evidence); };
-        // An invalid file hides the findings in it from the moment it is saved, before the node rejects it.
+        // The linter cannot see the findings in an invalid file. This applies as soon as the file is saved, even before
+        // the node rejects it.
         const bool hasInvalidFile = std::ranges::any_of(
             *findings, [](const LintFinding& finding) { return finding.rule == LintFinding::unreadableRule; });
         if (std::ranges::any_of(evidence.exercise().nodes, hasRejected) ||

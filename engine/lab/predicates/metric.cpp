@@ -1,4 +1,5 @@
-// The predicate `metric: {at, name, op, value}`: compares the sum of the matching series on a node's /metrics page.
+// The predicate `metric: {at, name, op, value}`: sums the matching series on a node's /metrics page, and compares the
+// sum with `value`. Labels in `name` are matched by equality only.
 
 #include "cluster/nodes/kinds.h"
 #include "exposition/text_parser.h"

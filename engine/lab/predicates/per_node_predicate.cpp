@@ -8,8 +8,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns a true result if exactly `wanted` of the results are true. `holder` names a node for which the predicate
-/// holds.
+/// Returns a true result if exactly `wanted` of the results are true. Any unknown result makes the outcome unknown.
+/// `holder` names a node on which the predicate holds, and is stored as a template value.
 PredicateResult exactlyNOf(int wanted, const std::vector<PredicateResult>& findings, const std::string& holder)
 {
     int trueCount = 0;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Base class of predicates that are evaluated per node. They must hold for all listed nodes, for at least one if the
-// list has "any", or for the number given by `exactly`.
+// Base class of predicates that are evaluated per node. By default, the predicate must hold on all listed nodes. If the
+// list contains "any", one node is enough. With `exactly: N`, the predicate must hold on exactly N nodes.
 
 #include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"

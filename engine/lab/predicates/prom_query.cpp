@@ -1,5 +1,5 @@
-// The predicate `prom.query: {at, expr, op, value}`: compares the result of a PromQL query. {{result}} is set to the
-// value of its last element.
+// The predicate `prom.query: {at, expr, op, value}`: true if the PromQL result is non-empty and every element satisfies
+// the comparison. {{result}} is set to the last element's value, rounded to one decimal.
 
 #include "base/gotext.h"
 #include "base/url.h"

@@ -23,8 +23,8 @@ struct ComparedCheck {
     Side left, right;
 };
 
-/// The first pair of narrated events whose texts differ between two runs. An empty text on one side means that this run
-/// had no further narrated events.
+/// The first narrated events that differ between two runs. If one run has no further narrated events, its side has an
+/// empty text.
 struct FirstDifference {
     NarratedMoment left, right;
 };

@@ -11,8 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Timer lag is rounded up to this step. There is always some lag, checks need no more precision, and the recording
-/// gets smaller.
+/// Timer lag is rounded up to a multiple of this value, which keeps the recording small. There is always some lag, and
+/// checks need no more precision.
 constexpr Duration lagResolution = std::chrono::milliseconds{10};
 
 /// Returns true for the roles that depend on the nodes' responses. The Runner resolves all others itself.

@@ -1,7 +1,7 @@
 #pragma once
 
-// Records a run. It wraps the running lab's Evidence and stores every value that the checks read. Replaying these
-// values at the same moments yields the same verdicts: see regrader.h.
+// Records a run. The Recorder wraps the running lab's Evidence and stores every value that the checks read. Replaying
+// these values at the same moments yields the same verdicts: see regrader.h.
 
 #include "lab/evidence/evidence.h"
 #include "lab/recording/recording_writer.h"

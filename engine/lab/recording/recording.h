@@ -39,7 +39,8 @@ struct RecordedLab {
         files; ///< Contents by path relative to the lab folder: "lab.yaml", "../../conf/…".
 };
 
-/// A trace event in a recording. A secret event was hidden because the student had to find it out.
+/// A trace event in a recording. `isSecret` marks an event that was hidden because the student was meant to discover
+/// it.
 struct RecordedEvent {
     Event event;
     bool isSecret = false;
@@ -118,7 +119,8 @@ struct Recording {
 inline constexpr std::size_t recordingPrefixBytes = 4096;
 bool looksLikeRecording(std::string_view prefix);
 
-/// Parses a recording file. The user-facing error says whether it is not a recording, damaged, or from a newer version.
+/// Parses a recording file. Returns a user-facing error if the file is not a recording, is damaged or too long, or
+/// comes from a newer version.
 Result<Recording> readRecording(std::string_view bytes);
 Result<Recording> readRecordingFile(const Disk& disk, const std::string& path);
 

@@ -11,7 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Maximum number of narrated events listed for one step. Further ones are only counted.
+/// Maximum number of narrated events listed for one step. Further events are only counted, except for commands, which
+/// are always listed.
 constexpr std::size_t momentsPerStepMax = 30;
 
 /// A step's verdict gets its own diagram only if it comes at least this long after the last command. Otherwise both
@@ -25,7 +26,7 @@ std::string capitalizeFirst(std::string text)
     return text;
 }
 
-/// The last event in which a check of a step reached a verdict, and that check's title.
+/// The most recent verdict of any check in a step. Holds the verdict's event and the check's title.
 struct LastVerdict {
     Time at = zeroTime;
     EventId event = 0;
@@ -74,7 +75,8 @@ public:
     }
 
 private:
-    /// Adds `block` as a narrated event to the step in which the block began.
+    /// Adds `block` as a narrated event to the step in which the block began. Repeated reminders and events over the
+    /// limit are only counted.
     void addMoment(const StoryBlock& block, Time end)
     {
         const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
@@ -110,8 +112,8 @@ private:
         m_summary.steps[next].from = event.at;
     }
 
-    /// Selects the events of the step to illustrate with a diagram: the last command before the verdict, and the
-    /// verdict itself.
+    /// Selects up to two events of the step to illustrate with a diagram: the last command before the verdict, and the
+    /// verdict. The verdict is skipped in predictions and quizzes, and if it closely follows the command.
     static void chooseDecisiveMoments(RecordedStepSummary& step, const LastVerdict& verdict)
     {
         const NarratedMoment* command = nullptr; // earlier commands may have been mistakes

@@ -11,8 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Recorded values are rounded to 1/steps, the precision that the GUI can show: message rates to 0.5 per second, and
-/// peer wait progress to 0.01.
+/// Rounding steps per unit for recorded values, matching the precision that the GUI can show. Message rates are rounded
+/// to 0.5 per second, and peer wait progress to 0.01.
 constexpr double rateSteps = 2, waitSteps = 100;
 
 /// Texts of at least this size are stored as a diff against their previous version. Shorter ones compress just as well

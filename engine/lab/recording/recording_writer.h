@@ -16,10 +16,11 @@ namespace halab::lab {
 
 class RecordingWriter {
 public:
-    /// Compressed size at which recording stops while the run continues. It leaves space for the end line.
+    /// Recording stops at this compressed size, although the run continues. The margin leaves space for the end line.
     static constexpr std::size_t bytesMax = Recording::fileBytesMax - 4UL * 1024 * 1024;
 
-    /// Limit for the uncompressed size, estimated as the reader does. Repetitive text compresses to almost nothing.
+    /// Limit for the uncompressed size, estimated as the reader does. `bytesMax` alone is not enough, because
+    /// repetitive text compresses to almost nothing.
     static constexpr std::size_t memoryMax = 900UL * 1024 * 1024;
 
     explicit RecordingWriter(const RecordedLab& lab);

@@ -22,7 +22,8 @@ public:
         const auto parse = [&] { return json::parse(line).value_or(json::Value()); };
         if (!m_redactor) {
             m_lab = recording_lines::readHeader(parse()).value_or(RecordedLab());
-            // The texts of an exercise must keep their meaning, and its students know them anyway.
+            // An exercise is redacted less aggressively: its texts must keep their meaning, and its students know them
+            // anyway.
             m_redactor.emplace(m_lab.isCluster ? redact::RedactionPolicy{}
                                                : redact::RedactionPolicy{.scope = redact::RedactionScope::Recognized,
                                                      .comments = redact::CommentHandling::Redact});
@@ -94,7 +95,8 @@ std::optional<std::pair<int, ExerciseVerdict>> gradeRecording(const std::string&
 
 Result<std::string> redactRecording(const std::string& bytes)
 {
-    // An event may repeat a secret that only a later line identifies, so the first pass just collects them.
+    // The first pass only collects the secrets, because an event may contain a secret that is identified in a later
+    // line.
     InputLineRedactor inputs;
     bool needsRewrite = false;
     HALAB_TRY(forEachGzipLine(bytes, recording_lines::lineLimits, [&](std::string_view text) {

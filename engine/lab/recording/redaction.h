@@ -8,9 +8,9 @@
 
 namespace halab::lab {
 
-/// Returns a copy of a recording file without secrets. They are detected in the recorded files, flags and actions, and
-/// removed wherever they occur. Fails if a secret would remain, or if the copy could not be opened or would get a
-/// different grade.
+/// Returns a copy of a recording file with its secrets removed. Secrets are detected in the recorded files, flags and
+/// actions, and then removed from all lines. Fails if a detected secret would remain. Also fails if the copy could not
+/// be opened or would get a different grade.
 Result<std::string> redactRecording(const std::string& bytes);
 
 } // namespace halab::lab

@@ -19,8 +19,8 @@ Duration parseDurationFact(const std::string* text)
     return Duration{out};
 }
 
-/// Returns true if `event` has this kind and the same step, check and verdict. Titles are ignored because they can
-/// differ between versions.
+/// Returns true if `event` has this `kind`, and its step, check and verdict equal those in `fields`. Titles are ignored
+/// because they can differ between versions.
 bool isSameRunnerEvent(const Event& event, std::string_view kind, const Fields& fields)
 {
     if (event.kind != kind)
@@ -116,8 +116,8 @@ void Regrader::apply(const RecordedNodeConfig& fact)
     node->arguments = fact.flags;
 }
 
-/// Queues up to `eventCount` following events as pending and applies the facts and responses between them. Stops at any
-/// other entry.
+/// Queues up to `eventCount` upcoming events in m_pendingEvents. Facts and API responses along the way are applied
+/// immediately. Stops at any other kind of entry.
 void Regrader::readAhead(std::size_t eventCount)
 {
     for (const auto& entries = m_recording.entries; eventCount > 0 && m_nextEntry < entries.size(); ++m_nextEntry) {

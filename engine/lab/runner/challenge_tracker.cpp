@@ -36,7 +36,8 @@ std::vector<std::string> significantLines(const std::string& text)
     return out;
 }
 
-/// Returns the Levenshtein distance between two sequences of lines.
+/// Returns the Levenshtein distance between two sequences of lines. If the differing region exceeds `comparedLinesMax`
+/// lines, returns its length instead.
 std::size_t lineEditDistance(LineSpan left, LineSpan right)
 {
     while (!left.empty() && !right.empty() && (left.front() == right.front() || left.back() == right.back())) {
@@ -126,8 +127,8 @@ void ChallengeTracker::noteCommand(const LabCommand& command)
         !isReverseDirection && !changesConfiguration(command), std::ranges::any_of(m_rules->spared, isTargeted));
 }
 
-/// Counts a silence as a move. The event does not name its actor, so silences from the step's button are recognized by
-/// their comment.
+/// Counts a silence as a move, unless the step's button created it. The event does not name its actor, so the button's
+/// silences are recognized by their comment.
 void ChallengeTracker::noteSilence(const Event& event)
 {
     const auto createsThisSilence = [&](const Action& action) {

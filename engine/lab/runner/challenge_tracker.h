@@ -11,8 +11,8 @@
 
 namespace halab::lab {
 
-/// Returns the minimum number of lines to add, remove or replace. Comments, empty lines and trailing whitespace are
-/// ignored.
+/// Returns the minimum number of lines to add, remove or replace to turn `before` into `after`. Comments, empty lines
+/// and trailing whitespace are ignored. If the changed region exceeds 2,000 lines, all of its lines count.
 int countChangedLines(const std::string& before, const std::string& after);
 
 class ChallengeTracker {
@@ -35,8 +35,8 @@ private:
     int moveCount() const { return m_rules->countsLines ? m_changedLineCount : m_actionCount; }
     void noteCommand(const LabCommand& command);
     void noteSilence(const Event& event);
-    /// Registers a move, and counts it if `counts` is set. A forbidden kind of move or a protected node loses the
-    /// challenge.
+    /// Checks a move against the rules, and counts it if `counts` is set. The challenge is lost if this kind of move is
+    /// forbidden or the move hits a protected node.
     void addMove(const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode);
     void lose(std::string reason);
 

@@ -6,12 +6,12 @@
 
 namespace halab::lab {
 
-/// Returns true if the step's solution includes the command that the event `command` reports. Returns false if that
-/// event is no longer in the log.
+/// Returns true if a performed command is part of the step's solution. `command` is the id of the command's event.
+/// Returns false if that event is no longer in the log.
 bool isInSolution(const Step& step, EventId command, const Evidence& evidence);
 
-/// Like isInSolution(), but also accepts the actions of the step's button, the event that starts its clock, and a kill
-/// in place of a stop.
+/// Like isInSolution(), but more lenient. Also accepts the actions of the step's button, and the step's anchor event.
+/// Treats a kill and a stop as equivalent.
 bool isAcceptedByStep(const Step& step, const Event& command, const Evidence& evidence);
 
 /// Returns true if `event` undoes `earlier`: the node runs again, the link is restored, or the silence has expired.

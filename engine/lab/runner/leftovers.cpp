@@ -32,7 +32,8 @@ const Event* findNodeDownEvent(const std::string& node, const Evidence& evidence
 
 using LinkEnds = std::pair<std::string, std::string>;
 
-/// Returns, for each link that is still cut or blocked, the event that caused this in each affected direction.
+/// Returns the links that are still cut or blocked. Each link maps to the responsible events, one per affected
+/// direction.
 std::map<LinkEnds, std::vector<const Event*>> activeLinkCuts(const Evidence& evidence)
 {
     std::map<LinkEnds, const Event*> newest;
@@ -47,8 +48,8 @@ std::map<LinkEnds, std::vector<const Event*>> activeLinkCuts(const Evidence& evi
     return out;
 }
 
-/// Returns the machines that `command` switches to `powerState` ("on" or "off"). Zones are expanded, because machines
-/// switched off with their zone can be switched on singly, and vice versa.
+/// Returns the machines that `command` switches to `powerState` ("on" or "off"). A zone is expanded to its machines,
+/// because a machine command can undo a zone command, and vice versa.
 std::vector<std::string> machinesSwitchedBy(const LabCommand& command, const Site& site, const std::string& powerState)
 {
     std::vector<std::string> out;

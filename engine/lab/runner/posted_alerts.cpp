@@ -12,8 +12,8 @@ namespace {
 
 constexpr auto postTimeout = std::chrono::seconds{10};
 
-/// Returns the `endsAt` to send: four resend intervals ahead while a repeating alert fires, and otherwise its real end,
-/// or Time::max() if it has none.
+/// Returns the `endsAt` to send. While a repeating alert fires, this is four resend intervals from now. Otherwise it is
+/// the alert's real end, or Time::max() if the alert has no end.
 Time alertEndsAt(const PostedAlert& alert, Time begin, Time now)
 {
     const auto realEnd = alert.duration > Duration::zero() ? begin + alert.duration : Time::max();

@@ -21,8 +21,8 @@ std::string formatTenths(Duration time)
     return out;
 }
 
-/// Returns false if the check's question passed with a conditional answer (`instead`), because the cluster is then not
-/// in the state that the author expected.
+/// Returns true if the check has no question, or if the last answer was the question's default right answer. A
+/// conditional answer (`instead`) gives false: the cluster is then not in the state that the author expected.
 bool passedWithDefaultAnswer(const Judge& judge, const Evidence& evidence)
 {
     const auto* question = judge.check().predicate->question();

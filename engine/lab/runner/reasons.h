@@ -10,8 +10,8 @@
 
 namespace halab::lab {
 
-/// Explains the outcome that `judges` measured for a prediction. Uses the trace if they counted notifications and the
-/// trace accounts for each one; otherwise joins the messages of the checks that passed.
+/// Explains the outcome that `judges` measured for a prediction. If the judges counted one or two notifications, tries
+/// to explain these from the trace. Falls back to the messages of the checks that passed.
 std::string explainPredictionOutcome(
     PredictionOutcome::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
 

@@ -9,8 +9,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Stores the number of notifications in a round and the delay of the first in `out`. Ignores those after the check's
-/// window, which may belong to the next round.
+/// Counts a round's notifications, and measures the time to the first notification. Stores both in `out`. Ignores
+/// notifications after the check's window, because they may belong to the next round.
 void countRoundNotifications(const Judge& judge, const Evidence& evidence, RoundView& out)
 {
     const auto& anchor = judge.anchor();

@@ -86,9 +86,9 @@ void Runner::restartNow(Progress& progress, StepAttempt::RestartCause cause) con
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
-/// Resets the step if the student performed its action before the step asked for it, and the attempt failed or the
-/// started node is down again. An early action that succeeded still counts. Applies only to starts and reloads, which
-/// can simply be repeated; for other actions the student needs to read what went wrong.
+/// Discards an unsuccessful attempt that the student made before the step asked for it. The attempt is unsuccessful if
+/// it failed, or if the started node is down again. An early attempt that succeeded still counts. Applies only to
+/// starts and reloads, which can simply be repeated. For other actions, the student needs to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
     auto& attempt = progress.attempt;
@@ -101,9 +101,9 @@ void Runner::forgetEarlyFailure(Progress& progress) const
         attempt.restart(StepAttempt::RestartCause::EarlyFailure, progress.seenSince);
 }
 
-/// Resets the step if a node's stop started the step's clock, but the node started again before the stop had any
-/// effect, as in a restart. The step then waits for the next stop. Does not apply to challenges, where the step's
-/// button stops and starts nodes.
+/// Resets the step if its anchor was a node's stop and that stop was undone too early. This happens in a restart: the
+/// node runs again before any check sees an effect. The step then waits for the next stop. Does not apply to
+/// challenges, because their button stops and starts nodes.
 void Runner::forgetStopTakenBack(std::size_t index)
 {
     const auto& progress = m_steps[index];

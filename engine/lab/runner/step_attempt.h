@@ -31,17 +31,18 @@ public:
 
     /// Why a new attempt begins. Each value says which event to pass to restart().
     enum class RestartCause {
-        /// A step without an anchor (an event that starts its clock) begins, or a check's time window expired before
-        /// the student acted. Pass the latest event to restart().
+        /// The student has not acted yet. Used when a step without an anchor event begins, or when a check's time
+        /// window expires first. Pass the latest event to restart().
         Untouched,
-        /// A step without an anchor (an event that starts its clock) did not pass, and the student has acted since.
-        /// Pass the latest event to restart().
+        /// A step without an anchor event is tried again. Either it failed and the student has acted since, or a check
+        /// was inconclusive. Pass the latest event to restart().
         Retry,
         Anchor, ///< An event matched the step's `anchor` pattern, which starts its clock. Pass that event to restart().
         NewTrial, ///< The step's rounds are played again. restart() needs no event.
         EarlierStep, ///< A step that this one builds on has restarted. restart() needs no event.
         EarlyFailure, ///< The step failed before it became the current step. Pass the step's first event to restart().
-        /// The node whose stop started the step's clock is running again. Pass the node's start event to restart().
+        /// A node's stop started the step's clock, but the node is running again. Pass the node's start event to
+        /// restart().
         StopUndone,
     };
 

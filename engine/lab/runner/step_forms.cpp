@@ -31,8 +31,8 @@ std::vector<NumberedLine> numberedContentLines(const std::string& file)
     return lines;
 }
 
-/// Returns the first line that the solution changes or deletes, or below which it inserts lines. Returns 0 if there is
-/// none.
+/// Returns the 1-based number of the first line in `file` that `solution` changes or deletes. For an insertion, returns
+/// the line above it. Returns 0 if nothing differs.
 int firstChangedLine(const std::string& file, const std::string& solution)
 {
     const auto current = numberedContentLines(file), wanted = numberedContentLines(solution);

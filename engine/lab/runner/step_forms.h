@@ -1,6 +1,6 @@
 #pragma once
 
-// Derives from a step's `solve` actions what the GUI's forms suggest, so that labs need not declare it.
+// Derives the suggested values in the GUI's forms from a step's `solve` actions, so that labs need not declare them.
 
 #include "exercise/guide_view.h"
 

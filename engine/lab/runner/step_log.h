@@ -26,8 +26,8 @@ public:
     {
     }
 
-    /// Processes a trace event. `solvedStep` is the last step that the lab solved, or -1, and `isSolving` is true while
-    /// it is still doing so.
+    /// Processes a trace event. `solvedStep` is the last step that the lab began to solve, or -1. `isSolving` is true
+    /// while that solution is still running.
     void onEvent(const Event& event, int solvedStep, bool isSolving);
     void beginStep()
     {
@@ -38,15 +38,15 @@ public:
     }
     /// Returns the student's latest command in this step, or 0.
     EventId lastCommand() const { return m_lastCommandEvent; }
-    /// Returns true if any node has reloaded its configuration in this step, even an unchanged one.
+    /// Returns true if any node has attempted a configuration reload in this step, even with an unchanged file.
     bool hasReloaded() const { return m_hasReloaded; }
     /// Logs a hidden command of the lab, which the student has to find out.
     void onSecretEvent(const Event& event);
     /// Returns e.g. "What you had to find out: the lab had cut the link from a to b.", or an empty string if there were
     /// no hidden commands.
     std::string secretsText() const;
-    /// Processes the current message of the check or invariant `checkId`, and logs it if it indicates a new mistake. An
-    /// empty message means that the check no longer reports a problem.
+    /// Logs `message` if it indicates a new mistake. `message` is the current text of the check or invariant `checkId`.
+    /// An empty message means that the check no longer reports a problem.
     void onFeedback(
         std::size_t step, const std::string& checkId, const std::string& message, FeedbackKind feedbackKind);
 

@@ -43,8 +43,9 @@ const Event* matchedNotification(const Judge& judge, Evidence& evidence)
     return nullptr;
 }
 
-/// Returns the last event before `targetEvent` that stopped, killed or paused the scrape target's node. If `resolved`
-/// is set, returns the last one that started the node instead. Returns nullptr if there is none.
+/// Finds the command behind a scrape target's change of health. Returns the last stop, kill or pause of the target's
+/// node before `targetEvent`. If `resolved` is set, returns the node's last start instead. Returns nullptr if there is
+/// no such event.
 const Event* findTargetCommand(const Event& targetEvent, bool resolved, Evidence& evidence)
 {
     const auto node = hostOf(targetEvent.fieldText("instance"));
@@ -59,8 +60,8 @@ const Event* findTargetCommand(const Event& targetEvent, bool resolved, Evidence
     return latest;
 }
 
-/// Appends, latest first, the stages from the failure until the alert reaches the Alertmanager that flushed: scrape,
-/// evaluation, pending and sending.
+/// Appends the Prometheus stages to `out`: scrape, evaluation, pending and sending. They cover the time from the
+/// failure until the alert reaches the Alertmanager of `flush`. The latest stage is appended first.
 void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, const Event& flush, bool resolved,
     Evidence& evidence, std::vector<StageEnd>& out)
 {
@@ -164,8 +165,8 @@ void addDeliveryStages(
         out.push_back({settled, I18n::trNoop("wait for the cluster"), "gossip"});
 }
 
-/// Returns the label of the stage that ends with an earlier flush: what the time was spent on, or why that flush did
-/// not notify.
+/// Returns the label for the time up to the group's previous flush, `earlier`. The label says how that time was spent,
+/// e.g. "group wait", or why that flush did not notify, e.g. "while muted".
 const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const explain::GroupDeliveryState& group)
 {
     for (const auto& [integration, delivery] : earlier.deliveries) {
@@ -183,8 +184,8 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
     return hasEnded ? I18n::trNoop("alert still firing") : I18n::trNoop("earlier flushes");
 }
 
-/// Appends the group's stages, latest first: group_wait from the creation of a new group, or group_interval from the
-/// previous flush of an existing one.
+/// Appends the stages in which the alert group waited, latest first. A new group waits for group_wait after its
+/// creation. An existing group waits for group_interval after its previous flush.
 void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageEnd>& out)
 {
     const auto& created = group.created;

@@ -55,11 +55,11 @@ public:
     /// Returns the visible blocks that overlap the time range. Blocks that end after `until` are returned as still
     /// open.
     std::vector<StoryBlock> blocks(Time since = zeroTime, Time until = Time::max()) const;
-    /// Returns the blocks and ticks of `period` in rows: one for each of `nodes`, in that order, and one for each link
-    /// or other node that has blocks. Scrapes are included only if there are no alerts.
+    /// Arranges the blocks and ticks of `period` in rows. Each of `nodes` gets a row, in that order. A link or any
+    /// other node gets a row only if it has blocks. Scrapes are included only if there are no alerts.
     std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
-    /// Returns the period that best shows a step's effects: including their causes, but not idle time. For a step with
-    /// rounds, it covers the last round. `passedAt` is zeroTime until the step passes.
+    /// Chooses the time range to show for a step. The range covers the step's effects and their causes, and leaves out
+    /// most idle time. For a step with rounds, it covers the last round. `passedAt` is zeroTime until the step passes.
     StoryPeriod period(Time since, Time passedAt, Time until) const;
     /// Returns a counter that grows whenever the story changes, except for new scrapes.
     std::uint64_t revision() const { return m_revision; }
@@ -77,8 +77,8 @@ private:
     /// Returns the open block that started with `event`, or nullptr.
     StoryBlock* findOpenBlockStartedBy(const std::optional<Event>& event) const;
     StoryBlock* findOpenBlock(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
-    /// Closes the open blocks of a node that went down or reloaded. Returns true if a group was still waiting for its
-    /// first flush.
+    /// Closes the open blocks of a node that went down or reloaded, except for downtime and link blocks. Returns true
+    /// if a group was still waiting for its first flush.
     bool closeNodeBlocks(const Event& event);
 
     void onStepStarted(const Event& event);
@@ -119,7 +119,8 @@ private:
     bool isInCurrentStep(const StoryBlock& block) const;
     void closeDowntimeBlock(const Event& event);
     void updateLinkBlock(const Event& event, const std::string& link);
-    /// Hides the last up or down block of the alert's target, because the alert's block conveys the same.
+    /// Hides the latest TargetUp or TargetDown block for the alert's instance. The alert's own block already shows that
+    /// change.
     void hideTarget(const Event& alert);
     /// Returns a short label for the alert, e.g. "app-1 is down" or "HighLoad for app-1".
     std::string alertLabel(const Event& alert) const;
@@ -153,9 +154,8 @@ private:
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
     /// Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
     std::set<std::string> m_receivedAlerts;
-    /// Marks the Alertmanagers that have a local update to gossip. An entry is removed when the update is shown as lost
-    /// at a cut link, so that the loss appears only once. Keyed by nodeKey() of the Alertmanager and "nflog" or
-    /// "silence".
+    /// The Alertmanagers that have a local update to gossip. Used to show the update's loss at a cut link only once:
+    /// showing the loss removes the entry. Keyed by nodeKey() of the Alertmanager and "nflog" or "silence".
     std::set<std::string> m_pendingGossip;
     explain::NotificationClassifier m_judge;
     std::uint64_t m_revision = 0;

@@ -17,8 +17,8 @@ constexpr std::size_t recentPostsMax = 100;
 /// A post that comes later than this after the alert started firing counts as a resend.
 constexpr auto firstPostWindow = std::chrono::milliseconds{900};
 
-/// Identifies an alert without its fingerprint, which differs between Prometheus and Alertmanager because their labels
-/// do.
+/// Returns a key made of the Prometheus server, alert name and instance. The fingerprint would not work, because an
+/// alert has different labels in Prometheus and in Alertmanager.
 std::string alertKey(const std::string& prometheus, const Event& alert)
 {
     return prometheus + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");

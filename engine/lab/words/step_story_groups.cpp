@@ -26,7 +26,8 @@ const Event* previousDecision(const explain::GroupDeliveryState& group, const st
     return found == group.previous->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
 }
 
-/// Returns true if `flush` has nothing new compared with the group's previous flush.
+/// Returns true if `flush` appears to repeat the group's previous flush. Compares only the numbers of firing and
+/// resolved alerts.
 bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush)
 {
     if (!group.previous || !group.previous->flush)
@@ -197,7 +198,7 @@ void StoryBuilder::onDecision(const Event& event)
 
 void StoryBuilder::onNflogLogged(const Event& event) { m_pendingGossip.insert(nodeKey(event, "nflog")); }
 
-/// Shows that a log entry or silence is lost at a cut link. Gossip retransmits it, but the loss is shown only once.
+/// Adds a block if a gossiped log entry or silence is lost at a cut link. Retransmissions add no further block.
 void StoryBuilder::onGossipSent(const Event& event)
 {
     const auto message = event.fieldText("message");

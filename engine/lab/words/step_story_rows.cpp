@@ -20,8 +20,8 @@ using BlockKind = StoryBlock::Kind;
 
 /// If a command follows this much idle time, the timeline shows only the activity from that command on.
 constexpr auto episodeGap = 10s;
-/// How far the time axis is extended backwards to include the start of a wait in progress, and to include the
-/// notification that a duplicate repeats.
+/// Limits for extending the time axis backwards. `waitLookback` applies to the start of a wait in progress.
+/// `originalLookback` applies to the original of a duplicate notification.
 constexpr auto waitLookback = 30s, originalLookback = 120s;
 /// Idle time to show after the last block, because the absence of events is informative too.
 constexpr auto trailingIdleTime = 20s;
@@ -38,7 +38,8 @@ std::string shortInstance(const std::string& instance, const std::set<std::strin
     return std::ranges::count_if(instances, isOfHost) > 1 ? instance : host;
 }
 
-/// Names each group by the label values that distinguish it from the others, e.g. "app-2", or else by its receiver.
+/// Returns a short display name for each group, e.g. "app-2". The name lists the group's values of the labels that
+/// differ between groups. Without such labels, the name is the receiver.
 std::map<std::string, std::string> groupNames(const std::set<std::string>& groups)
 {
     std::map<std::string, std::set<std::string>> values; // by label
@@ -77,7 +78,8 @@ void assignGroupNames(std::vector<StoryBlock>& blocks)
             block.group = names[block.subjectKey];
 }
 
-/// Replaces the blocks of all alerts that have been firing since before `since` with one summary block.
+/// Merges the blocks of old alerts into one summary block, if there are at least two. An alert is old if it started
+/// firing before `since` and still fires.
 void collapseOldAlerts(StoryRow& row, Time since)
 {
     const auto isOld = [&](const StoryBlock& block) {
@@ -113,7 +115,8 @@ Time lastActivityOf(const StoryBlock& block, Time until)
     return block.isOpen() ? until : block.to;
 }
 
-/// Returns the time of the last command or new group that followed an idle gap, or `since` if there is none.
+/// Returns when the latest burst of activity began, or `since` if there is none. A burst begins with a command or a new
+/// alert group, after more than `episodeGap` of idle time.
 Time lastEpisodeStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
 {
     Time start = since, busyUntil = zeroTime;

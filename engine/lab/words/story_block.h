@@ -72,8 +72,8 @@ struct StoryBlock {
     bool isOpen() const { return isZero(to); }
 };
 
-/// Returns the kind of block for `event` taken alone, or std::nullopt if it is not part of the story or adds nothing
-/// new.
+/// Returns the kind of block for `event`, without looking at other events. Returns std::nullopt if the event is not
+/// part of the story or adds nothing new.
 std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 
 /// Returns the block's text with its duration, e.g. "app-1 is down: pending 4 s". An open block is measured up to
@@ -87,10 +87,11 @@ std::vector<std::string> storyLabels(const StoryBlock& block, Time now);
 /// Returns a standalone line for `block`, e.g. "You stopped app-1" or "prometheus-1: app-1 is down: pending 4 s".
 std::string storyLine(const StoryBlock& block, Time now);
 
-/// Returns true for the reasons for not sending that recur at every flush: already notified, or nothing to send.
+/// Returns true if `skipReason` is "already notified" or "nothing to send". These reasons recur at every flush.
 bool isRoutineSkipReason(std::string_view skipReason);
 
-/// Returns the full sentence for `event`: e.g. "You stopped app-1" for a command, and otherwise its text with its node.
+/// Returns the full sentence for `event`. A command reads like "You stopped app-1". Any other event gets its text,
+/// prefixed with its node's name.
 std::string storySentence(const Event& event);
 
 bool isDowntime(StoryBlock::Kind kind);

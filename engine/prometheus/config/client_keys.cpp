@@ -106,8 +106,8 @@ std::string validateOauth2(const outbound::OAuth2& oauth2, const Traits& traits)
         (traits.isAtLeast(v3_5) ? " using grant-type=client_credentials" : "");
 }
 
-/// Returns the first error in the order of HTTPClientConfig.Validate, or an empty string. Also converts a bearer token
-/// into `client.authorization`.
+/// Validates the HTTP client settings, in the same order as Go's HTTPClientConfig.Validate. Returns the first error, or
+/// an empty string. Also converts a bearer token into `client.authorization`.
 std::string validateClient(outbound::ClientConfig& client, const outbound::ValueOrFile& bearer, const Traits& traits)
 {
     if (areSeveralSet({&bearer.value, &bearer.file}))

@@ -8,7 +8,8 @@
 
 namespace halab::prometheus {
 
-/// Visits the HTTP client keys. Validation errors are ignored if `validates` is false, as 2.42 does for http_sd.
+/// Visits the HTTP client keys. If `validates` is false, errors from the final validation of the whole client are
+/// ignored. Prometheus 2.42 does this for http_sd.
 void visitClientKeys(ConfigVisitor& keys, outbound::ClientConfig& client, bool validates = true);
 
 /// Each keysOf() overload visits the configuration keys of one block.

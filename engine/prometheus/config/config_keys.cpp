@@ -34,7 +34,8 @@ BlockError finalizeGlobalConfig(GlobalConfig& global, const Traits& traits)
     return checkProtocols(global.formats.protocols, traits, "global config");
 }
 
-/// These wrappers select the keysOf() overload for a YAML block whose values are stored directly in Config.
+/// Some YAML blocks have no struct of their own, and store their values directly in Config. These wrappers give each
+/// such block its own keysOf() overload.
 struct AlertingBlock {
     Config& config;
 };

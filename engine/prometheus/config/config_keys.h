@@ -1,7 +1,6 @@
 #pragma once
 
-// Describes the keys of the top level of prometheus.yml, of its scrape jobs and of its Alertmanager blocks (see
-// keys.h).
+// Describes the keys of prometheus.yml: the top level, the scrape jobs and the Alertmanager blocks (see keys.h).
 
 #include "prometheus/config/config.h"
 #include "prometheus/config/keys.h"
@@ -18,7 +17,7 @@ void keysOf(ConfigVisitor& keys, Config& config);
 /// Returns the default of scrape_protocols, or an empty list if the release does not have that key.
 std::vector<std::string> defaultProtocols(const Traits& traits);
 
-/// Visits the scrape_configs key, of the main file or of one of the scrape_config_files.
+/// Visits the scrape_configs key. Used for the main file and for each file in scrape_config_files.
 void visitScrapeConfigsKey(ConfigVisitor& keys, std::vector<ScrapeConfig>& jobs);
 
 /// Returns the sentinel for "scrape_protocols is not set", which differs from an explicit empty list.

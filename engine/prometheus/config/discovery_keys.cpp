@@ -73,7 +73,7 @@ BlockError checkDocker(const DockerDiscovery& discovery)
     return host ? BlockError() : BlockError(host.error().message);
 }
 
-/// Returns the roles that the selectors of a discovery with this role may have.
+/// Returns the roles allowed in `selectors` if the Kubernetes discovery itself has `role`.
 std::vector<std::string_view> allowedSelectorRoles(std::string_view role)
 {
     if (role == "endpoints")
@@ -125,8 +125,8 @@ BlockError checkKubernetes(const KubernetesDiscovery& discovery)
     return checkKubernetesSelectors(discovery);
 }
 
-/// These wrappers select the keysOf() overload for a YAML block whose values are stored directly in
-/// KubernetesDiscovery.
+/// Some YAML blocks have no struct of their own, and store their values directly in KubernetesDiscovery. These wrappers
+/// give each such block its own keysOf() overload.
 struct NamespacesBlock {
     KubernetesDiscovery& discovery;
 };

@@ -7,7 +7,8 @@
 
 namespace halab::prometheus {
 
-/// Visits static_configs, stored in `groups`, and all *_sd_configs of a scrape job or an Alertmanager block.
+/// Visits the discovery keys of a scrape job or an Alertmanager block. `groups` holds static_configs, and `discoveries`
+/// holds the supported *_sd_configs.
 void visitDiscoveryKeys(ConfigVisitor& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups);
 
 /// Each keysOf() overload visits the configuration keys of one block.

@@ -21,8 +21,8 @@ std::string expandVariables(std::string_view text, const std::function<std::stri
 model::Labels expandExternalLabels(
     const model::Labels& labels, const std::map<std::string, std::string>& environment, Tracer& trace);
 
-/// Logs a warning for each label that contains a variable. Called when expansion is off, because both servers of a pair
-/// then have the same label. Prometheus itself does not warn about this.
+/// Logs a warning for each label that contains a variable. Called when expansion is off. Without expansion, both
+/// servers of a pair get the same label value. Prometheus itself does not warn about this.
 void warnAboutUnexpandedVariables(const model::Labels& labels, Tracer& trace);
 
 } // namespace halab::prometheus

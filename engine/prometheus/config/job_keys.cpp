@@ -13,7 +13,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Visits a job's native histogram keys.
+/// Visits a job's keys that choose between native and classic histograms. The bucket limits are in visitLimitKeys().
 void visitHistogramKeys(ConfigVisitor& keys, NativeHistogramConfig& histograms)
 {
     keys.boolean(

@@ -18,8 +18,8 @@ bool isNullOrEmptyCollection(const yaml::Node& node)
 
 namespace {
 
-/// Returns true if --enable-feature=pass-over-unsupported skips `key` when emulating 2.42, even though the key is
-/// supported. Existing programs rely on it being skipped. If --like selects a newer release, the key takes effect.
+/// Returns true if `key` is supported, but --enable-feature=pass-over-unsupported still skips it when emulating 2.42.
+/// Existing programs rely on these keys being skipped. If --like selects a newer release, the keys take effect.
 bool isLegacySkippedKey(std::string_view key)
 {
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",

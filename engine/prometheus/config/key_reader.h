@@ -17,7 +17,7 @@ public:
     /// `type` is the block's Go type name, for error messages.
     KeyReader(const yaml::Node& node, std::string type, Reading& context, bool isNew = true);
 
-    /// Parses the visited keys and, if that succeeds, runs the block's validators.
+    /// Parses the values of the visited keys. If there are no errors, runs the block's validators until one fails.
     void finish();
 
     bool isNewBlock() const override { return m_isNewBlock; }

@@ -134,8 +134,8 @@ public:
     /// the block by returning an error.
     virtual void addValidator(const std::function<BlockError()>&) { }
 
-    /// Returns storage for a value that has no field, because it is only validated or copied elsewhere. It lives as
-    /// long as the visitor.
+    /// Returns temporary storage that lives as long as the visitor. Use it for a key that has no field because its
+    /// value is only validated or copied elsewhere.
     std::string& scratchValue() { return m_scratchStrings.emplace_back(); }
     long long& scratchValue(long long number) { return m_scratchIntegers.emplace_back(number); }
     /// Visits a boolean key whose value is parsed and discarded.
@@ -179,7 +179,8 @@ public:
         const char* goType;
         bool isPresent;
         std::function<void()> clear;
-        /// Creates the value if it is missing, or again if `reset` is true. Returns true if the value is new.
+        /// Creates the value if it is missing. If `reset` is true, also replaces an existing value with a default one.
+        /// Returns true if the value is new.
         std::function<bool(bool reset)> create;
         std::function<void(ConfigVisitor&)> visitKeys;
     };

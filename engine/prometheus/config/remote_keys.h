@@ -12,7 +12,8 @@ void keysOf(ConfigVisitor& keys, QueueConfig& queue);
 void keysOf(ConfigVisitor& keys, MetadataConfig& metadata);
 void keysOf(ConfigVisitor& keys, RemoteWriteConfig& config);
 
-/// Rejects custom headers of remote_write or remote_read that are reserved for the protocol.
+/// Validates the custom `headers` of remote_write or remote_read. Returns an error for a reserved header, such as Host
+/// or Authorization.
 BlockError checkRemoteHeaders(const std::map<std::string, std::string>& headers);
 
 } // namespace halab::prometheus

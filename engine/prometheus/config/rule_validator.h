@@ -14,7 +14,7 @@ namespace halab::prometheus {
 
 class RuleValidator {
 public:
-    /// Errors are appended to `errors`. It, `traits` and `semantics` must outlive the validator.
+    /// Errors are appended to `errors`. `traits`, `semantics` and `errors` must outlive the validator.
     RuleValidator(
         std::string file, const Traits& traits, const promql::Semantics& semantics, std::vector<Error>& errors)
         : m_file(std::move(file))

@@ -13,9 +13,9 @@ namespace halab::prometheus {
 /// The --enable-feature value that turns on lenient parsing.
 inline constexpr char skipUnsupportedFeature[] = "pass-over-unsupported";
 
-/// Parses a configuration like readConfig(), but skips keys that only other releases have or that this program does not
-/// support. `skippedKeys` receives entries such as "prometheus.yml:12: consul_sd_configs". When emulating 2.42, it also
-/// skips discovery, remote write and credentials.
+/// Parses a configuration like readConfig(), but skips unsupported keys and keys that only other releases have. When
+/// emulating 2.42, also skips discovery, remote write and credentials. `skippedKeys` receives entries such as
+/// "prometheus.yml:12: consul_sd_configs".
 Result<Config> readConfigSkippingUnsupported(
     std::string_view text, std::string_view file, std::vector<std::string>& skippedKeys, const Traits& traits);
 

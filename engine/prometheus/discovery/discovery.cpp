@@ -86,8 +86,9 @@ void Discovery::start(Duration interval)
     forwardSoon();
 }
 
-/// Schedules changed Alertmanager targets to be forwarded after a short delay, if the emulated release does so. The
-/// delay grows by 50% while changes keep arriving, and is reset after an update interval without changes.
+/// Forwards changed Alertmanager targets after a short delay, without waiting for the next update interval. Only some
+/// releases do this. The delay grows by 50% while changes keep arriving. An update interval without changes resets the
+/// delay.
 void Discovery::forwardSoon()
 {
     const bool forwardsEarly = m_name == "notify" && m_services.options.traits().forwardsDiscoveryEarly;

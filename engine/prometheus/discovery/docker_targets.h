@@ -17,7 +17,8 @@ struct DockerTargetOptions {
     bool followsSharedNetworks = false;
 };
 
-/// Returns one target per container, network and TCP port. `containers` and `networks` are responses of the Docker API.
+/// Returns one target per container, network and TCP port. A container without a TCP port gets one target per network.
+/// `containers` and `networks` are responses of the Docker API.
 std::vector<TargetGroup> dockerTargets(
     const json::Value& containers, const json::Value& networks, const DockerTargetOptions& options);
 

@@ -90,8 +90,8 @@ Result<std::vector<TargetGroup>> FileSource::parseTargets(const std::string& fil
     return readYamlTargets(text, file, allowsUtf8);
 }
 
-/// Sets the modification time gauge of each file. Runs after every scan, because destroying another source that read
-/// the same file removes that file's series.
+/// Sets the modification time gauge of each file. This must run after every scan: two sources may read the same file,
+/// and destroying either source removes the file's series.
 void FileSource::updateMtimeMetrics() const
 {
     for (const auto& [file, state] : m_fileStates)

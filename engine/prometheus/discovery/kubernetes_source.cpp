@@ -113,7 +113,8 @@ std::set<std::string> KubernetesSource::unsyncedNamespaces() const
     return unsynced;
 }
 
-/// Reports the targets of each namespace once its lists have arrived, without waiting for the other namespaces.
+/// Reports the targets if any watched object has changed. A namespace is included as soon as its initial lists have
+/// arrived, without waiting for other namespaces. All cluster-wide lists must have arrived first.
 void KubernetesSource::poll()
 {
     const auto unsynced = unsyncedNamespaces();

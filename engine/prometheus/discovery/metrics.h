@@ -12,8 +12,8 @@ namespace halab::prometheus {
 /// Returns the counter of Kubernetes events ("add", "update" or "delete") for a role.
 exposition::Scalar& kubernetesEventCounter(exposition::Registry& registry, const std::string& role, const char* event);
 
-/// Metrics about a role's changes that wait to be converted into targets. They mirror the work queue metrics of
-/// Kubernetes' client-go.
+/// The work queue metrics of one Kubernetes discovery role, as in Kubernetes' client-go. A queue item is an object
+/// change that has not been converted into targets yet.
 struct KubernetesQueueMetrics {
     KubernetesQueueMetrics(exposition::Registry& registry, const std::string& role);
 
@@ -28,7 +28,8 @@ struct DiscoveryMetrics {
     /// `name` is the manager's name: "scrape" or "notify".
     DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits);
 
-    /// Counts two received updates per static target list: one for its targets and one for its end.
+    /// Adds 2 to prometheus_sd_received_updates_total for each static target list. One update stands for the list's
+    /// targets, the other for the end of the list.
     void countStaticUpdates(std::size_t listCount);
     /// Counts an update received from a source.
     void countReceivedUpdate();

@@ -7,7 +7,8 @@
 
 namespace halab::prometheus {
 
-/// Replaces each character that is invalid in a label name with an underscore, as needed for "app.kubernetes.io/name".
+/// Replaces each byte other than an ASCII letter, digit or underscore with an underscore. For example,
+/// "app.kubernetes.io/name" becomes "app_kubernetes_io_name".
 inline std::string sanitizeLabelName(std::string_view text)
 {
     std::string out(text);

@@ -19,8 +19,9 @@ namespace halab::prometheus {
 /// works unchanged.
 void bindIgnoredFlags(Flags& flags, Options& options);
 
-/// Rejects flags that the release selected by --like does not have, if their value differs from the default. Uses
-/// kingpin's error messages.
+/// Validates the flags against the release selected by --like. A flag that the release lacks is an error only if its
+/// value differs from the default. Also validates the number of listen addresses and the accepted remote write
+/// messages. Uses kingpin's error messages.
 Status checkRelease(const Options& options);
 
 /// Returns the name and value of each flag that the emulated release has.
@@ -40,8 +41,8 @@ enum class FeatureSupport {
     Unknown,
 };
 FeatureSupport featureSupport(std::string_view feature, const Traits& traits);
-/// Returns the release's warning about a feature that was replaced by a configuration key or a flag, or nullptr if
-/// there is none.
+/// Returns the warning that the emulated release logs for an obsolete --enable-feature value, or nullptr if there is no
+/// warning. An obsolete feature has been replaced by a configuration key or a flag.
 const char* replacedFeatureWarning(std::string_view feature, const Traits& traits);
 
 } // namespace halab::prometheus

@@ -33,8 +33,8 @@ public:
     /// Called when the `alertmanagers` blocks of the configuration, or the Alertmanagers discovered for them, have
     /// changed.
     virtual void update() = 0;
-    /// Queues the alerts. Returns false if the caller must wait for the resume callback before it adds more. The alerts
-    /// are retained in that case, too.
+    /// Queues the alerts. Returns false if the caller must wait for the resume callback before adding more. A false
+    /// result does not mean that these alerts were dropped.
     virtual bool add(std::vector<OutgoingAlert> alerts) = 0;
     /// Drains or discards the queued alerts, then calls `done`, which may destroy this object.
     virtual void stop(std::function<void()> done) = 0;
@@ -43,8 +43,8 @@ public:
 /// Creates the queue of releases up to 3.9. It sends one batch at a time to all Alertmanagers, so the slowest one
 /// delays the others.
 std::unique_ptr<AlertQueues> makeSharedQueue(Services& services, const AlertmanagerBlocks& blocks);
-/// Creates the queues of 3.10 and later, one per Alertmanager. `onResume` is called when callers to which add()
-/// returned false may continue.
+/// Creates the queues of 3.10 and later, one per Alertmanager. After add() has returned false, `onResume` is called
+/// once alerts may be added again.
 std::unique_ptr<AlertQueues> makePerAlertmanagerQueues(
     Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume);
 

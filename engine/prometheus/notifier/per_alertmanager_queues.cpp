@@ -39,7 +39,8 @@ public:
             scheduleSend();
     }
 
-    /// Stops sending from the queue. A request in flight continues, but is not counted in the metrics.
+    /// Stops sending from the queue. A request in flight continues, but is not counted in the metrics. Queued alerts
+    /// are kept for draining.
     void stop()
     {
         m_isStopped = true;
@@ -63,8 +64,8 @@ private:
         bool isInFlight = false;
     };
 
-    // Sending is deferred to the event loop, because the rule has not stored its samples yet or the previous request's
-    // callback is still running.
+    // Schedules the next batch on the event loop. Sending immediately would be too early for both callers: a rule has
+    // not stored its samples yet, and a finished request is still in its callback.
     void scheduleSend()
     {
         m_sendTimer = afterWithoutCause(m_services.host, Duration{}, [this] {
@@ -107,8 +108,8 @@ private:
 };
 
 /// Manages one SendLoop per Alertmanager. When an Alertmanager is removed, its queue is first drained to its old
-/// address. Prometheus does that under the lock that all sending needs, so meanwhile the other Alertmanagers get no new
-/// alerts and the rules that have alerts wait.
+/// address. Prometheus holds the lock for all sending during the drain. Until the drain ends, the other Alertmanagers
+/// therefore get no new alerts, and any rule with alerts to send is blocked.
 class PerAlertmanagerQueues final : public AlertQueues {
 public:
     PerAlertmanagerQueues(Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume)
@@ -126,9 +127,10 @@ public:
 private:
     using Loops = std::vector<std::unique_ptr<SendLoop>>;
 
-    /// Stops the loops and queues them for draining.
+    /// Stops the loops and queues them for draining. If draining is disabled, their queued alerts are discarded.
     void retireLoops(Loops loops);
-    /// Sends the next batch of a retired loop. When none is left, resumes normal sending or completes stop().
+    /// Sends the next batch of a retired loop. Once all retired loops are empty, resumes normal sending or completes
+    /// stop().
     void drain();
     void scheduleDrain();
     bool hasActiveLoop(const std::string& url) const;

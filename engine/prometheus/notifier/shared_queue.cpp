@@ -37,7 +37,8 @@ private:
         std::vector<std::shared_ptr<outbound::Client>> clients;
         std::vector<Call> calls;
         std::size_t pendingRequests = 0;
-        /// For each block that the batch was sent to, whether one of its Alertmanagers accepted it.
+        /// One entry per `alertmanagers` block that the batch was sent to. True if any Alertmanager of the block
+        /// accepted the batch.
         std::vector<bool> acceptedByBlock;
     };
 
@@ -158,9 +159,9 @@ void SharedQueue::onPostFinished(std::size_t blockIndex, const std::string& url,
         finishBatch();
 }
 
-/// Completes the current batch of alerts. Before Prometheus 3.3, the batch counts as dropped if no Alertmanager
-/// accepted it. Since 3.3, it counts as dropped if all Alertmanagers of any one `alertmanagers` block failed to accept
-/// it, but not if there was no Alertmanager to send it to.
+/// Completes the current batch of alerts and schedules the next batch. Before Prometheus 3.3, the batch counts as
+/// dropped if no Alertmanager accepted it. Since 3.3, the batch counts as dropped if every request to one
+/// `alertmanagers` block failed. A batch with no Alertmanager to go to no longer counts as dropped.
 void SharedQueue::finishBatch()
 {
     const std::vector<bool>& accepted = m_batch->acceptedByBlock;

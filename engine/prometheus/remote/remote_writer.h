@@ -23,11 +23,12 @@ public:
     RemoteWriter(Services& services, Storage& storage, MetadataSender::MetadataProvider metadata);
     ~RemoteWriter();
 
-    /// Applies a configuration. The storage must be open. Unchanged queues keep running, the other old ones are flushed
-    /// and stopped, and new ones start with the samples appended from now on.
+    /// Applies a configuration. The storage must be open. Unchanged queues keep running. Changed and removed queues are
+    /// flushed and stopped. A change of the external labels changes every queue. New queues send only the samples
+    /// appended from now on.
     void apply(const Config& config);
-    /// Returns the time up to which every queue has sent samples, in Unix milliseconds. Returns 0 if there is no queue
-    /// or one has not sent anything yet.
+    /// Returns the progress of the slowest queue: the timestamp of its newest sent sample, in Unix milliseconds.
+    /// Returns 0 if there are no queues, or if any queue has not sent a sample yet.
     std::int64_t lowestSentTimestamp() const;
     /// Flushes the queues for at most --storage.remote.flush-deadline, then calls `done`.
     void stop(std::function<void()> done);
@@ -55,8 +56,8 @@ private:
     Timer m_cleanupTimer;
 };
 
-/// Returns the queue's configured name or, if it has none, the first six hex digits of the MD5 of its printed
-/// configuration.
+/// Returns the queue's configured name. For an unnamed queue, returns the first six hex digits of the MD5 hash of the
+/// printed `config`.
 std::string writeQueueName(const RemoteWriteConfig& config, const Traits& traits);
 
 } // namespace halab::prometheus

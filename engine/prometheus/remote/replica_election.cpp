@@ -23,8 +23,8 @@ ReplicaElection::ReplicaElection(const ReplicaOptions& options, Disk& disk)
         loadState();
 }
 
-/// Restores the elected replicas from the state file. If the file is unreadable, it is ignored, and the first replica
-/// of each cluster to send samples is elected.
+/// Restores the elected replicas from the state file. An unreadable file is ignored. Each cluster then elects the first
+/// replica that sends samples.
 void ReplicaElection::loadState()
 {
     const auto text = m_disk.read(m_options.file);

@@ -1,9 +1,9 @@
 #pragma once
 
-// Elects the one Prometheus replica per cluster whose samples a shared store accepts, like the "HA tracker" of Mimir
-// and Cortex. A decision is made once per update timeout: the elected replica is replaced if it has sent nothing for
-// the failover timeout and another replica has been sending. Source: Mimir 2.x pkg/distributor/ha_tracker.go, without
-// its jitter.
+// Elects one Prometheus replica per cluster, like the "HA tracker" of Mimir and Cortex. A shared store accepts only the
+// elected replica's samples. A decision is made once per update timeout: the elected replica is replaced if it has sent
+// nothing for the failover timeout and another replica has been sending. Source: Mimir 2.x
+// pkg/distributor/ha_tracker.go, without its jitter.
 
 #include "base/time.h"
 #include "host/disk.h"
@@ -17,7 +17,7 @@ namespace halab::prometheus {
 
 class ReplicaElection {
 public:
-    /// Whether the samples of one request are accepted, and which replica is elected after it.
+    /// The outcome for one write request: whether its samples are accepted, and which replica is now elected.
     struct Verdict {
         bool isAccepted = true;
         std::string electedReplica;

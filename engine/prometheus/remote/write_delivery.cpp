@@ -39,8 +39,8 @@ std::optional<std::int64_t> parseHttpDate(const std::string& text)
     return instant ? std::optional(instant->seconds) : std::nullopt;
 }
 
-/// Returns the delay that Retry-After requests, as seconds or as a date. Returns 0 if the header is missing, invalid or
-/// in the past.
+/// Returns the delay that the Retry-After header requests, at most retryAfterSecondsMax. The header may hold seconds or
+/// a date. Returns 0 if the header is missing, invalid or in the past.
 Duration retryAfterDelay(const http::Response& response, Time now)
 {
     const auto text = response.headers.value("Retry-After");

@@ -44,7 +44,7 @@ public:
         /// Returns the message for an attempt, numbered from 0. An empty message ends the delivery with
         /// onNothingToSend().
         std::function<std::string(int attempt)> makeMessage;
-        /// Called after each attempt. After the final one it may destroy the delivery.
+        /// Called after each attempt. If the result is final, the callback may destroy the delivery.
         std::function<void(const AttemptResult&)> onAttemptFinished;
         std::function<void()> onNothingToSend;
     };

@@ -95,8 +95,8 @@ WriteMetrics::~WriteMetrics()
             m_registry.remove(name, values);
 }
 
-/// Returns a prometheus_wal_watcher_* metric of this queue. It is looked up on every call, because a replaced queue of
-/// the same name removes the series when it is finally destroyed.
+/// Returns a prometheus_wal_watcher_* metric of this queue. The metric must not be cached: a replaced queue with the
+/// same name shares the series, and removes the series when that queue is destroyed.
 exposition::Scalar& WriteMetrics::walWatcherMetric(bool isCounter, std::string_view name, std::string_view help)
 {
     const std::pair series("prometheus_wal_watcher_" + std::string(name), exposition::LabelValues{m_labels.front()});

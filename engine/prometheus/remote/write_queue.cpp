@@ -13,7 +13,8 @@ namespace {
 
 /// The number of WAL records to read before yielding to the event loop.
 constexpr int recordsPerReadMax = 50;
-/// Series that have left the head are evicted once the cache has this many more series than the head.
+/// The number of surplus entries that triggers a cleanup of the series cache. The surplus is the cache size minus the
+/// number of series in the TSDB head.
 constexpr std::size_t deadSeriesMax = 10'000;
 
 Url remoteWriteUrl(const RemoteWriteConfig& config)
@@ -232,7 +233,8 @@ void WriteQueue::startShards(long long count)
     m_metrics.shards.set(static_cast<double>(count));
 }
 
-/// The old shards are flushed before the new ones start, so that the samples of a series stay in order.
+/// Starts changing the number of shards to `count`. The old shards are flushed before the new shards start, so that the
+/// samples of a series stay in order.
 void WriteQueue::reshard(long long count)
 {
     const auto currentShards = std::ssize(m_shards);

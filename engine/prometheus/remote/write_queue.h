@@ -36,7 +36,7 @@ public:
     ~WriteQueue();
 
     const RemoteWriteConfig& config() const { return m_config; }
-    /// Schedules reading of the WAL. Called when it has new records.
+    /// Schedules reading of the WAL, unless reading is paused by a full shard. Called when the WAL has new records.
     void scheduleRead();
     /// Reshards if needed and evicts dead series. Called every shardUpdateInterval, after the source's rate has been
     /// updated.
@@ -60,7 +60,8 @@ private:
     void evictDeadSeries();
     void readWal();
     bool enqueueCurrentRecord();
-    /// Adds a sample to its shard, or drops it if its series is unknown or dropped. Returns false if the shard is full.
+    /// Adds a sample to its shard. Discards the sample if its series is unknown or was dropped by relabelling. Returns
+    /// false only if the shard is full.
     bool enqueueSample(tsdb::SeriesRef ref, OutgoingSample sample);
     void onShardProgress();
     void flushShards();

@@ -54,7 +54,8 @@ private:
     std::unique_ptr<WriteDelivery> m_delivery;
     EventId m_lastSampleCause = 0, m_lastSendEvent = 0;
     bool m_isFlushing = false, m_isSending = false;
-    /// The time from which batch_send_deadline repeats: the shard's creation, and then the end of the last batch.
+    /// When the last batch ended, or when the shard was created if no batch has ended yet. The send deadlines are
+    /// multiples of batch_send_deadline after this time.
     Duration m_deadlineOrigin;
     Duration m_batchStartedAt{};
     Timer m_deadlineTimer, m_nextBatchTimer;

@@ -10,7 +10,8 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Returns whether the expression has a result while all is well: `up`, `up == 1` or `up > 0`.
+/// Returns whether the expression has one of the forms that usually fire while all is well: a plain selector, `… == 1`
+/// or `… > 0`. The metric is not examined.
 bool firesWhileHealthy(const promql::Expr& expr)
 {
     const auto& inner = promql::unwrapParens(expr);

@@ -72,8 +72,8 @@ std::string scrapeAcceptHeader(const ScrapeFormats& formats, const Traits& trait
         return legacyAcceptHeader;
     const std::string_view defaultEscaping = acceptsUtf8Names(formats, traits) ? "allow-utf-8" : "underscores";
     const std::string escaping(formats.escapingScheme.empty() ? defaultEscaping : formats.escapingScheme);
-    // The first q value, in tenths, is the number of protocols that the release has (including PrometheusProto) plus
-    // one.
+    // The first q value, in tenths. It is one more than the number of protocols in the release, counting
+    // PrometheusProto.
     int weight = traits.allowsUtf8Names ? 6 : 5;
     std::string accept;
     for (const ScrapeProtocol* protocol : requestedProtocols(formats, traits)) {

@@ -27,7 +27,7 @@ constexpr WriteLogMetric writeLogSizeMetrics[] = {
         [](const Wal& log) { return static_cast<double>(log.writes().partBytes); }},
 };
 
-/// Metrics of the out-of-order log that mirror those which the main WAL has in every release.
+/// The metrics of the out-of-order log. The main WAL has the same metrics in every release.
 constexpr WriteLogMetric outOfOrderLogMetrics[] = {
     {"counter", "completed_pages_total", "Total number of completed pages.", 0,
         [](const Wal& log) { return static_cast<double>(log.writes().completedPages); }},

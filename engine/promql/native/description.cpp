@@ -25,8 +25,9 @@ std::string formatFloatList(const std::vector<double>& values)
     return out + "]";
 }
 
-/// Appends the offset and the counts from the first to the last non-empty bucket. Bucket indexes that are missing from
-/// `counts` are printed as zeros. As in Prometheus, all these zeros are placed where the first index is missing.
+/// Appends the `offset:` and `buckets:` fields of the `{{…}}` notation to `parts`. Leading and trailing empty buckets
+/// are omitted. Each bucket index that `counts` skips is printed as a zero. As in Prometheus, all these zeros are
+/// placed in the first gap.
 void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& counts, const std::string& prefix)
 {
     const auto isNonEmpty = [](const auto& bucket) { return bucket.second != 0; };

@@ -17,7 +17,8 @@ constexpr double nan = std::numeric_limits<double>::quiet_NaN();
 
 bool containsZero(const NativeBucket& bucket) { return bucket.lower <= 0 && bucket.upper >= 0; }
 
-/// Cuts the zero bucket off at 0 if all other buckets are on one side of it.
+/// Narrows the zero bucket of a one-sided histogram. With only positive buckets, the zero bucket starts at 0. With only
+/// negative buckets, the zero bucket ends at 0.
 void narrowZeroBucket(const FloatHistogram& histogram, NativeBucket& bucket)
 {
     if (histogram.negative.empty() && !histogram.positive.empty())

@@ -33,8 +33,8 @@ double storeCombined(HistogramStore& store, const std::vector<const FloatHistogr
     return store.add(std::move(out));
 }
 
-/// Returns the sum or mean of each group's histograms. If they are incompatible at a step, the group's floats at that
-/// step are removed from `block`, too.
+/// Returns the sum or mean of each group's histograms. A group with incompatible histograms at a step has no result at
+/// that step. The group's values at that step, including floats, are then removed from `block`.
 Block aggregateHistograms(const AggregationContext& context, Block& block)
 {
     HistogramStore& store = *context.semantics.histograms;

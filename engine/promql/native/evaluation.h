@@ -19,15 +19,16 @@ bool hasHistogram(std::span<const model::Sample> samples);
 /// Applies a binary operator. At least one operand must be a boxed histogram.
 Outcome applyBinaryOperator(HistogramStore& store, Token op, double left, double right);
 
-/// Returns the sum or avg of a block that contains histograms. In all other cases it returns std::nullopt, and the
-/// caller must run the float aggregation. If that aggregation ignores histograms, they are first removed from `block`.
+/// Handles the native histograms in the input of an aggregation. Returns the result if the operator is sum or avg and
+/// `block` contains histograms. Otherwise returns std::nullopt, and the caller must run the float aggregation. If the
+/// operator ignores histograms, as min does, the histograms are first removed from `block`.
 std::optional<Result<Block>> aggregate(const AggregationContext& context, Block& block);
 
 /// Evaluates a range function on a window that contains a histogram. Returns false if there is no result.
 bool callRangeFunction(const Function& function, const Window& window, double& result);
-/// Removes the native histograms from a call's arguments, unless the function treats them like floats. For a
-/// histogram_* function, returns its results for the removed histograms. For any other function, returns an empty
-/// block.
+/// Removes the native histograms from a call's arguments. The arguments are unchanged if the called function treats
+/// histograms like floats, as label_replace does. For a histogram_* call, returns the results for the removed
+/// histograms. For any other call, returns an empty block.
 Block consumeHistogramArguments(const BlockCall& call);
 
 /// Formats a float or a boxed histogram for use as a label value.

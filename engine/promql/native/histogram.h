@@ -14,7 +14,7 @@
 
 namespace halab::promql::native {
 
-/// What is known about a counter reset between a histogram and the one before it.
+/// Whether the counter was reset since the previous sample of a histogram series.
 enum class CounterResetHint { Unknown, Reset, NotReset, Gauge };
 
 /// Pairs of bucket index and observation count, sorted by index.
@@ -38,8 +38,8 @@ struct NativeBucket {
     bool isLowerInclusive = false, isUpperInclusive = true;
 };
 
-/// Returns all buckets with their bounds, in ascending order. If `clipsAtZeroBucket` is true, a bucket that overlaps
-/// the zero bucket starts where that one ends.
+/// Returns the buckets with their bounds, in ascending order. An empty zero bucket is omitted. If `clipsAtZeroBucket`
+/// is true, the other buckets are shortened so that they do not overlap the zero bucket.
 std::vector<NativeBucket> bucketsOf(const FloatHistogram& histogram, bool clipsAtZeroBucket = true);
 /// Returns the upper bound of the positive bucket with this index.
 double upperBoundOf(const FloatHistogram& histogram, std::int32_t index);
@@ -50,7 +50,7 @@ FloatHistogram multiplied(FloatHistogram histogram, double factor);
 FloatHistogram divided(FloatHistogram histogram, double divisor);
 /// Computes the sum or the mean of one or more histograms. Returns false if their buckets are incompatible.
 bool combine(const std::vector<const FloatHistogram*>& histograms, bool isMean, FloatHistogram& out);
-/// Merges buckets to reach `schema`. Does nothing unless that is lower than the current schema.
+/// Merges buckets to reach `schema`. Does nothing unless `schema` is lower than the histogram's schema.
 void reduceResolution(FloatHistogram& histogram, int schema);
 /// Removes empty buckets.
 void compact(FloatHistogram& histogram);

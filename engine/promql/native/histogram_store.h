@@ -31,7 +31,8 @@ public:
     {
         return m_histograms[static_cast<std::size_t>(std::bit_cast<std::uint64_t>(box) & ~boxBits)];
     }
-    /// Returns true if the limit is exceeded. add() does not enforce it, so callers must check it and stop.
+    /// Returns true if the store holds more than histogramsMax histograms. add() does not enforce the limit, so callers
+    /// must check isFull() and stop.
     bool isFull() const { return m_histograms.size() > histogramsMax; }
 
 private:

@@ -66,8 +66,8 @@ void stripBuckets(HistogramStore& store, std::span<double> values)
             value = store.add(withoutBuckets(store.at(value)));
 }
 
-/// Replaces each histogram in `samples` with a copy without buckets. A counter reset may be undetectable without them,
-/// so it is detected first and recorded in the copy's reset hint.
+/// Replaces each histogram in `samples` with a copy without buckets. Some counter resets are visible only in the
+/// buckets. Resets are therefore detected first and recorded in the copy's reset hint.
 void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples)
 {
     const FloatHistogram* previous = nullptr;

@@ -13,8 +13,9 @@
 
 namespace halab::promql::native {
 
-/// Returns the selector whose buckets need not be read, because it is inside histogram_count(), histogram_sum() or
-/// histogram_avg(). Returns nullptr if there is none. Like Prometheus, it considers only the first selector.
+/// Finds a selector whose histograms can be read without their buckets. Returns the first selector of `expr` if it is
+/// inside histogram_count(), histogram_sum() or histogram_avg(), and nullptr otherwise. As in Prometheus, later
+/// selectors are ignored. A call at the root of `expr` counts only if it is step-invariant.
 const VectorSelector* findStatsOnlySelector(const Expr& expr);
 /// Replaces each boxed histogram with one that has only its count, sum and reset hint.
 void stripBuckets(HistogramStore& store, std::span<double> values);
@@ -23,8 +24,8 @@ void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples);
 /// Sets the hints of counter histograms to Unknown, as they are in the result of a subquery.
 void clearResetHints(HistogramStore& store, std::vector<model::Sample>& samples);
 
-/// Replaces the hints with those that the TSDB would return. It knows only whether a histogram continues the previous
-/// one, so a counter's hint becomes NotReset or Unknown.
+/// Sets the counter reset hints of `samples` to what the TSDB would return. The TSDB knows only whether a histogram
+/// continues the previous sample. A counter's hint therefore becomes NotReset or Unknown.
 void applyStorageHints(HistogramStore& store, std::vector<model::Sample>& samples);
 
 } // namespace halab::promql::native

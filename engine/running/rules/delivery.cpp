@@ -47,8 +47,8 @@ double minDroppedPerAlertmanager(const PrometheusFacts& facts)
     return facts.hasPerAlertmanagerQueues && fewest != facts.requests.end() ? fewest->second.failed : 0;
 }
 
-/// Returns whether the service discovery of a Prometheus finds no Alertmanager after startup. Since 3.10, the resulting
-/// drops are not counted.
+/// Returns whether the service discovery of a Prometheus still finds no Alertmanager after the startup phase. Such a
+/// Prometheus drops every alert, but since 3.10 its metrics do not count these drops.
 bool discoversNoAlertmanager(const LiveServer& member)
 {
     const auto& facts = *member.facts.prometheus;
@@ -72,8 +72,8 @@ bool hasCounterFinding(const LiveCluster& cluster, const std::string& integratio
     });
 }
 
-/// Reports failed notification attempts that a Prometheus recorded in the last 10 minutes. The totals of a long-running
-/// Alertmanager hide them.
+/// Reports failed notification attempts that a Prometheus recorded in the last 10 minutes. Recent failures barely show
+/// in the total counters of a long-running Alertmanager. Adds at most one finding.
 void checkRecentNotifyFailures(const LiveCluster& cluster, RuleReporter& report)
 {
     constexpr double threshold = 1.5; // Means more than one failure, allowing for the extrapolation of increase().

@@ -1,7 +1,8 @@
 #pragma once
 
-// Live rules check and compare the state that the servers of a running cluster report. Each is described by a linter
-// rule, which some share with the equivalent check of files, and produces ordinary linter findings.
+// Live rules check and compare the state that the servers of a running cluster report. Each live rule has a LintRule as
+// its definition, and produces ordinary linter findings. Some live rules share their LintRule with the equivalent check
+// of files.
 
 #include "check/rule.h"
 #include "running/facts.h"
@@ -46,14 +47,15 @@ struct LiveRule {
 
 std::span<const LiveRule> liveRules();
 
-/// The time within which a change reaches all members.
+/// The assumed maximum time for gossip to deliver a change to all Alertmanagers.
 inline constexpr Duration gossipPropagationTime = std::chrono::seconds{10};
 /// The time that Prometheus needs after a start to discover all targets.
 inline constexpr Duration discoveryTime = std::chrono::seconds{15};
 inline constexpr Duration defaultResendDelay = std::chrono::minutes{1};
 /// Returns how long a Prometheus waits before it resends an alert (--rules.alert.resend-delay).
 Duration resendDelayOf(const PrometheusFacts& facts);
-/// Returns the time within which every Prometheus has resent each firing alert.
+/// Returns how long to allow for every Prometheus to resend its firing alerts: twice the longest resend delay, plus
+/// gossipPropagationTime.
 Duration alertResendWindow(const LiveCluster& cluster);
 /// Returns the estimated time on the server's own clock when it was polled.
 Time serverTimeAtPoll(const LiveServer& member);

@@ -39,7 +39,8 @@ bool hasFailedPeers(const LiveServer& member)
     return gossip && gossip->failedPeers > 0;
 }
 
-/// Replaces the finding's advice if the member has peers that it cannot join, because adding peers would not help.
+/// Replaces the finding's advice if the member fails to join some of its peers. The default advice, to add peers, would
+/// not help.
 void adjustFixForFailedPeers(const LiveServer& member, deploy::lint::CheckFinding& finding)
 {
     if (hasFailedPeers(member))
@@ -48,8 +49,8 @@ void adjustFixForFailedPeers(const LiveServer& member, deploy::lint::CheckFindin
                                "log says why a join fails.");
 }
 
-/// Handles the case that only one Alertmanager was queried: reports it if it is alone in its cluster and has failed
-/// peers.
+/// Reports an Alertmanager that is alone in its cluster and has failed peers. Applies only if no other Alertmanager was
+/// queried.
 void checkIsolatedMember(const LiveCluster& cluster, RuleReporter& report)
 {
     if (cluster.alertmanagers.size() != 1 || !unavailableAlertmanagers(cluster.observation).empty())

@@ -1,5 +1,5 @@
-// The live rule that detects silences and inhibitions that mute all alerts that the rules can produce, or all urgent
-// ones.
+// The live rule that detects overly broad silences and inhibitions. These mute every alert that the alerting rules can
+// produce, or every urgent alert.
 
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/ascii.h"
@@ -31,8 +31,9 @@ constexpr Duration maintenanceWindowMax = std::chrono::hours{24};
 /// Placeholder for a label that is present, but whose value the rule does not determine.
 constexpr char unknownLabelValue[] = "{{?}}";
 
-/// Returns the labels that every alert of the rule has when it reaches Alertmanager, or std::nullopt if relabelling
-/// drops it.
+/// Predicts the labels that the rule's alerts have when they reach Alertmanager. A value that the rule does not
+/// determine is set to unknownLabelValue. `instance` and `job` are assumed to be present. Returns std::nullopt if
+/// relabelling drops the alerts.
 std::optional<Labels> predictAlertLabels(const deploy::DeployedServer& server, const deploy::AlertRule& alert)
 {
     auto labels = deploy::lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>());
@@ -48,7 +49,8 @@ std::optional<Labels> predictAlertLabels(const deploy::DeployedServer& server, c
 /// The label sets of the alerts that the cluster's rules can produce, except for heartbeats.
 struct PossibleAlerts {
     std::vector<Labels> alerts;
-    bool isComplete = true; ///< If false, there may be other rules.
+    /// False if no alerting rules are known, or if the rules of a Prometheus could not be read.
+    bool isComplete = true;
 };
 
 PossibleAlerts predictAlerts(const LiveCluster& cluster)
@@ -70,9 +72,9 @@ PossibleAlerts predictAlerts(const LiveCluster& cluster)
     return out;
 }
 
-/// Returns whether `matcher` matches every alert of an alerting rule, whatever the values of the labels that the rule
-/// does not determine. `alert` holds the rule's predicted labels. Returns false for a matcher that selects a specific
-/// alert name, because it is meant for that alert alone, even if no other alert exists.
+/// Returns whether `matcher` matches every alert that an alerting rule can produce. `alert` holds the rule's predicted
+/// labels. For a label with an unknown value, the matcher must accept any value. A matcher for a specific alert name
+/// always yields false. Such a matcher targets one alert on purpose, even if no other alert exists.
 bool alwaysMatches(const Matcher& matcher, const Labels& alert)
 {
     const auto value = alert.get(matcher.name());

@@ -29,8 +29,8 @@ bool isLoopbackTarget(const TargetFact& target)
     return url && (url->host == "localhost" || url->host == "127.0.0.1" || url->host == "::1");
 }
 
-/// Returns whether the job uses, or may use, service discovery. Jobs with static targets are checked by comparing the
-/// configurations instead, which allows each server to list itself as a target.
+/// Returns whether the job uses, or may use, service discovery. Static target lists are not compared here, but by the
+/// check of the configurations. That check allows each server to list itself as a target.
 bool usesServiceDiscovery(const LiveServer& member, const std::string& job)
 {
     const auto& setup = member.server->prometheus;
@@ -80,7 +80,8 @@ bool areTargetsComparable(const LiveServer& member)
     return facts.areTargetsKnown && !(facts.targets.empty() && startedWithin(member, discoveryTime));
 }
 
-/// Returns the most severe case in which `member` misses targets of its replicas, or std::nullopt if there is none.
+/// Compares the targets of `member` with those of its replicas. Returns the most severe difference in which `member`
+/// lacks a target or cannot scrape it. Returns std::nullopt if there is no such difference.
 std::optional<TargetDifference> worstTargetDifference(const LiveServer& member, const LiveCluster& cluster)
 {
     std::optional<TargetDifference> out;

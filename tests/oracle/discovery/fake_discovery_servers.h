@@ -1,7 +1,7 @@
 #pragma once
 
 // Fake service discovery backends for tests: an HTTP target list, the Docker API, the Kubernetes API and a DNS server.
-// They respond as the documentation of each describes.
+// Their responses follow each API's documentation, but cover only the requests that discovery makes.
 
 #include "oracle/raw_server.h"
 #include "support/dns_response.h"

@@ -35,7 +35,8 @@ class PromqlEdgesTest : public QObject {
     const std::int64_t m_now = QDateTime::currentSecsSinceEpoch() / 60 * 60;
     std::vector<WrittenSeries> m_series;
 
-    /// Adds a series with one sample per minute, from the minute `firstMinute` up to m_now.
+    /// Adds a series with one sample per minute. Minutes are numbered from `firstMinute` to historyMinutes, which
+    /// corresponds to m_now. `value` returns the sample value for a minute number.
     void addSeries(std::vector<std::pair<std::string, std::string>> labels, const std::function<double(int)>& value,
         int firstMinute = 0)
     {

@@ -1,7 +1,7 @@
 #pragma once
 
-// Realistic monitoring setups for situations_test.cpp: scrape settings, metrics and rules, with the queries that they
-// serve. All run in one Prometheus, each as its own job.
+// Realistic monitoring setups for situations_test.cpp. Each setup has scrape settings, metrics, rules and the queries
+// to compare. All setups run in one Prometheus, each as its own job.
 
 #include <string>
 #include <vector>

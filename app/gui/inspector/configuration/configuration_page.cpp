@@ -213,7 +213,8 @@ QList<EditorFinding> ConfigurationPage::allFindings(NodeEditState& nodeState, co
 {
     const auto& validationFindings = validateCached(nodeState, file);
     auto findings = validationFindings;
-    if (m_isLintSuppressed) { // Warn only about lines that the student changed; the lab's mistakes are theirs to find.
+    // Warn only about lines that the student changed. The student must find the lab's mistakes unaided.
+    if (m_isLintSuppressed) {
         const auto changed = diffLines(file.edited, file.original).changed;
         findings.removeIf(
             [&](const EditorFinding& finding) { return !finding.isError && !changed.contains(finding.line); });
@@ -454,8 +455,8 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
 
 QString ConfigurationPage::statusText() const { return m_statusLabel->text().remove(QChar(0x200b)); }
 
-/// Enables or disables `button`, first moving the focus away if it is about to be disabled. Otherwise Qt would focus
-/// the next control, and the control after the last button leaves the lab.
+/// Enables or disables `button`. Before disabling a focused button, emits focusedButtonRemoved() to have the focus
+/// moved. Otherwise Qt would focus the next control, which may be the button for leaving the lab.
 void ConfigurationPage::setButtonEnabled(QPushButton* button, bool on)
 {
     if (!on && window()->focusWidget() == button)

@@ -56,14 +56,14 @@ public:
     std::vector<lab::LabCommand> unsentCommands() const;
     /// Sends all unsent edits to their nodes, which load them at their next reload or start.
     void sendAllEdits();
-    /// Performs a student's command from any button. Before a start, restart or reload, sends the node its unsent
-    /// edits.
+    /// Performs a command that the student triggered anywhere in the GUI. Before a start, restart or reload, sends the
+    /// node its unsent edits. Rejects a start or restart if the edited flags are invalid.
     void performWithEdits(const lab::LabCommand& command);
     /// Returns a message about the first node that would not start with its edited flags, or an empty string.
     QString firstFlagsError() const;
-    /// Serializes the student's edits by node, for restoreEdits(). If `current` holds the settings of all nodes, the
-    /// result includes every file, no matter who changed it. In that case, flags are included only if they have unsent
-    /// edits.
+    /// Serializes the student's edits by node, for restoreEdits(). To also save file changes that the student did not
+    /// make, pass the settings of all nodes in `current`. The result then includes every file, but includes a node's
+    /// flags only if they have unsent edits.
     QCborMap saveEdits(const QMap<QString, lab::NodeSettings>& current = {}) const;
     /// The names of the nodes that restoreEdits() has changed.
     struct RestoreResult {
@@ -81,8 +81,8 @@ public:
     QString statusText() const; ///< Returns the status message in the footer.
 
 Q_SIGNALS:
-    /// Emitted when the lint findings for unsent edits change. std::nullopt if there are no such edits, or they are not
-    /// linted.
+    /// Emitted when the lint findings for unsent edits change. `findings` is std::nullopt if there are no unsent edits,
+    /// linting is off, or a file is too large to lint.
     void draftFindingsChanged(const std::optional<std::vector<lab::LintFinding>>& findings);
 
 protected:
@@ -112,14 +112,16 @@ private:
     void buildFooter(QVBoxLayout* column);
     void onSettingsReceived(const lab::NodeSettings& settings);
     QString fileToShow(const NodeEditState& nodeState) const;
-    /// Lints all nodes on a worker thread, if anything has changed since the last run.
+    /// Lints all nodes on a worker thread if their files or flags have changed since the last run. Starts no run while
+    /// linting is suppressed, the user is typing, another run is active, or a file is too large.
     void scheduleLint();
     /// Emits draftFindingsChanged() if the findings differ from those last emitted.
     void publishDraftFindings();
     /// Returns the file's validation findings and, if it has no errors, its lint findings.
     QList<EditorFinding> allFindings(NodeEditState& nodeState, const NodeConfigDraft::File& file) const;
     void goToPendingLocation();
-    /// Navigates to the line or flag that the current step is about, the first time a node is shown in that step.
+    /// Navigates to the line or flag that the current step is about. Does so only the first time a node is shown in
+    /// that step, and not while the student is editing.
     void goToStepSetting();
     /// Shows the current tab: a file in the editor, or the flag list.
     void showFile();

@@ -74,7 +74,8 @@ void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
 void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
 {
     auto& nodeState = m_nodeStates[QString::fromStdString(command.node)];
-    // Send flags even with a reload, which ignores them, so that the guide can say that they need a restart.
+    // Send valid flags even with a reload, although a reload does not apply flags. The guide can then tell the student
+    // that a restart is needed.
     const bool withFlags =
         nodeFlagsError(command.node, m_nodeKinds.value(QString::fromStdString(command.node))).isEmpty();
     auto commands = nodeState.draft.commit(command.node, withFlags);

@@ -24,7 +24,8 @@ using deploy::lint::Severity;
 /// Returns a per-node file name for the linter. Nodes may share a lab file but have edited it differently.
 std::string lintFileName(const QString& node, const QString& path) { return (node + path).toStdString(); }
 
-/// Returns the first load error of each file that differs from the lab's, and an error if the node's flags are invalid.
+/// Returns the errors that would keep the edited node from starting: one for invalid flags, and the first error of each
+/// edited file. Files that are unchanged from `original` are not checked.
 std::vector<lab::LintFinding> findNodeLoadErrors(const EditedNode& node, const lab::NodeSpec& original)
 {
     const auto flag = [&](QStringView name) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// Plain-language explanations for the messages of Go libraries with which the servers reject files and flags. They are
-// shown below the original message, which stays because people search for it.
+// Explains configuration and flag errors in plain language. The servers report these errors in the wording of Go
+// libraries. The explanation appears below the original message, which is kept because people search for it.
 
 #include <QString>
 

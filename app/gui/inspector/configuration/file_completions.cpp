@@ -28,7 +28,8 @@ QList<Completion> wordCompletions(Completion::Kind kind, const QStringList& word
     return out;
 }
 
-/// Returns the names defined after the `receivers:` line.
+/// Returns the receiver names to offer as completions: the value of every `- name:` line after `receivers:`. Searches
+/// the whole file if it has no `receivers:` line.
 QStringList receiverNamesIn(const QStringList& lines)
 {
     static const QRegularExpression name(QStringLiteral("^\\s*- name:\\s*['\"]?([^'\"#]+)"));

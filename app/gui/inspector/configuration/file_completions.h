@@ -29,14 +29,14 @@ struct FileCompletions {
     std::optional<Expression> expression = {};
 };
 
-/// Returns the names in the node's series, for PromQL completion.
+/// Callback that returns the metric names, label names and label values known to the node, for PromQL completion.
 using SeriesSource = std::function<KnownNames(const CompletionContext&)>;
 
 /// Returns the completions at a 0-based line and column, best match first.
 FileCompletions fileCompletions(const ConfigFileInput& file, int line, int column, const SeriesSource& series = {});
 
-/// Returns help for the key at a position, or for the key of the value there: name, value type, meaning and default.
-/// Empty if the key is unknown.
+/// Returns help for the YAML key at a 0-based line and column: its name, value type, meaning and default. If the
+/// position is on a value, describes that value's key. Returns an empty string for an unknown key.
 QString keyHelpAt(const ConfigFileInput& file, int line, int column);
 
 } // namespace halab::app

@@ -43,7 +43,7 @@ public:
     /// Returns the folded blocks. A block unfolds when the cursor enters it.
     LineFolds folds() const { return foldsOf(*document()); }
     void setFolds(const LineFolds& folds);
-    /// Folds or unfolds the block that starts at or contains the given 0-based line.
+    /// Folds or unfolds the block that starts at or contains a line. The argument is the 0-based line number.
     void toggleFold(int lineHeight);
     void applyFix(const EditorFinding& finding);
     /// Refreshes the PromQL completions after more series names have arrived.
@@ -95,7 +95,8 @@ private:
     /// Reserves space below lines for notes and removed lines, then positions the notes.
     void layoutNotes();
     void positionNotes();
-    /// Applies a lint repair, unless the text has changed since it was linted.
+    /// Applies a lint repair. Does nothing if the affected text has changed since it was linted, or if the repair is
+    /// already applied.
     void repair(const EditorRepair& repair);
     bool isFindingVisible(const EditorFinding& finding) const;
     int gutterWidth() const;
@@ -127,7 +128,8 @@ private:
     LineDifference m_difference;
     QString m_lastText; ///< The text at the last edited() signal or loadText() call.
     int m_highlightedLine = -1;
-    int m_lineBeingEdited = -1; ///< Its findings are hidden until the cursor leaves it; -1 if none.
+    /// The line that the user is typing in, or -1. Its findings stay hidden until the cursor leaves the line.
+    int m_lineBeingEdited = -1;
     bool m_isSkippingFolds = false; ///< Set during Up and Down, which must not unfold blocks.
     std::function<FileCompletions(int, int)> m_completionProvider;
     std::function<QString(int, int)> m_keyHelpProvider;

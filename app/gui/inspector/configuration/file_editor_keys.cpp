@@ -1,5 +1,5 @@
-// Input handling of FileEditor: YAML-aware indentation, shortcuts, completion and pasting. After the editor is entered
-// with Tab, Tab keeps moving the focus until the user types.
+// Input handling of FileEditor: YAML-aware indentation, shortcuts, completion and pasting. If the editor got the focus
+// by Tab, another Tab moves the focus on. Once the user types or clicks in the editor, Tab indents instead.
 
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/find_bar.h"
@@ -24,8 +24,7 @@ namespace halab::app {
 namespace {
 
 constexpr int indentWidth = 2;
-/// How long the help for a YAML key stays visible, which is long enough to read it. The next keystroke hides it
-/// earlier.
+/// How long the help for a YAML key stays visible: long enough to read. The next keystroke hides the help earlier.
 constexpr int keyHelpDurationMs = 20'000;
 
 int countLeadingSpaces(const QString& line)
@@ -36,8 +35,8 @@ int countLeadingSpaces(const QString& line)
     return spaces;
 }
 
-/// Returns the indentation for the line after `line`: one level deeper after a key that opens a block, and aligned with
-/// the first key in a list item.
+/// Returns the number of spaces to indent a new line after `line`. Adds one level after "key:". After "- key: value",
+/// aligns the new line with the key. Otherwise keeps the indentation of `line`.
 int nextLineIndent(const QString& line)
 {
     const int spaces = countLeadingSpaces(line);
@@ -68,7 +67,8 @@ bool isLineShortcut(const QKeyEvent& event)
         (event.key() == Qt::Key_K && modifiers == (Qt::ControlModifier | Qt::ShiftModifier));
 }
 
-/// Returns true for the common Ctrl+Shift+bracket, and for F4, since not every keyboard layout has bracket keys.
+/// Returns true if `event` folds or unfolds a block. The usual shortcut is Ctrl+Shift+bracket. F4 works too, because
+/// not every keyboard layout has bracket keys.
 bool isFoldShortcut(const QKeyEvent& event)
 {
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
@@ -105,7 +105,7 @@ bool FileEditor::event(QEvent* event)
         const auto* key = static_cast<QKeyEvent*>(event);
         const bool isEnter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
         const bool isEditorShortcut = key->modifiers() == Qt::ControlModifier && (isEnter || key->key() == Qt::Key_M);
-        // Otherwise the window handles F1.
+        // If the key at the cursor has no help, leave F1 to the window.
         const bool isHelp = key->key() == Qt::Key_F1 && !keyHelpFor(textCursor()).isEmpty();
         if (isEditorShortcut || isHelp || key->key() == Qt::Key_F8 || isLineShortcut(*key) || isSearchShortcut(*key) ||
             isFoldShortcut(*key)) {
@@ -376,7 +376,8 @@ void FileEditor::loadDroppedFile(const QList<QUrl>& files)
     showAllFindings();
 }
 
-/// Pastes plain text only, with invisible characters escaped.
+/// Pastes plain text, reindented to fit the cursor position and with invisible characters escaped. A dropped or pasted
+/// file replaces the entire text instead.
 void FileEditor::insertFromMimeData(const QMimeData* source)
 {
     if (const auto urls = source->urls(); !urls.isEmpty() && urls.front().isLocalFile())

@@ -56,7 +56,8 @@ Status runServerLoader(const ConfigFileInput& file)
     return status(prometheus::readRuleFile(text, path, traits, prometheus::semanticsOf(options)));
 }
 
-/// Sets the finding's range to the word that its message names, or else to the rest of the line from its column.
+/// Sets the range of `line` that is underlined for `finding`. If the finding's message names a word that occurs in the
+/// line, the range is that word. Otherwise it runs from the finding's column to the end of the line.
 void locateOffendingText(EditorFinding& finding, const QString& line)
 {
     static const QRegularExpression wordPattern(
@@ -118,8 +119,8 @@ void suggestKey(EditorFinding& finding, const ConfigFileInput& file, const QStri
     finding.replacement = closestWord(lines[finding.line].mid(finding.column, finding.length), keys);
 }
 
-/// Returns true if `address` is already listed under `alertmanagers`. If so, an entry with the same host and a wrong
-/// port was probably meant for a different node, so `address` is not suggested as its fix.
+/// Returns true if `address` is already listed under `alertmanagers`. Used to avoid suggesting a duplicate. For
+/// example, if am-1:9093 is listed, a wrong entry am-1:9094 was probably meant for another node.
 bool isAlertmanagerTarget(const QStringList& lines, const QString& address)
 {
     for (int line = 0; line < lines.size(); ++line)

@@ -38,7 +38,8 @@ struct EditorFinding {
     bool operator==(const EditorFinding&) const = default;
 };
 
-/// The editor does not validate longer texts; only the node does, when it loads them.
+/// The maximum length, in characters, of a file that the editor validates. Errors in a longer file show only when the
+/// node loads it.
 inline constexpr qsizetype validatedLengthMax = 200'000;
 
 /// A node's configuration file, with the context needed to validate it and to offer completions.

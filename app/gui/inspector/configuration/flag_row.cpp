@@ -122,7 +122,7 @@ void FlagRow::normalizeFields()
         return;
     const auto name = QStringLiteral("--") + flag->name;
     const bool isBare =
-        m_valueField->text().isEmpty() && parseTypedFlag(name, {}) == flag; // its value may be typed next
+        m_valueField->text().isEmpty() && parseTypedFlag(name, {}) == flag; // The user may type the flag's value next.
     if (isBare || parseTypedFlag(name, flag->value) != flag)
         return;
     const QSignalBlocker blocker(this);

@@ -26,7 +26,7 @@ public:
     /// If `flag` has no name or is invalid, the name is editable too, with `names` as completions.
     FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent);
 
-    /// Returns the flag parsed from the fields. If the row is not set, it has at most a name.
+    /// Returns the flag parsed from the fields. If isSet() is false, the value is empty and the name may be empty too.
     FlagText flag() const;
     /// Returns true if this row adds a flag to the command line.
     bool isSet() const { return parseFields().has_value(); }

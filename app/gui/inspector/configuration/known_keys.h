@@ -1,7 +1,7 @@
 #pragma once
 
-// The valid keys of Prometheus and Alertmanager configuration files, with types and descriptions, for completion and
-// help.
+// The commonly used keys of Prometheus and Alertmanager configuration files, with types and descriptions. The editor
+// uses them for completion and help.
 
 #include "base/time.h"
 #include "exercise/node_state.h"
@@ -44,8 +44,8 @@ struct KnownKey {
     bool hasChildren() const { return isList || type == ValueType::Block || type == ValueType::Labels; }
 };
 
-/// Returns the keys allowed under `path`, the enclosing keys from the outermost inwards. Empty if any key is allowed or
-/// none is known.
+/// Returns the known keys that can be nested under `path`, such as {"alerting", "alertmanagers"}. The list may omit
+/// less common keys. Empty if `path` is unknown or accepts arbitrary keys.
 QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMainConfig, const QStringList& path);
 /// Looks up the last key of `path`. The result has an empty `key` if it is unknown.
 KnownKey knownKey(lab::NodeKind kind, bool isMainConfig, const QStringList& path);

@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// Prefixes each non-empty line with "# ", or removes the prefix if all are comments.
+/// Comments out each non-empty line with "# ". If all these lines are already comments, uncomments them instead.
 void toggleComments(const QTextCursor& cursor);
 void deleteLines(QTextCursor& cursor);
 /// Moves the lines up (-1) or down (1) by one line.
@@ -14,7 +14,8 @@ void moveLines(QTextCursor& cursor, int direction);
 /// Duplicates the lines and puts the cursor in the upper (-1) or lower (1) copy.
 void duplicateLines(QTextCursor& cursor, int direction);
 
-/// Moves the cursor to the line's first non-space character, or to column 0 if it is already there.
+/// Implements the Home key: moves the cursor to the line's first non-space character. If the cursor is already on that
+/// character, moves it to column 0.
 void moveToLineStart(QTextCursor& cursor, QTextCursor::MoveMode mode);
 
 } // namespace halab::app

@@ -25,7 +25,8 @@ struct LineDifference {
 
 LineDifference diffLines(const QString& text, const QString& original);
 
-/// Returns `text` with the hunk at `line` restored from `original`. For a pure deletion, `line` is the line before it.
+/// Returns `text` with the hunk at the 0-based `line` restored from `original`. To restore deleted lines, pass the line
+/// that precedes the deletion.
 QString revertHunk(const QString& text, const QString& original, int line);
 
 } // namespace halab::app

@@ -19,7 +19,8 @@ using LineFolds = QMap<int, QString>;
 /// Attached to the first line of a folded block.
 class FoldMark : public QTextBlockUserData { };
 
-/// Returns the line's indentation, or -1 for a comment or an empty line, which belong to the surrounding block.
+/// Returns the line's indentation. Returns -1 for a comment or an empty line, because such lines neither start nor end
+/// a block.
 inline int yamlLineIndent(const QString& line)
 {
     const auto text = QStringView(line).trimmed();
@@ -47,7 +48,8 @@ inline bool canFold(const QTextBlock& head)
     return line.isValid() && isNestedUnder(head.text(), line.text());
 }
 
-/// Returns the number of the last line of the block that `head` starts, or of `head` itself if it starts none.
+/// Returns the number of the last line nested under `head`. If nothing is nested under `head`, returns the number of
+/// `head`.
 inline int foldEnd(const QTextBlock& head)
 {
     int last = head.blockNumber();
@@ -61,8 +63,8 @@ inline int foldEnd(const QTextBlock& head)
     return last;
 }
 
-/// Returns the first line of the innermost block that `line` starts or is part of, or an invalid QTextBlock if there is
-/// none.
+/// Returns the first line of the innermost foldable block that includes `line`. That can be `line` itself. Returns an
+/// invalid QTextBlock if there is no such block.
 inline QTextBlock foldHead(const QTextBlock& line)
 {
     auto head = line;

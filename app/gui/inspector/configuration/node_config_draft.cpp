@@ -24,7 +24,8 @@ QString toEditorText(const std::string& text)
     return sanitizeText(QString::fromStdString(text).replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
 }
 
-/// Returns true if toEditorText() changes nothing but line endings.
+/// Returns true if the editor can show `text` without escaping any character. Changed line endings and invalid UTF-8
+/// are not counted as a loss.
 bool isLosslessInEditor(const std::string& text)
 {
     return toEditorText(text).toStdString() ==

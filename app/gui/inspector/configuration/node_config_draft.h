@@ -31,7 +31,8 @@ public:
         QString edited; ///< The text in the student's editor.
         QString mounted; ///< The text that the node reads at its next reload or start.
         QString original; ///< The text that the lab provides.
-        bool isEditable = true; ///< False if sanitizing for display alters the text, which makes the file read-only.
+        /// False if the text has characters that must be escaped for display. The file is then read-only.
+        bool isEditable = true;
     };
 
     /// Updates the draft from the node's current settings, preserving unsent edits.

@@ -10,10 +10,10 @@
 
 namespace halab::app {
 
-/// Parses the two fields of a flag row. Returns std::nullopt if both are empty. Either field may hold a complete
-/// `--name=value`, `-name=value` or `--name value`, with quotes, surrounding spaces and a trailing backslash. A bare
-/// name is a boolean flag. If the input is not exactly one flag, the result has the raw texts and FlagText::error is
-/// set.
+/// Parses the name and value fields of a flag row. Returns std::nullopt if both are empty. Either field may hold a
+/// complete `--name=value`, `-name=value` or `--name value`. Quotes, surrounding spaces and a trailing backslash are
+/// removed. A bare name is a boolean flag. If the input is not exactly one flag, or is a help or version flag, the
+/// result has the raw texts and FlagText::error is set.
 std::optional<FlagText> parseTypedFlag(const QString& nameField, const QString& valueField);
 
 } // namespace halab::app

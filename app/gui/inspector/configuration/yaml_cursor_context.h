@@ -9,7 +9,7 @@ namespace halab::app {
 /// file is invalid.
 struct YamlCursorContext {
     QStringList path; ///< The enclosing keys, outermost first.
-    QString key; ///< The key whose value is being typed. Empty when typing a key, or an item of the list at `path`.
+    QString key; ///< The key whose value is being typed. Empty while a key or a plain list item is being typed.
     bool isListItem = false; ///< The cursor is after a list dash.
     QString prefix; ///< The current word up to the cursor.
     int start = 0; ///< The column at which the current word starts.

@@ -26,7 +26,7 @@ struct ComparePage::Aspect {
 
 namespace {
 
-/// Compares only the card's status chip.
+/// Returns the value of a card to compare between two nodes: only the text of its status chip.
 CardState chipState(const Card& card) { return {.state = card.chip}; }
 
 /// Returns the values of a silence to compare between two Alertmanagers. They include the end time, which differs if
@@ -128,8 +128,8 @@ void ComparePage::clear()
 
 QString ComparePage::summary() const { return m_summary->text(); }
 
-/// Fills the two node selectors. The first lists each Alertmanager or Prometheus that is not the only node of its kind.
-/// The second lists the other nodes of the kind selected in the first.
+/// Fills the two node selectors. The left selector lists the Alertmanagers and the Prometheus servers, omitting a kind
+/// that has only one node. The right selector lists the other nodes of the same kind as the left selection.
 void ComparePage::populateSelectors(const lab::Snapshot& snapshot)
 {
     const auto countSameKind = [&](const lab::NodeView& node) {
@@ -233,7 +233,7 @@ void ComparePage::show(const InspectionTarget& inspected)
     showTables(comparisons);
 }
 
-/// Hides the table of a category in which neither node has items.
+/// Shows one table per comparison. Hides a table if neither node has items in its category.
 void ComparePage::showTables(const QList<NodeComparison>& comparisons)
 {
     while (m_tables.size() < comparisons.size()) {

@@ -20,8 +20,10 @@ struct NodeItems {
 /// The values of a card that are compared between two nodes.
 struct CardState {
     QString state; ///< Shown in the table cell.
-    QString details{}; ///< Shown instead if the states are equal but the details differ.
-    QString text{}; ///< A long text. Only its first differing line is shown.
+    QString details{}; ///< Shown instead of `state` if the two nodes have the same `state` but different details.
+    /// A long text, such as a configuration. If only this differs between the nodes, the cell shows the first differing
+    /// line.
+    QString text{};
 
     bool operator==(const CardState&) const = default;
 };

@@ -5,8 +5,8 @@
 
 namespace halab::app {
 
-/// A stacked bar chart of the samples per second that each Prometheus scrapes. Hovering or the arrow keys show a bar's
-/// values.
+/// A stacked bar chart of the samples per second that each Prometheus scrapes. Shows a bar's values when the user
+/// hovers over the bar or selects it with the arrow keys.
 class CostChart : public LabChart {
     Q_OBJECT
 

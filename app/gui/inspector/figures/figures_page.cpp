@@ -87,7 +87,8 @@ void FiguresPage::makeSpreadCard()
         selectStep(-1);
         Q_EMIT changed();
     });
-    // Choosing the current item again pins it, so that a new silence does not replace it.
+    // Also store the selection when the user picks the item that is already shown. A new silence then no longer
+    // replaces "Latest log entry".
     connect(m_spreadSelector, &QComboBox::activated, this,
         [this] { m_selection = m_spreadSelector->currentData().toULongLong(); });
     m_spreadCard->addTool(m_spreadSelector);
@@ -217,8 +218,8 @@ void FiguresPage::populateSelector(const std::vector<const GossipSpread*>& sprea
     m_spreadSelector->setCurrentIndex(std::max(0, m_spreadSelector->findData(m_selection)));
 }
 
-/// Switches the selector between "Latest silence" and "Latest log entry" to match `shown`. They can differ, because the
-/// page shows the other kind of update if none of the selected kind has been gossiped yet.
+/// Switches the selector between "Latest silence" and "Latest log entry" to match `shown`. This is needed because the
+/// page falls back to the other kind of update. For example, it shows a log entry while there is no silence yet.
 void FiguresPage::syncSelector(const GossipSpread& shown)
 {
     if ((m_selection != latestSilence && m_selection != latestLogEntry) || m_spreadSelector->view()->isVisible())

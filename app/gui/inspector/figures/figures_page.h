@@ -1,7 +1,8 @@
 #pragma once
 
-// The inspector page with cluster charts: how silences and notification log entries spread by gossip, compared with the
-// expected times, and what it costs that several Prometheus servers scrape the same targets.
+// The inspector page with two charts about the cluster. The first shows how fast a silence or a notification log entry
+// spread by gossip, compared with the expected times. The second shows the extra load when several Prometheus servers
+// scrape the same targets.
 
 #include "gui/inspector/figures/scrape_cost_tracker.h"
 #include "gui/inspector/figures/spread_figure.h"
@@ -55,8 +56,8 @@ private:
     const GossipSpread* selectedSpread(const std::vector<const GossipSpread*>& spreads) const;
     /// Switches the selector between "Latest silence" and "Latest log entry" to match what is shown.
     void syncSelector(const GossipSpread& shown);
-    /// Selects a step of the gossip chart (the nodes that received the update at about the same time) in the chart, the
-    /// table and the topology view. -1 clears the selection.
+    /// Selects a step of the gossip chart, and shows the selection in the chart, the table and the topology view. A
+    /// step is a set of nodes that received the update at about the same time. -1 clears the selection.
     void selectStep(int step);
     /// Moves all views to the time at which the nodes of this chart step received the gossip update.
     void jumpToStep(int step);

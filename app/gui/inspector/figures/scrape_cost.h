@@ -23,7 +23,9 @@ struct ScrapeCost {
     struct Load {
         /// The samples and bytes scraped per second, not counting periods without scraping.
         double samples = 0, bytes = 0;
-        double series = 0; ///< The number of distinct series.
+        /// The number of series, estimated from the samples per scrape. A target scraped by several servers counts
+        /// once.
+        double series = 0;
         double gap = 0; ///< The longest gap between samples, in seconds; 0 if there was no unusual gap.
     };
     /// `single` is the scrape load of one server, taking the highest value of any server for each field. `combined` is

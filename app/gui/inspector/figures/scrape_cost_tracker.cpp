@@ -97,7 +97,8 @@ ScrapeCost ScrapeCostTracker::costAt(Time moment, Time start) const
     return cost;
 }
 
-/// Computes each server's load from its latest scrapes, even if it has been stopped since.
+/// Sets the scrape loads, the target count and the median interval in `cost`. A server's load comes from its latest
+/// scrapes, even if the server has since stopped.
 void ScrapeCostTracker::addLoads(ScrapeCost& cost, const ScrapeGroups& groups)
 {
     std::map<int, Time> lastScrapeAt; // server → its last scrape
@@ -161,8 +162,8 @@ void ScrapeCostTracker::addGaps(ScrapeCost& cost, const ScrapeGroups& groups, Ti
     }
 }
 
-/// Spreads each scrape evenly over the time until the next one, so that bar heights don't depend on the alignment of
-/// the bars.
+/// Computes the chart's bars in `cost`, and converts the outage times to bar indexes. Each scrape's samples are spread
+/// over the time until the next scrape, so that bar heights don't depend on where the bars begin.
 void ScrapeCostTracker::addBars(ScrapeCost& cost, const ScrapeGroups& groups, Time moment, Time start)
 {
     const double barSeconds = std::max(cost.interval, 0.1);

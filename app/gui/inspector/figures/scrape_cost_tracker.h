@@ -26,8 +26,8 @@ public:
     /// Returns the number of stored scrapes.
     std::size_t size() const { return m_scrapes.size(); }
 
-    /// The tracker retains three scrapes for each pair of server and target, since measuring an interval takes at least
-    /// two. The total capacity is clamped between capacityMin and capacityMax.
+    /// Bounds for the number of stored scrapes. Within these bounds, the capacity is 3 × servers × targets, because
+    /// measuring a scrape interval takes at least two scrapes of a target.
     static constexpr std::size_t capacityMin = 4'000;
     static constexpr std::size_t capacityMax = 40'000;
     static constexpr int barsMax = 24;

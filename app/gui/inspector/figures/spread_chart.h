@@ -5,8 +5,8 @@
 
 namespace halab::app {
 
-/// A step chart of how many Alertmanagers had a gossiped update over time, drawn over the expected range. The mouse or
-/// the arrow keys select a step; a click or Enter jumps to its moment.
+/// A step chart that shows over time how many Alertmanagers have received a gossip update. The expected range is drawn
+/// behind it. The mouse or the arrow keys select a step; a click or Enter jumps to the time of that step.
 class SpreadChart : public LabChart {
     Q_OBJECT
 

@@ -21,13 +21,13 @@ constexpr int simulationRuns = 4000;
 /// The fraction of gossip simulation runs whose arrival times fall outside the expected range.
 constexpr double outlierFraction = 0.05;
 constexpr int meanCurvePoints = 80;
-/// The member that creates an update contacts all its peers within this many gossip intervals (see
-/// memberlist/gossip.cpp).
+/// With round-robin gossip, the member that creates an update contacts all its peers within this many gossip intervals
+/// (see memberlist/gossip.cpp).
 constexpr int roundTicksMax = 8;
 
 /// The state of one cluster member while the gossiping of one update is simulated.
 struct SimulatedMember {
-    double nextTick = 0; ///< The time of this member's next gossip tick, in seconds.
+    double nextTick = 0; ///< Unused. SpreadSimulation keeps the times of upcoming gossip ticks in its own queue.
     /// How often this member has transmitted the update.
     int sent = 0;
     /// The retransmit limit.

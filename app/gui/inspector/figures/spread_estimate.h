@@ -30,13 +30,15 @@ MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& fla
 
 /// The expected times for an update to reach the members of a cluster.
 struct SpreadEstimate {
-    /// In 95 % of the simulation runs, the update reaches k + 1 members between earliest[k] and latest[k] seconds. A
-    /// bound is infinite if too many runs never reach that many members, since random peer selection can miss a member.
+    /// The expected range of arrival times, in seconds. In 95 % of the simulation runs, the update reaches k + 1
+    /// members between earliest[k] and latest[k]. Random peer selection can miss a member. A bound is infinite if too
+    /// many runs never reach k + 1 members.
     std::vector<double> earliest, latest;
     QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
 };
 
-/// Simulates updates that originate at the first member. The result is empty for fewer than two members.
+/// Estimates how fast a gossip update created by the first member reaches the others. The result is empty for fewer
+/// than two members, or if a member's interval or fan-out is not positive.
 SpreadEstimate estimateSpread(const std::vector<MemberGossipSettings>& members);
 
 /// Caches recent results of estimateSpread(), since the same members are queried repeatedly.

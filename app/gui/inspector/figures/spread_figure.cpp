@@ -28,7 +28,7 @@ bool isGossipParticipant(const lab::NodeView& node)
         node.state == lab::NodeState::Paused;
 }
 
-/// The Alertmanagers that have an update, and the running ones that lack it.
+/// Lists which Alertmanagers have received a gossip update (`reached`), and which are running without it (`missing`).
 struct SpreadCoverage {
     std::vector<std::string> reached, missing;
     /// Those in `missing` that were already up when the update was created.
@@ -57,7 +57,8 @@ SpreadCoverage computeSpreadCoverage(const GossipSpread& spread, const lab::Snap
     return out;
 }
 
-/// Returns true if the gossip links from all `reached` nodes to `node` are cut.
+/// Returns true if `node` cannot receive gossip from the `reached` nodes because every such link is cut. Returns false
+/// if there are no such links.
 bool isCutOff(const std::string& node, const std::vector<std::string>& reached, const lab::Snapshot& snapshot)
 {
     int links = 0, cut = 0;

@@ -36,7 +36,8 @@ struct SpreadFigure {
     QString summary; ///< For example "All 10 had it after 421 ms (expected: 120 to 510 ms)."
     QString settingsText; ///< For example "Each one sends it to up to 3 others every 200 ms."
 
-    /// Returns one row per step: how many members had the update, after what time, and which received it.
+    /// Returns one row per step. The columns are the number of members reached so far, the delay, and the members
+    /// reached in this step.
     FigureTable table() const;
     /// Returns the steps with full names and unformatted numbers, for CSV export.
     FigureTable exportTable() const;
@@ -44,7 +45,8 @@ struct SpreadFigure {
 
 using GossipSettingsByNode = std::map<std::string, MemberGossipSettings>;
 
-/// Builds the figure as of `moment`, or of the present if that is std::nullopt. `snapshot` must be from the same time.
+/// Builds the chart data and texts for one gossip update, as known at `moment`. Pass std::nullopt for the present.
+/// `snapshot` must be from the same time.
 SpreadFigure buildSpreadFigure(const GossipSpread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
     const GossipSettingsByNode& gossip, SpreadEstimateCache& estimates);
 

@@ -28,7 +28,8 @@ public:
     CardList* cards() const { return m_cards; }
 
 Q_SIGNALS:
-    /// Requests an explanation of the group's notifications, up to the one that arrived at `received` (RFC 3339).
+    /// Emitted when the user asks why a notification was sent. The explanation should cover the group's notifications
+    /// up to that one. `received` is its arrival time, in RFC 3339 format.
     void storyRequested(const QString& group, const QString& receiver, const QString& received);
 
 protected:

@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// The inspector page with an Alertmanager's decision for each alert group, and its cluster position, which determines
-/// its peer wait.
+/// The inspector page that shows what an Alertmanager decided for each alert group. It also shows the Alertmanager's
+/// position in the cluster, which determines how long it waits for its peers.
 class DecisionsPage : public CardPage {
     Q_OBJECT
 

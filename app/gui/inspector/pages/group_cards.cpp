@@ -138,7 +138,8 @@ CardRow peerWaitRow(const FlushContext& context)
         duration, remaining, isRunning);
 }
 
-/// Describes what will happen when the running peer wait ends. Empty if there is no such wait.
+/// Describes what the Alertmanager will do when its peer wait ends. Returns an empty string if it does not wait for its
+/// peers or has already decided.
 QString predictWaitOutcome(const FlushContext& context)
 {
     if (!context.delivery || !context.delivery->wait || context.decision())
@@ -249,8 +250,8 @@ Card buildFlushCard(const FlushContext& context, const std::string& integration)
     return card;
 }
 
-/// Returns one card per integration. If the current flush has no decision yet, the card of the previous one precedes
-/// it.
+/// Returns the cards of one alert group, with a card for each integration's current flush. While that flush is
+/// undecided, a card for the previous flush comes first, so that the last decision stays visible.
 QList<Card> buildCardsForGroup(const FlushContext& context)
 {
     const auto& group = context.group;

@@ -7,13 +7,14 @@
 
 namespace halab::app {
 
-/// Returns one card per group and integration of `node`, newest group first. During a flush, the previous decision's
-/// card stays above the new one until the next decision. If `isDown`, pending waits are shown as aborted.
+/// Returns the cards that explain the decisions of `node`, newest alert group first. There is one card per group and
+/// integration. While a flush is undecided, the previous flush's card is also shown, above the new card. If `isDown`,
+/// undecided flushes are shown as aborted.
 QList<Card> groupCards(
     const explain::DeliveryTracker& deliveries, const QString& node, Time now, Time start, bool isDown = false);
 
-/// Returns one card per entry of the node's notification log, as known from the trace: what was logged, and whether
-/// locally or by a peer.
+/// Returns one card per entry in the node's notification log, as known from the trace. A card shows the entry's alert
+/// counts, and whether the node logged the entry itself or received it by gossip.
 QList<Card> logCards(const explain::DeliveryTracker& deliveries, const QString& node, Time start);
 
 } // namespace halab::app

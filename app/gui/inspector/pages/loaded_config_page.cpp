@@ -42,7 +42,7 @@ void LoadedConfigPage::show(const InspectionTarget& inspected)
     if (const auto reason = unavailableReason(inspected); !reason.isEmpty())
         return m_text->setPlainText(reason);
     if (isPrometheus && !m_text->document()->isEmpty())
-        return; // It rarely changes, so don't poll the server for it.
+        return; // A Prometheus configuration rarely changes, so don't poll the server for it.
     m_lab.request(inspected.node, "GET", isPrometheus ? "/api/v1/status/config" : "/api/v2/status", {}, this,
         [this, isPrometheus, generation = m_generation](const LabAccess::Answer& response) {
             if (generation == m_generation)

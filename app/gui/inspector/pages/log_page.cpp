@@ -75,7 +75,8 @@ void LogPage::open(const InspectionTarget&)
     m_followsTail = true;
 }
 
-/// Appends new lines if possible, to preserve the scroll position and selection.
+/// Shows the inspected node's log, up to the displayed time. If possible, only appends the new lines, to preserve the
+/// scroll position and selection.
 void LogPage::show(const InspectionTarget& inspected)
 {
     auto* bar = m_text->verticalScrollBar();

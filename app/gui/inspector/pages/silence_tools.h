@@ -17,7 +17,8 @@ class SilenceTools : public QWidget {
 public:
     explicit SilenceTools(LabAccess& controller, QWidget* parent = nullptr);
 
-    void setNode(const QString& node); ///< Selects the Alertmanager, and clears the status if it is a different one.
+    /// Selects the Alertmanager that the buttons act on. Clears the status message if the node changes.
+    void setNode(const QString& node);
     /// Disables all buttons, with `reason` as their tooltip. An empty reason enables them.
     void setDisabledReason(const QString& reason);
     void disableChanges(const QString& reason); ///< Disables creating and importing, but not saving.

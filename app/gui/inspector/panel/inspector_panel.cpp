@@ -28,8 +28,8 @@ namespace {
 constexpr int refreshIntervalMs = 800;
 /// The refresh delay after an event of the inspected node. It is short, so that a new silence appears at once.
 constexpr int refreshSoonMs = 120;
-/// If the pane is shorter than this multiple of the font size, the header hides the node's state and actions while an
-/// editor page is open. The editor page has its own Restart button.
+/// The pane height needed for the full header while an editor page is open, in multiples of the font size. In a shorter
+/// pane, the header hides the node's state and actions. The editor page has its own Restart button.
 constexpr int fullHeaderHeightMin = 40;
 
 /// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
@@ -201,7 +201,8 @@ void InspectorPanel::setNode(const QString& node)
 {
     if (node == m_node)
         return;
-    if (showsApp()) { // The user did not choose an app's only page, so don't carry it over to the next node.
+    // An app has only one page, so the user did not choose it. Don't carry that page over to the next node.
+    if (showsApp()) {
         const QSignalBlocker blocker(m_tabs);
         m_tabs->setTabs({});
     }
@@ -259,7 +260,7 @@ void InspectorPanel::showHeader()
     auto shown = *node;
     const bool isEditor = m_currentPage && m_currentPage->entry->isEditor;
     if (isEditor)
-        shown.addressNote.clear(); // Leave that line to the editor.
+        shown.addressNote.clear(); // Hide the note to give the editor more height.
     m_header->showNode(
         shown, *subject(), m_past != nullptr, isEditor && height() < fullHeaderHeightMin * Theme::letter());
     const auto& guide = m_snapshot->guide;

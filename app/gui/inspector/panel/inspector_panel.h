@@ -75,7 +75,7 @@ private:
     struct Page {
         const InspectorPageEntry* entry;
         InspectorPage* view;
-        QWidget* container; ///< The widget in the stack: `nodeView` or its scroll area.
+        QWidget* container; ///< The widget in the stack: `view` or its scroll area.
     };
 
     void makePages();
@@ -89,7 +89,7 @@ private:
     void showMessage(const QString& text); ///< Shows `text` instead of a page.
     /// Returns the inspected node in the displayed snapshot, or nullptr.
     const lab::NodeView* nodeView() const;
-    /// Returns true if the node is an app: a receiver that is only scraped.
+    /// Returns true if the inspected node is an app: a node of the receiver kind that serves only as a scrape target.
     bool showsApp() const;
     /// Returns the kind of the inspected node. An app counts as a target, as in the topology view.
     InspectorSubject subject() const;

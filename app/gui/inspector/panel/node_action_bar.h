@@ -38,7 +38,8 @@ private:
     struct ActionSlot {
         QPushButton* button;
         const lab::FaultDefinition* primary;
-        /// Replaces `primary` whenever the node's state allows it; may be nullptr.
+        /// The action that replaces `primary` when the node's state allows it, such as Start in place of Stop. May be
+        /// nullptr.
         const lab::FaultDefinition* alternative;
         const lab::FaultDefinition* current;
     };

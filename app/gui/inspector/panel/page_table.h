@@ -34,9 +34,10 @@ struct InspectorPageEntry {
     /// their payload: "gossip.silence".
     std::vector<std::string_view> eventPrefixes;
     std::function<InspectorPage*(LabAccess&, QWidget* parent)> factory;
-    /// Optional. Returns a number to show after the title, unless it is 0.
+    /// Optional. Returns a count to show after the tab's title, such as the number of silences. A count of 0 is not
+    /// shown.
     int (*badgeCount)(const lab::NodeView&) = nullptr;
-    bool isScrollable = false; ///< The page, a chart or an editor, is wrapped in a scroll area.
+    bool isScrollable = false; ///< If true, the page is wrapped in a scroll area. Used for charts and editors.
     /// The page edits files and flags, and gets the full window height. It is hidden for apps (receivers that are only
     /// scraped), whose flags would have no effect.
     bool isEditor = false;

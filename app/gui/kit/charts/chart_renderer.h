@@ -48,7 +48,7 @@ struct ChartBars {
 
 struct ChartContents {
     ChartAxis xAxis, yAxis;
-    QList<ChartArea> areas; ///< Painted in order, as are the lines, which lie above all areas.
+    QList<ChartArea> areas; ///< Areas are painted in list order. Bars and lines are painted over them.
     QList<ChartBars> bars; ///< Each series is stacked on the previous ones.
     QList<ChartLine> lines;
 

@@ -16,7 +16,8 @@ public:
     struct Entry {
         QString query; ///< Percent-encoded, without the "?".
         QString fragment = {}; ///< Without the "#".
-        QString state = {}; ///< Data that the program has stored in this entry; empty if it did not write the entry.
+        /// Data that HA Lab has stored in this history entry. Empty if HA Lab did not write the entry.
+        QString state = {};
         QString title = {};
     };
 

@@ -6,8 +6,8 @@
 
 namespace halab::app {
 
-/// Runs work that takes longer than a frame: on a worker thread or, without threads, later on this one. `work` should
-/// deliver its result with callLater() (gui/kit/platform/engine_thread.h).
+/// Runs slow `work`, which would take longer than a frame, on a worker thread. On platforms without threads, runs it
+/// later on the GUI thread. `work` should deliver its result with callLater() (gui/kit/platform/engine_thread.h).
 void runAsync(std::function<void()> work);
 /// Like runAsync(), but calls `step` repeatedly until it returns false. Without threads, the GUI paints and handles
 /// input between steps.

@@ -7,11 +7,12 @@
 
 namespace halab::app {
 
-/// Returns the replacement for a shortcut that the browser uses, such as Ctrl+N or Ctrl+R; it is empty if the shortcut
-/// is dropped. Returns other shortcuts unchanged.
+/// Returns the browser build's version of a desktop shortcut. Shortcuts that browsers reserve are replaced: Ctrl+N
+/// becomes Ctrl+Alt+C. Returns an empty sequence if a reserved shortcut has no replacement. Returns other shortcuts
+/// unchanged.
 QKeySequence mapKeysForBrowser(const QKeySequence& desktopKeys);
-/// Replaces each shortcut named in `text` that conflicts with a browser's own, such as Ctrl+N. Recognizes the key names
-/// of all UI languages.
+/// Rewrites the shortcuts named in `text` for the browser build: "Ctrl+N" becomes "Ctrl+Alt+C". Shortcuts without a
+/// replacement stay unchanged. Recognizes English, German and French key names.
 QString mapKeysForBrowser(const QString& text);
 
 } // namespace halab::app

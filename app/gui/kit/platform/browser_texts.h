@@ -6,8 +6,9 @@
 
 namespace halab::app {
 
-/// Removes the paths of the temporary folders into which chosen or dropped files were copied. If `text` names a `halab`
-/// command, adds that the web page has no commands.
+/// Adapts a message for display in the browser. Removes the paths of HA Lab's temporary folders, which hold the copies
+/// of the user's files. If `text` mentions a command such as `halab check`, appends a note that commands need HA Lab
+/// for Linux.
 QString adaptTextForBrowser(const QString& text);
 /// Returns adaptTextForBrowser(text) in a browser, and `text` on the desktop.
 QString adaptTextForPlatform(const QString& text);

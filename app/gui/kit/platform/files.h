@@ -31,10 +31,11 @@ void chooseFolder(QWidget* parent, const FileDialogOptions& options, const PathC
 /// deliver them.
 void setDropHandler(QWidget* window, const PathListCallback& onDropped);
 
-/// Asks where to save a new file. A name without a suffix gets that of its filter.
+/// Asks where to save a new file. If the user enters no suffix, the selected filter's suffix is appended. A browser
+/// shows no dialog, and `onChosen` gets a temporary path.
 void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
-/// Like chooseNewFile(), but for a folder, which need not exist yet. `options.initialPath` suggests its name. If that
-/// path is absolute, the browser build stores the folder at that path in addition to downloading it.
+/// Like chooseNewFile(), but for a folder, which need not exist yet. Only the browser build uses `options.initialPath`,
+/// as the folder's name. If that path is absolute, the folder is stored there in addition to being downloaded.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 /// Call this after writing `path`. In a browser, it downloads the file, or a folder as one zip.
 void deliverSavedFile(const QString& path);

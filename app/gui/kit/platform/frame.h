@@ -14,8 +14,8 @@ void setEmbedded(bool on);
 /// Opens the same URL without ?embed in a new tab.
 void openFullPage();
 
-/// Called on Tab at the last control, or Shift+Tab at the first. Returns true if the outer page takes the keyboard
-/// focus.
+/// Asks the embedding page to take the keyboard focus, and returns true if it does. Call this on Tab at the last
+/// control, or on Shift+Tab at the first.
 bool leaveFrame();
 /// Sets the callback for when the focus enters from the outer page, by Tab (forward) or Shift+Tab.
 void setFrameEnteredHandler(const std::function<void(bool isForward)>& handler);

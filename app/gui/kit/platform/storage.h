@@ -21,8 +21,8 @@ enum class BrowserStorageError {
     Denied = 1, ///< Storage was unavailable from the start.
     Failed = 2, ///< A change could not be written.
 };
-/// Sets the callback for the first storage error, even one that has already occurred. The program continues with its
-/// data in memory.
+/// Sets the callback that reports the first browser storage error. The callback is also called if that error has
+/// already occurred. After an error, the program continues with its data in memory.
 void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& handler);
 
 } // namespace halab::app

@@ -14,8 +14,8 @@ inline constexpr qsizetype tabValueLengthMax = 1024 * 1024;
 
 /// Returns the stored text, or an empty string.
 QString readTabStorage(const QString& key);
-/// Stores `text`; an empty text removes the key. Returns false if it is only held in memory and would be lost on
-/// reload.
+/// Stores `text` under `key`; an empty text removes the key. Returns false if the text exceeds tabValueLengthMax or the
+/// browser refuses to store it. The text is then held only in memory, and is lost on reload.
 bool writeTabStorage(const QString& key, const QString& text);
 
 } // namespace halab::app

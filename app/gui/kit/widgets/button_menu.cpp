@@ -19,8 +19,8 @@ QPoint popupMenuPosition(const QToolButton& button, const QMenu& menu)
     return overflowsScreen && above.y() >= button.screen()->availableGeometry().top() ? above : below;
 }
 
-/// Stops Qt from replaying the mouse press that closes a menu if that press is on the menu's button. The replay would
-/// reopen the menu.
+/// Lets a click on a menu's button close the open menu. Without this guard, Qt would close the menu and then replay the
+/// mouse press on the button, which reopens the menu.
 class MenuReopenGuard : public QObject {
 public:
     MenuReopenGuard(QToolButton& button, QMenu& menu)

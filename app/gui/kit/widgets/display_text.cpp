@@ -31,7 +31,8 @@ public:
 
 } // namespace
 
-/// U+FEFF is used instead of the newer U+2060, which few fonts have. A fallback font would make the line taller.
+/// Invisible characters that allow and prevent a line break. U+FEFF is used instead of the newer U+2060, which few
+/// fonts have. A fallback font would make the line taller.
 constexpr QChar zeroWidthSpace(0x200B), zeroWidthNoBreak(0xFEFF);
 
 QString sanitizeText(std::string_view text) { return QString::fromStdString(escapeForDisplay(text)); }
@@ -40,7 +41,8 @@ QString sanitizeLine(std::string_view text) { return QString::fromStdString(esca
 QString sanitizeLine(const QString& text) { return sanitizeLine(std::string_view(text.toStdString())); }
 QString sanitizeLabel(const QString& text) { return sanitizeLine(text).replace(u'&', QStringLiteral("&&")); }
 
-/// Keeps a flag's leading hyphens attached to its name. Left at the end of a line, they are easy to miss when typing.
+/// Inserts invisible hints that let `text` wrap after a comma, /, = or _. Also keeps a flag's leading hyphens attached
+/// to its name, because hyphens at the end of a line are easy to miss when typing the flag.
 QString addBreakHints(QString text)
 {
     static const QRegularExpression flag(QStringLiteral("((?<![\\w-])--?)(?=\\w)"));

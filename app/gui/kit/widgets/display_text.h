@@ -36,9 +36,9 @@ QString replaceMatches(
 /// The number of code characters that fit on one line in every pane.
 inline constexpr int codeLineCharsMax = 26;
 
-/// Inserts line break hints that keep identifiers in one piece. Only words longer than `charsMax` may wrap: preferably
-/// after = or a comma, then after /, and inside an identifier only if it is too long by itself. The hints are removed
-/// when the text is copied from a label.
+/// Inserts invisible hints into `code` that control where lines wrap. A word of up to `charsMax` characters stays in
+/// one piece. A longer word may wrap after "=", ",", "(" or "{". Pieces that are still too long may wrap after "/" or
+/// ":", and as a last resort after "_", "." or "-". The hints are removed when the text is copied from a label.
 QString addCodeBreakHints(const QString& code, int charsMax = codeLineCharsMax);
 
 /// Joins numbers to their units with no-break spaces, which become ordinary spaces when the text is copied from a

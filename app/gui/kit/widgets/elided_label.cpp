@@ -12,7 +12,8 @@ ElidedLabel::ElidedLabel(QWidget* parent)
     setTextFormat(Qt::PlainText);
 }
 
-/// Adds a pixel to the text width. QLabel rounds its hint down at some font sizes, which would elide the last word.
+/// Returns QLabel's size hint, widened to at least one pixel more than the text. QLabel rounds its hint down at some
+/// font sizes, which would elide the last word.
 QSize ElidedLabel::sizeHint() const
 {
     const auto baseHint = QLabel::sizeHint();

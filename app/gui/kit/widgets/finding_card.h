@@ -20,7 +20,7 @@ class FindingCard : public QFrame {
 
 public:
     enum class Style {
-        Collapsible, ///< for lists: shows only the header until a click, Enter or an arrow key expands it
+        Collapsible, ///< for lists: shows only the header until a click on the header or setExpanded() expands the card
         Inline, ///< next to the affected line: always expanded, and omits the location
     };
 

@@ -11,7 +11,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the replacement for `word`, an occurrence of the glossary term with index `term`.
+/// Callback that returns the replacement for `word`, an occurrence of a glossary term. `term` is an index into
+/// Glossary::terms().
 using TermReplacer = std::function<QString(const QString& word, int term, bool isCode)>;
 
 /// Applies `replacer` to each glossary term in `text`, which must not contain HTML tags.

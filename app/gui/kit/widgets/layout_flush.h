@@ -2,8 +2,8 @@
 
 namespace halab::app {
 
-/// Processes all pending layout requests now. Each level of nested layouts otherwise takes one more event loop
-/// iteration, and frames painted in between use heights computed for stale widths.
+/// Processes pending layout requests now, for up to 16 levels of nested layouts. Otherwise each level takes another
+/// event loop iteration. Frames painted in the meantime would use heights computed for stale widths.
 void flushLayoutRequests();
 
 } // namespace halab::app

@@ -112,7 +112,8 @@ QString labTextAsHtml(std::string_view markdown)
     return documentToHtml(document, blocks);
 }
 
-/// Wraps long code instead of clipping it, because the student may have to type it.
+/// Renders a lab's Markdown in `label`. Long code wraps instead of being clipped, because the student may have to type
+/// it.
 void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int codeCharsPerLine)
 {
     static const QRegularExpression code(QStringLiteral("(?<=<code>)[^<]+(?=</code>)"));

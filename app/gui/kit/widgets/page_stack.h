@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// A QStackedWidget whose minimum size depends only on the current page. QStackedWidget considers all pages, and
-/// wrapped text on a page that was never shown reports the height for its initial width.
+/// A QStackedWidget whose minimum size depends only on the current page. A plain QStackedWidget considers all pages,
+/// which can make it too tall. That is because a page that was never shown still wraps its text at its initial width.
 class PageStack : public QStackedWidget {
 public:
     explicit PageStack(QWidget* parent = nullptr)

@@ -54,7 +54,8 @@ QSize Stepper::sizeHint() const
     return {qRound(stepperWidth * Theme::letter()), qRound(stepperHeight * Theme::letter())};
 }
 
-/// Unlike QSpinBox, leaves the number unselected, because it is read more often than it is retyped.
+/// Changes the value by `steps`. Unlike QSpinBox, leaves the number unselected, because users read it more often than
+/// they retype it.
 void Stepper::stepBy(int steps)
 {
     QSpinBox::stepBy(steps);

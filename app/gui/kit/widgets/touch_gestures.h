@@ -34,7 +34,7 @@ private:
     explicit TouchGestures(QObject* parent);
 
     void handlePress(const QPointF& globalPos);
-    /// handleDoubleTap(), handleMove() and handleRelease() return true if they consumed the event.
+    /// These three handlers return true to consume the event. handleRelease() never consumes it.
     bool handleDoubleTap(QObject& window, const QMouseEvent& doubleClick) const;
     bool handleMove(const QPointF& globalPos);
     bool handleRelease(const QPointF& globalPos);

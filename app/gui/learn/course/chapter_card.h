@@ -21,8 +21,8 @@ public:
     explicit ChapterCard(const ChapterInfo& chapter, QWidget* parent = nullptr);
 
     const QList<ExerciseRow*>& rows() const { return m_rows; }
-    /// `progress` has one entry per row. `nextIndex` is the row of the recommended exercise, or out of range if that is
-    /// in another chapter.
+    /// Shows the student's progress in this chapter. `progress` has one entry per row. `nextIndex` is the row of the
+    /// recommended exercise. Pass an out-of-range index if that exercise is in another chapter.
     void setProgress(const QList<LabProgress>& progress, int nextIndex);
     /// Shows only the matching rows, and hides the card if none match. Returns the number of visible rows.
     int applyFilter(const std::function<bool(const LabInfo&)>& matches);

@@ -120,8 +120,8 @@ void CourseList::setCurrent(ExerciseRow* row)
         row->setFocusPolicy(Qt::StrongFocus);
 }
 
-/// Returns the row at the current row's position in the previous (-1) or next (+1) chapter, or nullptr if there is no
-/// such chapter.
+/// Returns the row to which the Left (-1) or Right (+1) key moves. That is the row at the same position in the previous
+/// or next visible chapter, or the last row of a shorter chapter. Returns nullptr if there is no such chapter.
 ExerciseRow* CourseList::rowInAdjacentChapter(int direction) const
 {
     QList<QList<ExerciseRow*>> chapters;

@@ -22,7 +22,8 @@ public:
     explicit CourseList(QWidget* parent = nullptr);
 
     void setChapters(const QList<ChapterInfo>& chapters);
-    /// `progress` has one entry per exercise. `nextIndex` is the zero-based index of the recommended one.
+    /// Shows the student's progress in all chapters. `progress` has one entry per exercise. `nextIndex` is the
+    /// zero-based index of the recommended exercise.
     void setProgress(const QList<LabProgress>& progress, int nextIndex);
     /// Shows only the matching exercises and returns their number.
     int applyFilter(const std::function<bool(const LabInfo&)>& matches);

@@ -32,8 +32,9 @@ Result<CourseProgress> parseCourseProgress(std::string_view text);
 /// Returns true if `text`, the beginning of a file, contains the marker key of a progress file.
 bool looksLikeProgress(std::string_view text);
 
-/// Returns the better result and the more advanced run of the two entries, or std::nullopt if `imported` improves on
-/// neither.
+/// Merges a lab's imported progress with its local progress. Takes the better result, and separately the saved run that
+/// got further. Ignores the imported run if only `local` has finished the lab. Returns std::nullopt if the import
+/// improves nothing.
 std::optional<CourseProgress::LabEntry> mergeLabProgress(
     const CourseProgress::LabEntry& local, const CourseProgress::LabEntry& imported);
 

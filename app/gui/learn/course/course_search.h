@@ -7,8 +7,9 @@
 
 namespace halab::app {
 
-/// Searches exercises by the words in their titles, outcomes and steps. Node configurations are searched only if no
-/// text matches, because they are mostly alike and would bury the exercises that are really about a setting.
+/// Searches exercises by the words in their titles, outcomes and steps. Falls back to the nodes' configurations only if
+/// no exercise text matches. Most configurations are alike, so their matches would bury the exercises that are really
+/// about a setting.
 class CourseSearch {
     Q_DECLARE_TR_FUNCTIONS(CourseSearch)
 

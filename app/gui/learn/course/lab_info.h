@@ -95,7 +95,8 @@ struct LabProgress {
     bool isPassed(int passPoints = LabInfo::defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
-    /// Saves this progress, retaining a better earlier result, and records the lab as the most recently used one.
+    /// Saves this progress, but retains a better earlier result. If this run is unfinished, also records the lab for
+    /// recentUnfinishedLabId(). A finished run clears that record.
     void save(const QString& labId) const;
     /// Writes these values to the settings without comparing them to the stored ones.
     void overwrite(const QString& labId) const;

@@ -26,8 +26,9 @@ QString classLabsFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/class-labs");
 }
 
-/// Returns a string that changes whenever a file in the folder does. We poll, because a file watcher would miss network
-/// drives and editors that replace files.
+/// Returns a fingerprint for detecting changes in `folder`. It covers the name, size and change time of the first 500
+/// entries, including those in subfolders. We poll, because a file watcher would miss network drives and editors that
+/// replace files.
 QString folderFingerprint(const QString& folder)
 {
     constexpr int entriesMax = 500;
@@ -217,7 +218,8 @@ void LabList::rebuildAndNotify()
                 chapter.labs << entry.lab;
         numberLabs(chapter.labs);
         if (!chapter.labs.isEmpty())
-            m_combinedCourse.chapters.prepend(chapter); // first, so that the long course doesn't hide them
+            // listed first, so that these labs are not buried below the long course
+            m_combinedCourse.chapters.prepend(chapter);
     }
     m_labs = m_combinedCourse.labs();
     Q_EMIT changed();

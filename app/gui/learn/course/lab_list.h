@@ -33,7 +33,8 @@ public:
     /// Finds a lab by its folder, for example to identify the running lab. The `id` in lab.yaml is not unique enough
     /// for that.
     std::optional<LabInfo> findByFolder(const QString& folder) const;
-    /// Counts the labs with the same origin and type as `lab`: the 31 in "exercise 7 of 31".
+    /// Returns the 31 in "exercise 7 of 31": the number of labs with the same origin as `lab`. Exercises and challenges
+    /// are counted separately.
     int countInCategory(const LabInfo& lab) const;
 
     /// Writes a lab to the subfolder `name` of the user's own labs folder, overwriting existing files.
@@ -46,7 +47,8 @@ public:
     Status remove(const LabInfo& lab);
 
     /// Replaces the course with the named labs, in the given order, and hides the user's own labs. Each name is looked
-    /// up in `packedFolder` (giving the id "packed.NAME"), then in the course. Returns the names that were not found.
+    /// up first in `packedFolder`, then in the course. A lab from `packedFolder` gets the id "packed.NAME". Returns the
+    /// names that were not found.
     QStringList restrictTo(const QStringList& names, const QString& packedFolder = {}, const QString& title = {});
 
     /// Rescans the folders and emits changed() if needed. On the desktop, this also happens every two seconds.

@@ -6,8 +6,9 @@ namespace {
 
 bool labMatchesLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
 
-/// Returns the index of the first valid, unfinished course lab at or after `from` that matches the filters, or -1. A
-/// skipped challenge is returned only if nothing else is left.
+/// Returns the index of the first unfinished course lab at or after `from`, or -1. Ignores labs that fail to load or
+/// don't match the level and track. A challenge counts as skipped if the lab after it is finished. A skipped challenge
+/// is returned only if nothing else is left.
 int firstUnfinishedIndex(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& trackLabIds)
 {

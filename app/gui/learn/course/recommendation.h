@@ -30,9 +30,9 @@ struct LabRecommendation {
 LabRecommendation recommendLab(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QString& interruptedLabId, const QStringList& trackLabIds = {});
 
-/// Returns the index of the next unfinished exercise after `labIndex`, preferring the given level and track and
-/// wrapping around. Returns -1 if all are finished. A lab outside the course is returned only if the lab at `labIndex`
-/// has the same LabInfo::Origin.
+/// Returns the index of the exercise to offer after the lab at `labIndex`, or -1 if no other is left. Searches the
+/// course for the next unfinished exercise, wrapping around. Exercises of the given level and track are preferred.
+/// After an own lab or a class lab, later unfinished exercises of the same LabInfo::Origin come first.
 int nextLabAfter(int labIndex, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& trackLabIds = {});
 

@@ -14,9 +14,9 @@ class SavedRuns {
 public:
     /// Returns the saved run of this lab, or std::nullopt if there is none to resume.
     static std::optional<lab::SavedRun> load(const QString& labId);
-    /// Saves the steps completed so far, or deletes the saved run if the exercise is finished. An earlier run that got
-    /// further is retained, unless the student has `startedOver` and completed a step since. Returns false if the
-    /// earlier run remains the one to resume.
+    /// Saves the steps completed so far, so that the run can be resumed. Deletes the saved run if the exercise is
+    /// finished. An earlier run with more completed steps is normally kept. If `startedOver` is true, this run replaces
+    /// it after one completed step. Returns false if the earlier run was kept.
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
         std::uint64_t seed = 0, bool startedOver = false);
     /// Replaces the saved run unconditionally, for example with an imported one.

@@ -20,8 +20,8 @@ namespace halab::app {
 
 namespace {
 
-/// If a check allows at least this much time, that time is treated as a limit for the student, not as the expected
-/// duration.
+/// A check's time window of at least this length is a time limit for the student. Only shorter windows are shown as the
+/// time that the cluster is expected to need.
 constexpr auto studentTimeLimitMin = std::chrono::minutes{10};
 
 QString checkWindowText(const lab::CheckView& check)

@@ -183,8 +183,8 @@ void FinishCard::showEvent(QShowEvent* event)
     m_cursorPosWhenShown = QCursor::pos();
 }
 
-/// Ignores accidental clicks just after the card appears. It may appear under the pointer of a student who clicked an
-/// answer and then clicks again.
+/// Ignores accidental clicks on the card's buttons during its first 800 ms, unless the pointer has moved. The card may
+/// appear under the pointer just as the student clicks an answer a second time.
 bool FinishCard::eventFilter(QObject* watched, QEvent* event)
 {
     constexpr qint64 ignoreClicksMs = 800;

@@ -45,8 +45,8 @@ private:
     QString m_repairButtonsKey; ///< identifies the displayed buttons, to avoid rebuilding them
 };
 
-/// A card shown after the last step while some checks are still observing the cluster. It counts down their remaining
-/// time, during which one extra event would fail a check.
+/// A card that counts down the time until the last check ends. It is shown when all steps are done but some checks
+/// still observe the cluster. Such a check can still fail, for example on one extra notification.
 class FinalCountdownCard : public QFrame {
     Q_OBJECT
 

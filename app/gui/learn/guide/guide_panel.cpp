@@ -279,7 +279,8 @@ void GuidePanel::show(const lab::GuideView& guide)
     for (qsizetype i = 0; i < m_cards.size(); ++i)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
     const bool wasResuming = std::exchange(m_isResuming, guide.isCatchingUp());
-    if (m_isResuming) // a repeated run may finish before the next update, and none of its steps is new
+    // A replay may end before the next update. Record where it stops, so that replayed steps are not treated as new.
+    if (m_isResuming)
         m_resumeTargetStep = guide.mode == lab::LabMode::Replaying
             ? int(m_cards.size())
             : std::max(0, guide.currentStep) + guide.stepsToResume;
@@ -356,7 +357,8 @@ void GuidePanel::onCurrentStepChanged(int previousStep)
 }
 
 /// Collapses the finished steps that were left open for reading, once the student starts the current step. The calm
-/// (one step at a time) view collapses them only after a mistake, because they would hide the feedback on it.
+/// (one step at a time) view does so only after a mistake or a failed check. There, a finished step would hide the
+/// current step's feedback.
 void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
 {
     const auto& step = guide.steps[std::size_t(guide.currentStep)];
@@ -390,7 +392,8 @@ void GuidePanel::scheduleScrollToTarget()
 
 void GuidePanel::clearScrollTarget() { m_scrollTarget.clear(); }
 
-/// Shows the top of the target if it is taller than the viewport.
+/// Scrolls m_scrollTarget into view. If the target is taller than the viewport, shows its top. A focused control inside
+/// the target always stays visible.
 void GuidePanel::scrollToTarget()
 {
     m_isScrollScheduled = false;

@@ -46,7 +46,8 @@ public:
     /// Switches to the layout for small windows. Finished steps become a row of numbers next to the score, and the help
     /// buttons move to a fixed footer.
     void setCompact(bool isCompact);
-    /// Switches the calm view on or off. It shows a single step: the current one, or a finished one that is being read.
+    /// Switches the calm view on or off. The calm view shows one step at a time: either the current step or a finished
+    /// step that the student is reading.
     void setCalm(bool isCalm);
     /// Returns the progress bar of the calm (one step at a time) view. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
@@ -147,7 +148,7 @@ private:
     QWidget* m_scoreRow = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
-    /// Advances from a finished step towards the current one in the calm (one step at a time) view.
+    /// The button that leaves a finished step for the next step, in the calm (one step at a time) view.
     QPushButton* m_nextStepButton = nullptr;
     WrapLabel* m_pausedNote = nullptr; ///< "The lab waits until you go on."
     bool m_wasNextPressedByMouse = false;

@@ -118,8 +118,9 @@ void GuidePanel::updateNextStepButton()
         focusAfterAdvance();
 }
 
-/// Focuses the first control of the step. After a mouse click, it skips the help buttons, since a focused "Hint" would
-/// look like the expected action.
+/// Moves the focus into the current step when the "Next step" button disappears. After a mouse click, a step without
+/// controls passes the focus to the topology view instead of the help buttons. A focused "Hint" would look like the
+/// expected action.
 void GuidePanel::focusAfterAdvance()
 {
     auto* card = currentCard();
@@ -136,14 +137,17 @@ void GuidePanel::focusAfterAdvance()
 void GuidePanel::reviewStep(int step)
 {
     m_reviewedStep = step == m_currentStep || step == m_heldStep ? -1 : step;
-    if (step > m_heldStep) // reviewing an earlier step keeps the unread one held
+    // When the student reviews an earlier step, keep m_heldStep, so that they can return to that unread step.
+    if (step > m_heldStep)
         m_heldStep = -1;
     updateStepVisibility();
     if (m_reviewedStep >= 0)
         keepInView(m_cards[m_reviewedStep]);
 }
 
-/// Shows the next unread step. Steps can complete on their own while the student is reading.
+/// Handles the "Next step" button. If the student is reviewing an earlier step, returns to the step shown before.
+/// Otherwise shows the next unread step. That step may already be finished, because steps can complete while the
+/// student is reading.
 void GuidePanel::advanceShownStep()
 {
     if (std::exchange(m_reviewedStep, -1) < 0)

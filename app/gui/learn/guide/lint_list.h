@@ -1,7 +1,7 @@
 #pragma once
 
-// Lists the findings of a lint check below that check, most severe first, each with a link to its location. While the
-// student is editing, it shows the findings for the editors' contents.
+// Lists the findings of a lint check in the guide, most severe first, with links to their locations. While the student
+// has unapplied edits, it lists the findings for the edited files instead.
 
 #include "exercise/guide_view.h"
 

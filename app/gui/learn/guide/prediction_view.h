@@ -41,7 +41,8 @@ private:
     QStringList m_displayedTexts; ///< the displayed questions, verdicts and explanations
 };
 
-/// Returns true if the answer matches the outcome: exactly for a count or choice, approximately for a duration.
+/// Returns true if the student's answer matches the outcome. A count or a choice must match exactly. A duration may be
+/// off by 10 % or 1 second, whichever is more.
 bool isPredictionCorrect(const lab::GuideQuestionView& question);
 
 } // namespace halab::app

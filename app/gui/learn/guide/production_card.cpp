@@ -118,7 +118,7 @@ void ProductionCard::updateCommandLabel()
             ? m_commandLabel->fontMetrics().elidedText(m_command, Qt::ElideRight, availableWidth)
             : addCodeBreakHints(m_command));
     m_commandLabel->setToolTip(m_isCompact ? m_command : QString());
-    // use "Copy" for an elided command
+    // An elided command is incomplete, so it is not selectable. The "Copy" button copies the full command.
     m_commandLabel->setTextInteractionFlags(m_isCompact ? Qt::NoTextInteraction : Qt::TextSelectableByMouse);
 }
 

@@ -169,8 +169,8 @@ void QuestionBox::addMessage()
     m_entries.back().message = message;
 }
 
-/// Marks the questions as predictions. Feedback appears as soon as a choice is selected, so space is reserved for it to
-/// keep the questions below from moving.
+/// Marks the questions as predictions. If there are several questions and any has choices, also reserves space for
+/// their feedback. Feedback appears as soon as a choice is selected, and would otherwise move the questions below.
 void QuestionBox::setPrediction()
 {
     m_isPrediction = true;

@@ -17,7 +17,7 @@ namespace halab::app {
 class RowMark;
 class WrapLabel;
 
-/// One row of a RoundsTable. It shows either the column headers or one round, which is a repetition of the step's
+/// One row of a RoundsTable: either the column headers or the result of one round. A round repeats the step's
 /// experiment with a particular failure.
 class RoundRow : public QWidget {
     Q_OBJECT

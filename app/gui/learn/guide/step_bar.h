@@ -19,7 +19,8 @@ class StepSegment : public QAbstractButton {
 
 public:
     explicit StepSegment(QWidget* parent);
-    /// `number` is one-based. `count` is the total number of steps, which determines the segment's width.
+    /// Shows the state of `step`. `number` is the step's one-based number. `count` is the total number of steps, which
+    /// determines the segment's width.
     void show(int number, int count, const lab::StepView& step);
     void setShown(bool isShown); ///< marks this as the step that the guide displays
     QSize sizeHint() const override;

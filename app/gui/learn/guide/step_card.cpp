@@ -31,7 +31,8 @@ namespace {
 
 constexpr int stepBodyRightMargin = 14;
 
-/// Returns true if the check still expects an event within its time window.
+/// Returns true if the check expects an event within a time window and has not passed. Questions, checks of a round and
+/// checks that must hold throughout don't count.
 bool isAwaitingEvent(const lab::CheckView& check)
 {
     return check.questions.empty() && check.round.empty() && !check.mustHoldThroughout &&
@@ -41,9 +42,9 @@ bool isAwaitingEvent(const lab::CheckView& check)
 /// Returns true if the check observes the cluster instead of grading an answer.
 bool isObservationCheck(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. If
-/// `isCalm` is true (one step is shown at a time), also removes a check's elapsed time if it would be left without
-/// context.
+/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. In the
+/// calm view (`isCalm`), a check that loses its text also loses its elapsed time, which means nothing alone. The time
+/// stays if the check has a breakdown.
 lab::StepView withoutDuplicateExplanations(lab::StepView step, bool isCalm)
 {
     for (const auto& prediction : step.predictions) {
@@ -261,8 +262,8 @@ void StepCard::setTerms(const QSet<int>& terms)
     showText(m_step.text);
 }
 
-/// Shows the parts for the step's state. An upcoming step shows only its title, and a finished one its summary if
-/// expanded.
+/// Shows or hides the card's sections according to the step's state. An upcoming step shows only its title. A finished
+/// step also shows its summary while the card is expanded.
 void StepCard::updateVisibility()
 {
     const bool isCurrent = m_step.state == lab::StepState::Current, showsSummary = isDone() && m_isExpanded;

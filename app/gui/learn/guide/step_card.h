@@ -37,7 +37,7 @@ public:
     void show(const lab::StepView& stepView, const lab::GuideView& guide);
     /// Shows the lint findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
     void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
-    /// Sets the glossary terms to link, which are those that no earlier step uses.
+    /// Sets the glossary terms to link in this step's text. The caller passes only terms that no earlier step uses.
     void setTerms(const QSet<int>& terms);
     /// Expands or collapses a finished step.
     void setExpanded(bool expanded);
@@ -98,8 +98,8 @@ private:
     QWidget* m_checksHeader = nullptr; ///< "What happens next … within"
     QMap<QString, CheckRow*> m_checkRows;
     QMap<QString, LintList*> m_lintLists; ///< by check id
-    /// The results of a step that repeats an experiment with different failures, shown instead of the rows of those
-    /// checks. nullptr for other steps.
+    /// The results table of a step that repeats an experiment with different failures. The checks in this table get no
+    /// CheckRow. nullptr for other steps.
     RoundsTable* m_rounds = nullptr;
     /// Shows how many actions the student has taken in a challenge, and names the latest ones.
     WrapLabel* m_movesLabel = nullptr;

@@ -18,7 +18,8 @@ class StepHelp : public QWidget {
 
 public:
     explicit StepHelp(QWidget* parent = nullptr);
-    /// `solving` is true while the lab solves the step. `solveError` explains why it failed to, or is empty.
+    /// Updates the hints and help buttons for `step`. `solving` is true while the lab solves the step. `solveError`
+    /// explains why the lab could not solve it, and is otherwise empty.
     void show(const lab::StepView& step, bool solving, const QString& solveError);
     /// Hides this widget's buttons while the guide shows them in its fixed footer.
     void setButtonsInFooter(bool inFooter);
@@ -32,7 +33,8 @@ Q_SIGNALS:
     void retryStepRequested();
     void solveRequested();
     void contentAppeared(QWidget* widget); ///< a hint or the confirmation has just been shown
-    void confirmationClosed(); ///< the confirmation closed while focused, so the footer should take the focus back
+    /// The "Solve it" confirmation is closing while it has the focus. The guide's footer should take the focus back.
+    void confirmationClosed();
 
 private:
     void showHints(const lab::StepView& step);

@@ -31,7 +31,8 @@ std::string summaryContentKey(const lab::StepView& step)
     return out;
 }
 
-/// Returns true if the answer is shown next to its outcome instead of as a passed check.
+/// Returns true if the question counts as a prediction. The summary shows a prediction next to its outcome, instead of
+/// as a passed check.
 bool isPrediction(const lab::StepView& step, const lab::GuideQuestionView& question)
 {
     return step.kind == "predict" || question.isTime || !question.actualAnswer.empty();

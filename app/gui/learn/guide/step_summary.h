@@ -8,8 +8,9 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// Summarizes a finished step: predictions and outcomes, checks with their times and explanations, and the commands run
-/// if the lab solved it. Earlier mistakes no longer apply, so only the report lists them.
+/// Summarizes a finished step. Shows the predictions with their outcomes, and the checks with their times and
+/// explanations. If the lab solved the step, also shows the commands that the lab ran. The student's mistakes no longer
+/// apply at this point, so only the report lists them.
 class StepSummaryView : public QWidget {
     Q_OBJECT
 

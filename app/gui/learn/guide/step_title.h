@@ -32,7 +32,8 @@ private:
     QRect titleRect(int width) const;
     int lineWidth(int width) const; ///< width available for the title and the points
     int pointsWidth() const;
-    /// Returns true if the points must move below the title, because its longest word wouldn't fit next to them.
+    /// Returns true if the points must move below the title. That happens when the title's longest word doesn't fit
+    /// next to the points.
     bool hasPointsBelow(int width) const;
     void paintBadge(QPainter& painter, const QRectF& box) const;
     bool isDone() const { return m_state == lab::StepState::Passed || m_state == lab::StepState::Skipped; }

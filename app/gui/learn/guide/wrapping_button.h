@@ -53,8 +53,9 @@ protected:
     }
 
 private:
-    /// Overrides the style sheet's one-line minimum height, which takes precedence over minimumSizeHint(). A theme
-    /// change restores that height, either immediately or when a hidden button is next shown.
+    /// Sets the button's minimum height to fit the wrapped text. minimumSizeHint() is not enough, because the style
+    /// sheet's one-line minimum height takes precedence. A theme change restores the style sheet's height, either
+    /// immediately or when a hidden button is next shown. Call this again in both cases.
     void updateMinimumHeight()
     {
         setMinimumHeight(std::max(Theme::target(0), textHeight() + 2 * verticalPadding));

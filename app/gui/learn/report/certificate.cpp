@@ -98,7 +98,8 @@ private:
         }
     }
 
-    /// Returns the y position below the header.
+    /// Draws the certificate's heading, the student's name, the course and its dates. Returns the y position below
+    /// them, in millimetres.
     qreal drawHeader()
     {
         const auto& ink = m_colors.ink;
@@ -118,7 +119,8 @@ private:
         return y + 7;
     }
 
-    /// Returns the y position at which the footer starts.
+    /// Draws the explanatory note and the optional signature line. Returns the y position at which the content above
+    /// must end, in millimetres.
     qreal drawFooter()
     {
         const auto explanation =
@@ -182,7 +184,8 @@ private:
         return tallest;
     }
 
-    /// Draws the exercises at the largest scale that fits between `top` and `end`.
+    /// Draws the list of exercises between the y positions `top` and `end`, shrinking the font to fit, down to about
+    /// half size. If the skills don't fit legibly, omits them and sets m_showsSkills to false.
     void drawExercises(qreal top, qreal end)
     {
         constexpr int oneColumnMax = 4;

@@ -15,8 +15,8 @@ struct PrintColors {
     QColor ok{0x04, 0x7d, 0x4c}, notification{0xaa, 0x35, 0xbf};
 };
 
-/// Returns the UI font at the given size, with text shaping disabled. Shaping would replace a colon between digits with
-/// a glyph that has no Unicode mapping, so it would be missing from text copied out of the PDF.
+/// Returns the UI font at the given size, with text shaping disabled. Shaping would replace the colon in "12:30" with a
+/// glyph that has no Unicode mapping. The colon would then be missing from text copied out of the PDF.
 QFont printFont(qreal points, QFont::Weight weight = QFont::Normal);
 
 /// Returns true if `text` may render incorrectly without shaping, as joining scripts, combining marks and right-to-left
@@ -25,7 +25,8 @@ bool needsShaping(const QString& text);
 /// Wraps a right-to-left name in Unicode isolates, so that it doesn't reorder the surrounding sentence.
 QString isolateRightToLeft(const QString& name);
 
-/// Returns the code points in `text` that no font can print ("U+738B …"), or an empty string.
+/// Returns the first few code points in `text` that no font can print ("U+738B …"). Returns an empty string if
+/// everything can be printed.
 QString unprintableCodePoints(const QString& text);
 /// Adds a fallback font for the rest of the process. Returns an error message, or an empty string on success.
 QString addPrintFont(const QString& path);

@@ -23,7 +23,8 @@ struct ReportPicture {
 std::vector<ReportPicture> renderReportPictures(
     const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark);
 
-/// Returns a name such as "picture-3-1" for the given zero-based indexes.
+/// Returns the resource name of a report picture. `step` and `moment` are zero-based, but the name is one-based: (2, 0)
+/// gives "picture-3-1".
 QString pictureName(std::size_t step, std::size_t moment);
 
 } // namespace halab::app

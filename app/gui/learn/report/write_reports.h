@@ -14,8 +14,8 @@ namespace halab::app {
 /// Implements `halab report` in the GUI executable. Returns the process exit code.
 int writeReports(const Arguments& arguments);
 
-/// Returns the code points in a recording's report that no font can print. Returns an empty string if there are none,
-/// or if the recording can't be read.
+/// Returns the first few code points in a recording's report that no font can print ("U+738B …"). Returns an empty
+/// string if there are none, or if the recording can't be read.
 QString unprintableInRecording(const std::string& recordingPath);
 
 /// Writes the report of one recording from the running GUI, and restores the theme afterwards.

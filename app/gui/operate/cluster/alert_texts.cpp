@@ -27,7 +27,9 @@ AlertLabels labelsFromJson(const json::Value& alert)
     return out;
 }
 
-/// Returns the labels of the first target of the job that `expression` names, or else of the node's first target.
+/// Guesses the target labels that an alert from `expression` would inherit. Uses the first target of the job named by
+/// job="…" in the expression, or else the node's first target. Returns no labels if the expression uses sum, count,
+/// avg, min, max, absent or vector.
 AlertLabels guessTargetLabels(const std::string& node, const std::string& expression, const lab::Snapshot& snapshot)
 {
     static const QRegularExpression job(QStringLiteral("job\\s*=\\s*\"([^\"]+)\""));

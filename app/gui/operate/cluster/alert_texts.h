@@ -23,18 +23,20 @@ QString alertName(const AlertLabels& labels);
 /// Formats all labels except alertname: severity="page", job="app".
 QString labelsTextWithoutName(const AlertLabels& labels);
 
-/// Extracts the alerts from pasted JSON: a webhook body, the output of API v2 or `amtool -o json`, or a response of
-/// Prometheus' /api/v1/alerts. Returns an empty list for anything else.
+/// Extracts the labels of up to 50 alerts from pasted JSON. Accepts a single alert, a webhook body, the output of API
+/// v2 or `amtool -o json`, or a response of Prometheus' /api/v1/alerts. Returns an empty list for anything else, or for
+/// more than 4 MiB.
 std::vector<AlertLabels> parseAlertPayload(const std::string& payload);
 
-/// An alerting rule of a running Prometheus, with the labels that its alert is going to have.
+/// An alerting rule of a running Prometheus, with a guess at the labels that its alert would have.
 struct RuleAlert {
     QString name, file;
     AlertLabels labels;
 };
 
-/// Predicts the alert of each alerting rule of `node`. `files` maps the node's file paths to their contents. `snapshot`
-/// supplies the targets, whose labels the alerts inherit.
+/// Guesses the labels of one alert for each alerting rule of `node`, without evaluating the rule. Omits alerts that
+/// alert relabelling drops. `files` maps the node's file paths to their contents. `snapshot` supplies the targets,
+/// whose labels the alerts inherit.
 std::vector<RuleAlert> predictRuleAlerts(
     const std::string& node, const std::map<std::string, std::string>& files, const lab::Snapshot& snapshot);
 

@@ -50,7 +50,8 @@ private:
     void updateLayout();
 
     deploy::ClusterCounts m_counts{.machines = 2};
-    bool m_areMachinesChosen = false; ///< until the user sets the number, there is one machine per replica
+    /// True once the user has set the number of machines. Until then, there is one machine per replica.
+    bool m_areMachinesChosen = false;
     Stepper* m_machines = nullptr;
     Stepper* m_zones = nullptr;
     WrapLabel* m_placementExplanation = nullptr;

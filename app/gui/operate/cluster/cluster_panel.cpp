@@ -209,7 +209,7 @@ QWidget* ClusterPanel::makeDesignButton()
     return button;
 }
 
-/// Arranges the four tiles in two rows if their names don't fit in one.
+/// Arranges the four "Add a node" tiles in one row, or in two rows if the panel is narrow.
 void ClusterPanel::resizeEvent(QResizeEvent* event)
 {
     constexpr double oneRowWidthMin = 22; // in multiples of the font size
@@ -317,7 +317,7 @@ void ClusterPanel::showFindings()
         findings.insert(findings.end(), m_placementFindings->begin(), m_placementFindings->end());
     }
     std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
-    // never hide hints caused by a redesign
+    // Never hide placement hints once the user has edited the machines or zones.
     const auto isHideableHint = [this](const deploy::lint::CheckFinding& finding) {
         return finding.severity == Severity::Hint && !(m_isRedesigned && isPlacementFinding(finding));
     };
@@ -490,7 +490,8 @@ struct ClusterPanel::PendingRepair {
     QString conflictingNode; ///< a node whose file was edited so that the repair no longer applies, or empty
 };
 
-/// Applies a finding's repair to the running nodes and reloads them. It changes either all affected nodes or none.
+/// Applies a finding's repair to the running nodes, and reloads or restarts them. If the repair conflicts with an edit
+/// to any node's file, no node is changed.
 void ClusterPanel::repairFinding(FindingCard* card)
 {
     const auto reportError = [this](const Error& error) {

@@ -32,7 +32,8 @@ public:
     explicit ClusterPanel(LabController& controller, QWidget* parent = nullptr);
 
     void setCluster(const ClusterStart& start);
-    /// Returns to the original cluster, discarding all repairs. Call it when the cluster restarts.
+    /// Resets the panel to the cluster as it was started, discarding all repairs. Does not change the running nodes.
+    /// Call it when the cluster restarts.
     void resetToOriginal() { setCluster(ClusterStart(m_original)); }
     const ClusterStart& start() const { return m_current; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
@@ -48,7 +49,8 @@ Q_SIGNALS:
     void addNodeRequested(halab::lab::NodeKind kind);
     void redesignRequested(const halab::lab::SiteEdit& change);
     void openFilesRequested();
-    /// Asks the topology view to mark the nodes that have findings, and to draw the links that are missing.
+    /// Asks the topology view to mark the nodes of the hovered or expanded finding, and to draw its missing links.
+    /// Empty arguments clear the marks.
     void marksRequested(const halab::app::NodeMarks& nodes, const std::vector<halab::lab::LinkView>& missing);
     void statusMessage(const QString& message);
 
@@ -79,7 +81,8 @@ private:
     LabController& m_controller;
     ClusterStart m_original, m_current; ///< the cluster as it was started, and with later changes
     lab::SnapshotPtr m_snapshot;
-    bool m_isFromFiles = false; ///< findings refer to the user's files; otherwise the running nodes are linted
+    /// True if the findings refer to the user's files. If false, the running nodes are linted instead.
+    bool m_isFromFiles = false;
     bool m_isRedesigned = false; ///< True if the machines or zones have been edited since the cluster started.
     /// The running cluster's findings about machines and zones. If set, they replace the placement findings from the
     /// user's files.
@@ -94,9 +97,10 @@ private:
     QWidget* m_list = nullptr;
     QVBoxLayout* m_column = nullptr;
     QList<FindingCard*> m_cards; ///< errors first
-    QPushButton* m_showHintsButton = nullptr; ///< hints are hidden until this is clicked
+    /// Reveals the hints. They start hidden only if there are several hints and also other findings.
+    QPushButton* m_showHintsButton = nullptr;
     WrapLabel* m_noFindingsLabel = nullptr;
-    WrapLabel* m_coverage = nullptr; ///< says which files were checked together, and which not at all
+    WrapLabel* m_coverage = nullptr; ///< Says which files were checked together, and what could not be checked.
     WrapLabel* m_notes = nullptr;
     WrapLabel* m_footerLabel = nullptr;
     QPushButton* m_openButton = nullptr;

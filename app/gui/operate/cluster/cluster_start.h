@@ -25,11 +25,13 @@ struct ClusterStart {
     QString summary; ///< "2 Prometheus, 2 Alertmanagers"
     /// The labels of an alert to fire as soon as the Alertmanagers are ready. Empty if there is no such alert.
     std::map<std::string, std::string> initialAlertLabels = {};
-    bool isCopy = false; ///< copied from files or running servers into a folder that HA Lab wrote
+    /// True if HA Lab generated this cluster's folder as a copy: from files, running servers or a shared link.
+    bool isCopy = false;
 };
 
 ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts);
-/// Creates a cluster that reproduces a duplicate notification, by firing an alert with `labels`.
+/// Describes a cluster that is meant to reproduce a duplicate notification. An alert with `labels` is fired once the
+/// cluster's Alertmanagers are ready.
 ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
     const std::map<std::string, std::string>& labels, const QString& title);
 /// Creates a cluster from the user's configuration files. Parse errors include the file and line.

@@ -20,8 +20,8 @@ void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& 
 /// Adds entries to create a machine or zone, and a submenu for each existing one.
 void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const RedesignHandler& redesign);
 
-/// Returns the status message for a completed change. `result` is the name that the session returned for it: the new or
-/// destination machine or zone.
+/// Returns the status message for a completed change to the machines or zones. `result` is the name that the session
+/// returned. For an addition, it names the new machine or zone. For a move, it names the destination.
 QString redesignText(const lab::SiteEdit& change, const QString& result);
 /// Returns a summary such as "3 zones · 6 machines · 6 Prometheus · 3 Alertmanagers · 42 targets". Zero counts are
 /// omitted.

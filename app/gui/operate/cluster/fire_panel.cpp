@@ -153,7 +153,8 @@ void FirePanel::applyPreset(int index)
             StatusKind::Failure);
 }
 
-/// If `text` is a JSON payload with alerts, adds them as presets, puts the first in the editor and returns true.
+/// Imports the alerts in the JSON payload `text` as presets, replacing earlier pasted alerts. Puts the first alert's
+/// labels in the editor. Returns false if `text` contains no alerts.
 bool FirePanel::importPayload(const QString& text)
 {
     auto alerts = parseAlertPayload(text.toStdString());

@@ -37,13 +37,14 @@ public:
     /// Reloads the alerting rules and focuses the label editor. Call it when the panel opens.
     void activate();
     void fire();
-    /// Fires an alert as soon as all Alertmanagers have joined the cluster.
+    /// Fires an alert with `labels` as soon as all of the lab's Alertmanagers report that their cluster is ready.
     void fireWhenReady(const AlertLabels& labels);
 
     QPlainTextEdit* labelsEdit() const { return m_labelsEdit; }
     /// Returns the "Based on" list, which offers the labels of rules and pasted alerts.
     QComboBox* presetBox() const { return m_presetBox; }
-    QString forecastText() const; ///< the forecast card as plain text, for screen readers
+    /// Returns the four values of the forecast card as plain text, without their captions.
+    QString forecastText() const;
 
 Q_SIGNALS:
     void closeRequested();

@@ -79,7 +79,8 @@ QString muteReason(const model::Labels& labels, const alertmanager::Config& conf
     return {};
 }
 
-/// Parses the configuration in a status response, with the rules of the release that the member reports.
+/// Parses the configuration in an Alertmanager's /api/v2/status response. Follows the rules of the release named in the
+/// response, or of the newest release if that release is unknown. `member` serves as the file name in errors.
 Result<alertmanager::Config> runningConfig(const json::Value& status, const std::string& member)
 {
     const auto version = std::string(status["versionInfo"]["version"].text());

@@ -1,7 +1,7 @@
 #pragma once
 
 // Predicts what would happen to an alert if it fired now, from an Alertmanager's running configuration, silences and
-// alerts. It uses the real routing tree and matchers.
+// alerts. It uses the real routing tree and matchers. Mute and active time intervals are not considered.
 
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
@@ -21,7 +21,8 @@ struct AlertForecast {
         std::string groupKey; ///< Alertmanager's aggregation group key
     };
     std::vector<Notification> notifications = {};
-    QString mutedBy = {}; ///< such as "by a silence"; empty if the alert isn't muted
+    /// The silence or inhibition that mutes the alert, such as "by a silence". Empty if there is none.
+    QString mutedBy = {};
     QString error = {}; ///< why no forecast is possible, or empty
 };
 

@@ -21,8 +21,9 @@ QString firstConfigFileName(const QString& text)
 
 QString pathFileName(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
 
-/// Returns the name of a mounted file as written in the user's source line, or else its name on the server. Returns an
-/// empty string for a folder.
+/// Returns the name under which to report a missing mounted file. Prefers the name in the user's mount line, and falls
+/// back to the name on the server. Returns an empty string unless the name on the server has the extension .yml, .yaml,
+/// .json, .tmpl or .rules. That excludes folders.
 QString mountedFileName(const deploy::DeploymentInput& input, const deploy::ServerFile& file)
 {
     constexpr qsizetype lineMax = 1000;
@@ -54,7 +55,7 @@ QStringList missingFilesOfServer(const deploy::DeploymentInput& input, const dep
             !deploy::relativeToFolder(deploy::normalizePath(mounted.path), configFlag->value).empty();
     };
     if (configFlag != nullptr && !server.prometheus && !server.alertmanager &&
-        // otherwise the image supplies the file
+        // Unless a missing mount may contain the file, assume that the container image supplies it.
         (server.image.empty() || std::ranges::any_of(server.files, mayContainConfig)))
         addUnlessMounted(*configFlag);
     if (server.prometheus && !server.prometheus->areRulesKnown)

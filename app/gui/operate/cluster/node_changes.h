@@ -19,7 +19,8 @@ struct NodeChange {
     lab::FlagValues flags;
 };
 
-/// Compares the files and flags of each node. Nodes that exist in only one version are ignored.
+/// Returns the changes to each node's files and flags between two versions of a cluster. Nodes and files that exist in
+/// only one version are ignored.
 Result<std::vector<NodeChange>> changesBetween(const deploy::ClusterFiles& before, const deploy::ClusterFiles& after);
 std::vector<NodeChange> changesBetween(
     const std::vector<lab::NodeSpec>& before, const std::vector<lab::NodeSpec>& after);
@@ -27,8 +28,8 @@ std::vector<NodeChange> changesBetween(
 /// Returns the commands that apply `change` and then reload or restart the node.
 std::vector<lab::LabCommand> commandsFor(const NodeChange& change);
 
-/// Applies the diff from `before` to `after` to `current`. Returns std::nullopt if the affected lines have changed or
-/// are ambiguous.
+/// Returns `current` with the same edit applied that turns `before` into `after`. The edited lines, plus one line of
+/// context on each side, must occur exactly once in `current`. Otherwise returns std::nullopt.
 std::optional<std::string> applyTextChange(
     const std::string& current, const std::string& before, const std::string& after);
 

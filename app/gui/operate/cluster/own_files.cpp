@@ -156,7 +156,7 @@ Status OwnFiles::applyRepair(const deploy::lint::CheckFinding& finding)
 {
     if (!finding.repair)
         return fail(ErrorKind::InvalidInput, "there is no certain repair for this");
-    // An earlier repair may have moved it to another line.
+    // Look up the finding again, because an earlier repair may have moved it to another line.
     const auto isSameFinding = [&](const deploy::lint::CheckFinding& candidate) {
         return candidate.rule == finding.rule && candidate.location.file == finding.location.file &&
             candidate.message == finding.message;

@@ -64,7 +64,7 @@ private:
     std::vector<deploy::lint::CheckFinding> m_findings;
 };
 
-/// Returns the lab folder if `path` is one or is its lab.yaml. Otherwise returns an empty string.
+/// Returns the folder of the lab that `path` names, or an empty string. `path` can be the lab's folder or its lab.yaml.
 QString labFolderOf(const QString& path);
 
 /// Describes what dropping `paths` would do, such as "Open compose.yaml and 3 more". Returns an empty string if they

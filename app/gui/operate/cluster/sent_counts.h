@@ -1,6 +1,7 @@
 #pragma once
 
-// Counts the notifications sent for an alert, from the notification events of its aggregation groups.
+// Estimates how often an alert was notified, by counting the notifications of its aggregation groups. Does not check
+// that a notification contained that alert. Retains the latest 5000 notifications.
 
 #include "base/time.h"
 #include "host/trace.h"

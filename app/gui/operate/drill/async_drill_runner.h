@@ -35,8 +35,8 @@ public:
     void start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options);
     /// Stops the drill early. A final update with the partial results still follows.
     void stop();
-    /// Records the run of `finding` and emits recorded() or recordingFailed(), unless a later request replaces this
-    /// one.
+    /// Records the simulated run of `finding` in the background, then emits recorded() or recordingFailed(). A later
+    /// call cancels an unfinished recording, which then emits no signal.
     void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding);
     /// Cancels the drill and the recording. Neither emits any more signals.
     void cancel();
@@ -47,8 +47,8 @@ Q_SIGNALS:
     void recordingFailed(const QString& error);
 
 private:
-    /// Flags shared with a background job. `isActive` is cleared on cancellation and destruction, so on the GUI thread
-    /// it also proves that the runner still exists.
+    /// Flags shared with a background job. `isActive` is cleared when the job is cancelled or the runner is destroyed.
+    /// On the GUI thread, a true `isActive` therefore means that the runner still exists.
     struct JobToken {
         std::atomic<bool> isActive = true, isStopRequested = false;
     };

@@ -1,7 +1,7 @@
 #pragma once
 
-// The details pane next to the drill table. It shows the story of a finding, the verdicts of a row without findings, or
-// the drill's limits.
+// The details pane next to the drill table. For a finding, it shows the timeline and the cause. For a table row without
+// findings, it shows the verdicts. It can also list what the drill assumed or did not try.
 
 #include "analysis/causes/deployment_drill.h"
 

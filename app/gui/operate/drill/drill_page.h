@@ -1,7 +1,8 @@
 #pragma once
 
-// The "Drill…" page. It tests every failure of a cluster against every promise, and explains each violation. The drill
-// runs on a simulated copy while the cluster itself is paused.
+// The "Drill…" page. A drill injects failures into a simulated copy of the user's cluster, and checks guarantees
+// ("promises") such as one notification per alert. The page shows the results and explains the violations. The cluster
+// itself is paused meanwhile.
 
 #include "gui/operate/drill/async_drill_runner.h"
 

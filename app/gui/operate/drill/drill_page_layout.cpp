@@ -22,8 +22,8 @@ namespace halab::app {
 
 namespace {
 
-/// Size thresholds of the drill page, in multiples of the font size. Below the width, the page shows one tab at a time.
-/// Below the height, it hides the summary and the legend.
+/// Size thresholds of the drill page, in multiples of the font size. A narrower page shows one tab at a time and hides
+/// the summary. A shorter page hides the summary and the legend.
 constexpr int drillWideWidthMin = 76, drillTallHeightMin = 44;
 
 template <class Widget> Widget* withObjectName(Widget* widget, const char* name)

@@ -34,7 +34,7 @@ class DrillModel : public QAbstractTableModel {
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Returns true if the set of rows changed, which resets the model.
+    /// Replaces the rows. If the list of row titles changed, resets the model and returns true.
     bool setRows(const std::vector<lab::drill::DrillRow>& rows)
     {
         const auto title = &lab::drill::DrillRow::title;
@@ -56,7 +56,7 @@ public:
         return true;
     }
 
-    /// Returns nullptr for a heading or an invalid line.
+    /// Returns the report row at this table line, or nullptr for a heading or an invalid line.
     const lab::drill::DrillRow* rowAt(int line) const
     {
         const bool isRow = line >= 0 && line < int(m_lines.size()) && !m_lines[std::size_t(line)].isHeading;
@@ -261,8 +261,8 @@ void DrillTable::resizeEvent(QResizeEvent* event)
     updateSectionSizes();
 }
 
-/// Sizes each column to its contents. If that leaves too little space for the failure names, shows only the
-/// worst-result column.
+/// Fits the columns and rows to their contents. If too little space remains for the failure names, the worst-result
+/// column replaces the promise columns.
 void DrillTable::updateSectionSizes()
 {
     constexpr int titleWidthMin = 12, cellWidthMin = 5, padding = 20;

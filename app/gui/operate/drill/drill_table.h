@@ -18,13 +18,15 @@ class DrillTable : public QTableView {
 public:
     explicit DrillTable(QWidget* parent);
 
-    /// Updates the rows and preserves the current cell.
+    /// Updates the rows. The current cell keeps its row and column number.
     void showRows(const std::vector<lab::drill::DrillRow>& rows);
-    /// Selects the first cell that refers to the finding with this index.
+    /// Selects the first cell that refers to the finding with this index. If that cell's column is hidden, selects the
+    /// row's title instead.
     void goToFinding(std::size_t finding);
 
     const lab::drill::DrillRow* currentRow() const; ///< nullptr if no row is selected
-    /// Returns the finding index of the current cell, or else of the worst cell in its row.
+    /// Returns the index of the current cell's finding. Falls back to the finding of the worst cell in the row, and
+    /// then to std::nullopt.
     std::optional<std::size_t> currentFinding() const;
 
 Q_SIGNALS:

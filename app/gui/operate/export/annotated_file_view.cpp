@@ -63,8 +63,8 @@ protected:
 
 constexpr int annotationBarWidth = 3, lineNumberPadding = 6, reasonRightMargin = 12, connectorWidth = 10;
 constexpr int hangingIndentSpaces = 2;
-/// The minimum view width at which the explanations of changes get their own column, and the width of that column. Both
-/// are in multiples of the font size.
+/// Widths in multiples of the font size. In a view at least reasonColumnThreshold wide, the explanations of changes get
+/// their own column, which is reasonColumnWidth wide.
 constexpr int reasonColumnThreshold = 62, reasonColumnWidth = 25;
 constexpr qreal reasonFontScale = 0.95;
 
@@ -306,8 +306,8 @@ void AnnotatedFileView::paintLineNumbers(QPainter& painter, int width) const
     }
 }
 
-/// Paints the explanation of each change next to the lines that it refers to. An explanation that is taller than those
-/// lines pushes the next one down.
+/// Paints the explanation of each change next to the changed lines. An explanation moves down if it would overlap the
+/// previous explanation.
 void AnnotatedFileView::paintReasons(QPainter& painter, int width) const
 {
     const auto& theme = Theme::instance();

@@ -15,8 +15,8 @@ class AnnotatedFileView : public QTextEdit {
 public:
     explicit AnnotatedFileView(QWidget* parent = nullptr);
 
-    /// Shows a file. If `isNew` is true, the export generated all of it, so only lines that have a reason are
-    /// highlighted.
+    /// Shows a file and highlights its added and changed lines. `isNew` means that the export generated the whole file.
+    /// In that case, only lines that have a reason are highlighted.
     void show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew);
     void setReasonsShown(bool shown);
     /// Returns the file's contents as they will be saved.

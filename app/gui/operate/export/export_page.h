@@ -31,13 +31,14 @@ class ExportPage : public QWidget {
 public:
     explicit ExportPage(QWidget* parent = nullptr);
 
-    /// Shows the export of `deployment`. If that is an error, shows it to the user and returns false.
+    /// Shows the export of `deployment`. If `deployment` holds an error, shows a message box and returns false.
     bool showDeployment(const QString& title, Result<deploy::Deployment> deployment);
     /// Focuses the list of export targets, or the file view if the list is hidden.
     void focusFirst();
     /// Asks for a folder and saves the export into it.
     void chooseFolder();
-    /// Writes the exported files to `folder`. If the simulated test of the export hasn't finished, waits for it first.
+    /// Writes the exported files to `folder` once the simulated test of the export has finished. Asks before replacing
+    /// an older export. Refuses a folder that holds only other files.
     void save(const QString& folder);
     bool isTrialFinished() const { return !m_export.outcomes.empty(); }
 

@@ -28,9 +28,8 @@ namespace halab::app {
 
 namespace {
 
-/// Sizes of the export page, in multiples of the font size. If the page is narrower than exportWideWidthMin, the
-/// settings get their own tab. If it is narrower than that or shorter than exportTallHeightMin, the verification
-/// commands get their own tab.
+/// Sizes of the export page, in multiples of the font size. Below exportWideWidthMin, the settings and the verification
+/// commands each get their own tab. Below exportTallHeightMin, the verification commands get their own tab.
 constexpr int exportWideWidthMin = 76, exportTallHeightMin = 50, settingsPaneWidth = 27, verificationListHeight = 15,
               trialBarWidth = 8;
 

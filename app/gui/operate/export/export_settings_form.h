@@ -25,7 +25,8 @@ public:
     const deploy::ExportTarget& target() const;
     /// Sets the number of address fields, which are shown for targets that need machines.
     void setMachineCount(int count);
-    /// Returns the entered settings. Invalid fields are highlighted and treated as empty.
+    /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
+    /// falls back to the field's example address.
     deploy::ExportOptions answers() const;
     /// Returns true if the last call of answers() found no invalid field.
     bool isValid() const;

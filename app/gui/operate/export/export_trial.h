@@ -20,8 +20,8 @@ public:
     explicit ExportTrial(QWidget* parent);
     ~ExportTrial() override;
 
-    /// Cancels the previous simulated test and schedules a test of `exported` after a short delay, in case the settings
-    /// change again. If `waitsForStart` is true, the test runs only when start() is called.
+    /// Schedules a simulated test of `exported` and cancels the previous test. The test starts after a short delay, in
+    /// case the settings change again. If `waitsForStart` is true, the test runs only when start() is called.
     void prepare(deploy::ExportResult exported, bool waitsForStart);
     /// Starts the trial now, unless it is already running.
     void start();
@@ -34,7 +34,7 @@ Q_SIGNALS:
 private:
     deploy::ExportResult m_export;
     QTimer m_startTimer;
-    /// shared with the running trial and cleared to cancel it; nullptr while idle
+    /// A flag shared with the running trial. Setting the flag to false cancels the trial. nullptr while idle.
     std::shared_ptr<std::atomic<bool>> m_isActive;
 };
 

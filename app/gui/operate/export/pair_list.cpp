@@ -45,7 +45,7 @@ public:
         const auto text = index.data(Qt::DisplayRole).toString();
         painter->setFont(Theme::font(0.92));
         painter->setPen(theme.readable(theme.colors().muted, background));
-        const auto detail = index.data(detailRole).toString(); // elided before the main text is
+        const auto detail = index.data(detailRole).toString(); // the detail is elided first, then the main text
         const int freeWidth = row.width() - rowSidePadding - QFontMetrics(textFont).horizontalAdvance(text);
         const int detailWidth =
             std::min(painter->fontMetrics().horizontalAdvance(detail), std::max(freeWidth, row.width() / 4));

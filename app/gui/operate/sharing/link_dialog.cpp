@@ -192,8 +192,8 @@ void LinkDialog::onLinkGenerated(const Result<links::CreatedLink>& result)
     QAccessible::updateAccessibility(&alertEvent);
 }
 
-/// Returns the entered address without its fragment, or an empty string unless it is an HTTP(S) URL without
-/// credentials.
+/// Returns the entered page address without its fragment. Returns an empty string if the address is not an HTTP(S) URL,
+/// or if it contains credentials or spaces.
 QString LinkDialog::pageAddress() const
 {
     const auto typed = m_pageAddressField->text().section(u'#', 0, 0).trimmed();

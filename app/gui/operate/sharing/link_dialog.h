@@ -1,7 +1,7 @@
 #pragma once
 
-// The "Copy a link" dialog. The user chooses what the link opens, reviews everything it contains, and enters the
-// address of the web page that opens it.
+// The "Copy a link" dialog. The user chooses the link's target, reviews the link's contents, and enters the address
+// where the web version of HA Lab is hosted.
 
 #include "gui/operate/sharing/link_job_runner.h"
 #include "share/link_maker.h"

@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// The bar at the top of the window that shows the progress of opening a link, and then notes that the content came
-/// from a link.
+/// The link status bar at the top of the window. It shows the progress while a link opens. Afterwards, it notes that
+/// the content came from a link.
 class LinkStrip : public NoticeStrip {
     Q_OBJECT
 

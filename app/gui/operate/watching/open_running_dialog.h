@@ -27,7 +27,7 @@ private:
 
     QPlainTextEdit* m_addresses;
     QLineEdit* m_httpConfigFile; ///< as for --http.config.file
-    /// Whether to also watch the servers that the entered ones refer to.
+    /// Whether to also watch the servers that are discovered through the entered servers.
     QCheckBox* m_discoverCheckBox;
     WrapLabel* m_errorLabel;
     running::WatchOptions m_options;

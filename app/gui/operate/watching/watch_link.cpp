@@ -74,7 +74,8 @@ void WatchLink::copyCluster(bool isForDrill)
     QMetaObject::invokeMethod(m_worker, [worker = m_worker, isForDrill] { worker->copyCluster(isForDrill); });
 }
 
-/// Converts a POSTed PromQL query to a GET request by moving its form body into the URL.
+/// Sends a read-only request to a watched server. A POSTed PromQL query becomes a GET request, with the form body in
+/// the URL. Any other non-GET request fails immediately with status 0.
 quint64 WatchLink::request(const Request& httpRequest, QObject* context, std::function<void(const Answer&)> done)
 {
     const bool isQuery = httpRequest.method == "POST" && httpRequest.target.startsWith("/api/v1/query");

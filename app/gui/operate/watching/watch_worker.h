@@ -28,8 +28,8 @@ public:
     void open(running::WatchOptions options, quint64 generation);
     void close();
     void addLog(const running::WatchedLogFile& log);
-    /// Fetches everything needed for a copy of the cluster, then writes it as a lab (common/cluster_copy.h) or passes
-    /// it to a drill.
+    /// Fetches everything needed for a copy of the cluster. Emits copiedForDrill() if `isForDrill` is true, and
+    /// otherwise writes the copy as a lab (common/cluster_copy.h). Does nothing if a copy is already in progress.
     void copyCluster(bool isForDrill);
     /// Sends a GET request to `node`, or reuses the response if the last poll already fetched `target`.
     void get(const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done);

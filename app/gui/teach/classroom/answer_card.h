@@ -44,8 +44,8 @@ class AnswerCard : public QFrame {
     Q_OBJECT
 
 public:
-    /// `isPrediction` selects whether the card offers the predictions or the other questions. The first one is
-    /// preselected.
+    /// Creates a card for the exercise's predictions if `isPrediction` is true, and for its other questions if false.
+    /// The first question is preselected.
     AnswerCard(const QString& title, bool isPrediction, QWidget* parent = nullptr);
 
     void setLesson(const Lesson& lesson);

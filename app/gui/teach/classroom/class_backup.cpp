@@ -18,7 +18,8 @@ std::string ClassBackup::path()
     return QFileInfo(QSettings().fileName()).absolutePath().toStdString() + "/open-class.json";
 }
 
-/// The backup only has to survive a crash of the program, so the GUI does not wait for an fsync.
+/// Writes the backup file, readable only by its owner. Skips fsync so that the GUI does not wait: the backup only has
+/// to survive a crash of the program.
 Status ClassBackup::save(const std::string& json)
 {
     return makeMachineHost()->host().disk().apply({.files = {{path(), {json, 0600}}}, .syncs = false});

@@ -50,7 +50,8 @@ Certificate certificateOf(const classroom::Seat& seat, const LessonCache& lesson
     return certificate;
 }
 
-/// Returns a portable PDF file name for `name` that is not in `taken`, and records it there.
+/// Turns `name` into a portable, unique PDF file name, adding a number if needed. `taken` holds the names in use, in
+/// lower case and without ".pdf". Adds the new name to `taken`.
 QString uniquePdfFileName(const QString& name, QSet<QString>& taken)
 {
     constexpr int lengthMax = 60;

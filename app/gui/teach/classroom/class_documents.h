@@ -10,10 +10,11 @@
 
 namespace halab::app {
 
-/// Returns a teacher-signed certificate for each student who has worked on an exercise.
+/// Returns a certificate for each student who has worked on an exercise. Each certificate has a line for the teacher's
+/// signature.
 QList<Certificate> certificatesOf(const classroom::Roster& roster, const LessonCache& lessons);
-/// Returns certificate data for every student, including those who get no certificate but are named in the report. Used
-/// to check that the font has all the characters needed.
+/// Returns certificate data for every student, even for students without results. Used to check that the font can show
+/// all names, because the class report lists every student.
 QList<Certificate> certificatesForAllSeats(const classroom::Roster& roster, const LessonCache& lessons);
 ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& lessons);
 

@@ -89,14 +89,16 @@ private:
     QTimer m_pollTimer;
     QElapsedTimer m_sinceBackup;
     bool m_lastBackupSucceeded = true;
-    /// The values of the roster's change counters when changed() was last emitted (the first two), when the results
-    /// were last exported, and when the last backup was written.
+    /// Earlier values of the roster's revision counters. m_notifiedChanges and m_notifiedViewUpdates are from the last
+    /// poll that emitted changed(). m_savedChanges is from the last export of the results. m_backedUpChanges is from
+    /// the last backup attempt.
     std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_backedUpChanges = 0;
     int m_idlePolls = 0; ///< Consecutive polls without a change.
     bool m_hasLabChanged = false;
 };
 
-/// Returns this machine's addresses that students can reach, starting with the interface of the default route.
+/// Returns this machine's addresses, except loopback and IPv6 link-local addresses. The interface of the default route
+/// comes first. Does not test whether students can reach them.
 QList<InterfaceAddress> externallyReachableAddresses();
 
 } // namespace halab::app

@@ -48,8 +48,8 @@ public:
     /// Shows the students as cards or as a table. Also switches a watched student's lab between the topology view and
     /// its table.
     void toggleTable();
-    /// Shows the lab of the student with the number `seat` instead of the list of students. Pass 0 to return to the
-    /// list.
+    /// Replaces the list of students with the lab of one student. `seat` is that student's seat number. Pass 0 to
+    /// return to the list.
     void watchSeat(int seat);
     QString status() const; ///< Returns a summary such as "23 of 24 students connected · 5 done · 3 stuck".
     void focusFirst();

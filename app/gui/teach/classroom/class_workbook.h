@@ -12,8 +12,8 @@
 
 namespace halab::app {
 
-/// Returns the class's results as an .xlsx file (base/workbook.h) in the teacher's language. Its three sheets have one
-/// row per student and exercise, per student, and per answer.
+/// Returns the class's results as an .xlsx file (base/workbook.h) in the teacher's language. The "Results" sheet has
+/// one row for each exercise of each student. "Students" has one row per student. "Answers" has one row per answer.
 std::string classWorkbook(const classroom::Roster& roster, const LessonCache& lessons);
 
 /// Returns a seat's results, ordered by when each exercise was started.

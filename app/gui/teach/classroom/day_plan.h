@@ -32,8 +32,8 @@ public:
     int next() const { return current() + 1; }
     bool hasNext() const { return next() < m_items.size(); }
 
-    /// Returns each item's start time: the actual one, or an estimate that assumes the remaining items take as long as
-    /// planned.
+    /// Returns the start time of each item. Items that have started report their actual time. The other times are
+    /// estimated from the planned durations.
     QList<QDateTime> startTimes(const QDateTime& now) const;
     /// Returns the planned end of the current item, or an invalid time if there is none.
     QDateTime currentEnd() const;
@@ -47,8 +47,9 @@ public:
     void remove(int index);
     /// Marks the next item as started at `now`.
     void beginNext(const QDateTime& now);
-    /// Marks an exercise as started at `now`. Moves it forward if it was planned for later, and inserts it if it was
-    /// not planned.
+    /// Marks an exercise as started at `now`, making it the current item. An exercise planned for later moves forward.
+    /// An unplanned exercise is inserted with a duration of `minutes`. Does nothing if `lab` is already the current
+    /// item.
     void begin(const QString& lab, int minutes, const QDateTime& now);
 
     /// Loads the saved plan. Start times from days other than `today` are dropped.

@@ -8,7 +8,7 @@
 namespace halab::app {
 
 /// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the current
-/// step. It includes no node files and nothing that the student typed.
+/// step. The preview includes neither node files nor the student's input fields.
 classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused);
 
 /// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.

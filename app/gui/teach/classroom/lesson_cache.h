@@ -8,8 +8,8 @@
 
 namespace halab::app {
 
-/// Gives the teacher's window the Lesson for any exercise that a student has open, by lab ID. Lessons are loaded on
-/// demand and cached.
+/// Looks up lessons by lab ID, loading them on demand and caching them. The teacher's window uses it to describe
+/// whichever exercise a student has open.
 class LessonCache {
 public:
     /// Sets the available labs and clears the cache, because the teacher's own labs may have been added, removed or

@@ -37,8 +37,8 @@ QLabel* planHeading(const QString& text, QWidget* parent)
     return label;
 }
 
-/// Replaces the items of `plan` that have not started with those of `day`, skipping duplicate exercises and redundant
-/// breaks.
+/// Fills `plan` from one day of a course track. Items that have already started stay, and `day` replaces the rest.
+/// Skips duplicate exercises and redundant breaks.
 void applyTrackDay(const QList<TrackInfo::Item>& day, DayPlan& plan)
 {
     while (plan.hasNext())

@@ -35,7 +35,7 @@ private:
     QWidget* makePlan();
     QWidget* makeTools();
     void setPlanned(const LabInfo& lab, bool isPlanned);
-    /// Applies `command` to the plan and then selects `row`.
+    /// Applies `command` to the plan and then selects `row`. `command` may be empty.
     void editPlan(const std::function<void(DayPlan&)>& command, int row);
     void moveSelectedItem(int offset);
     void refresh();

@@ -47,7 +47,8 @@ private:
     DayPlan m_plan;
 };
 
-/// Returns the title of the item's exercise, marked if it is missing or broken, or "Break".
+/// Returns the display title of a plan item: "Break" or the exercise's title. A missing or broken exercise gets a
+/// prefix such as "Not found:".
 QString planTitle(const PlanItem& item, const QList<LabInfo>& labs);
 
 } // namespace halab::app

@@ -9,7 +9,8 @@ namespace halab::app {
 class ClassHost;
 class WrapLabel;
 
-/// Shows the teacher the current plan item with its end time, the next item, and a button to start that.
+/// Shows the teacher the current item of the day's plan, its end time, and the next item. A button starts the next
+/// item.
 class PlanStrip : public QFrame {
     Q_OBJECT
 

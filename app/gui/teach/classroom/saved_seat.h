@@ -9,9 +9,8 @@
 
 namespace halab::app {
 
-/// A student's seat in a class, saved on this machine for one course day, so that the student can rejoin after a
-/// restart or crash without entering a code or name. Tabs and windows share the settings, so there may be several saved
-/// seats.
+/// A student's seat in a class, saved on this machine for one course day. It lets the student rejoin after a restart or
+/// crash without entering a code or name. Tabs and windows share the settings, so there may be several saved seats.
 struct SavedSeat {
     /// This student's work on one exercise. The start page's progress cannot be used, because all users of the machine
     /// share it.
@@ -25,8 +24,7 @@ struct SavedSeat {
     QString ticket = {}; ///< Token that identifies this seat to the server.
     QString name = {}; ///< The name that the student entered.
     QString course = {}; ///< Course title chosen by the teacher.
-    /// The student's work on each lab opened in this class, keyed by the name that identifies the lab to the class
-    /// server.
+    /// The student's work on each lab opened in this class. The key is the lab's name on the class server.
     QMap<QString, Work> labs = {};
     QDateTime joinedAt = {}; ///< When the student first joined.
     /// Identifies the seat in this machine's settings. Empty for the single seat that older versions stored.
@@ -38,7 +36,8 @@ struct SavedSeat {
     /// Returns true if a student with another name took a seat on this machine within the last 14 hours.
     bool sharesMachine() const;
 
-    /// Returns the seat of this tab or window, or else the most recent one. Returns an empty seat if there is none.
+    /// Returns the seat bound to this tab or window. Falls back to the newest seat whose student has not left, and then
+    /// to an empty seat. Ignores seats older than 14 hours.
     static SavedSeat load();
     /// Returns the saved seat with this address and name, or a new, unsaved one.
     static SavedSeat findOrCreate(const QString& address, const QString& name);

@@ -138,7 +138,8 @@ bool SeatGrid::handleArrowKey(int seat, const QKeyEvent& key)
     return true;
 }
 
-/// Returns true if the card is being dragged, in which case its button must not receive the event.
+/// Starts or continues dragging `card` on a mouse move. Returns true during a drag; the card must then not receive the
+/// event.
 bool SeatGrid::handleDragMove(SeatCard& card, const QMouseEvent& mouse)
 {
     if (m_drag.seat != card.seat().number || !mouse.buttons().testFlag(Qt::LeftButton))

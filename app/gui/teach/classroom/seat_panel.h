@@ -1,7 +1,7 @@
 #pragma once
 
-// The teacher's side panel for the selected seats. It shows their recent activity, and can send a hint, move them to a
-// step or pause them.
+// The teacher's side panel for the selected seats. The teacher can send those students a hint, move them to a step or
+// pause their labs. For a single seat, the panel also shows the recent activity.
 
 #include "classroom/roster.h"
 #include "gui/teach/classroom/lesson_cache.h"
@@ -48,7 +48,7 @@ private:
 
     const LessonCache& m_lessons;
     Lesson m_lesson;
-    /// The selected seats, and all seats that are stuck at the same step as the first of them.
+    /// Seat numbers. m_stuckAtSameStep holds every seat that is stuck at the current step of the first selected seat.
     QList<int> m_selectedSeats, m_stuckAtSameStep;
     int m_hintsStep = -2; ///< The step whose hints are listed; -2 forces a rebuild.
     bool m_areFrozen = false;

@@ -52,8 +52,8 @@ QString SeatModel::text(const SeatView& seat, int column)
     }
 }
 
-/// Returns the value by which a student's row is sorted in `column`. The State column puts students who need help
-/// first, starting with the one who has waited longest.
+/// Returns the value by which a student's row is sorted in `column`. The State column sorts by urgency, with blocked
+/// students first and stuck students next. Within a state, the student with the most `minutes` comes first.
 QVariant SeatModel::sortKey(const SeatView& seat, int column)
 {
     using enum SeatView::State;
@@ -74,7 +74,7 @@ QVariant SeatModel::sortKey(const SeatView& seat, int column)
     }
 }
 
-/// Numbers are right-aligned.
+/// Returns the text alignment of `column`: right for the seat number and the points, otherwise left.
 int SeatModel::alignmentOf(int column)
 {
     return int((column == Number || column == Points ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
@@ -207,7 +207,8 @@ void SeatTable::currentChanged(const QModelIndex& current, const QModelIndex& pr
         Q_EMIT scrollToRowRequested(visualRect(current).translated(0, horizontalHeader()->height()));
 }
 
-/// Leaves printable keys to the page's shortcuts, instead of using them for the table's keyboard search.
+/// Opens the sort menu on the Menu key or Shift+F10. Passes Esc and printable keys on to the page's shortcuts, instead
+/// of using them for the table's keyboard search.
 void SeatTable::keyPressEvent(QKeyEvent* event)
 {
     const bool isPrintable =

@@ -1,8 +1,8 @@
 #pragma once
 
-// The class as a table. It is a complete alternative to the cards, for large classes, keyboard users and screen
-// readers. Clicking a column header sorts by it, and a third click restores the seating order. The context menu offers
-// the same.
+// The students of a class as a table. The table is an alternative to the cards, for large classes, keyboard users and
+// screen readers. Clicking a column header sorts by that column, and a third click restores the seating order. The
+// context menu has the same sorting commands.
 
 #include "gui/teach/classroom/seat_view.h"
 

@@ -21,7 +21,7 @@ struct SeatView {
     QString title = {}; ///< Title of the current step, or a status text if that does not apply.
     State state = State::Working;
     int minutes = 0; ///< How long the student has been stuck or offline.
-    QStringList recentActivity = {}; ///< The student's last three actions.
+    QStringList recentActivity = {}; ///< The last three entries of the seat's activity log, oldest first.
     bool isDone = false; ///< The student has finished the class's exercise, regardless of `state`.
     bool isInClassExercise = false; ///< `step` and `points` refer to the class's exercise.
 
@@ -35,8 +35,8 @@ struct SeatView {
 SeatView seatViewOf(
     const classroom::Seat& seat, const classroom::ClassTask& task, const LessonCache& lessons, Time now);
 
-/// Returns why a connected student has not opened the class's exercise. Returns an empty string if they have, or may be
-/// about to.
+/// Returns why a student has not opened the class's exercise. Returns an empty string if the student has opened it or
+/// is offline. In the first 10 seconds after the assignment, only definite failures are reported.
 QString blockerText(const classroom::Seat& seat, const classroom::ClassTask& task, Time now);
 
 /// Formats one entry of a student's activity log with the texts of its exercise, without the timestamp.

@@ -29,8 +29,8 @@ StudentSession::StudentSession(LabController& controller, LabList& labs, QObject
     connect(&controller, &LabController::pauseChanged, this, &StudentSession::enforceFreeze);
 }
 
-/// Destroys the connection only after a delay: one of its callbacks may be the caller, and the leave request needs time
-/// to be sent.
+/// Sends the leave request and destroys the connection one second later. The request needs that time to be sent. Also,
+/// the caller may be one of the connection's own callbacks.
 void StudentSession::closeConnection()
 {
     if (!isInClass())

@@ -27,8 +27,8 @@ class StudentSession : public QObject {
 
 public:
     StudentSession(LabController& controller, LabList& labs, QObject* parent = nullptr);
-    /// Joins the class at `server`. A student who has joined under this name before gets their old seat (their entry in
-    /// the class roster); a new name gets a new seat. If the student is already in this class, only changes the name.
+    /// Joins the class at `server`. A name that has joined from this machine before gets its old seat (its entry in the
+    /// class roster). A new name gets a new seat. If the student is already in this class, only changes the name.
     void join(const Endpoint& server, const QString& name);
     /// Rejoins with the saved address and name. With `keepsOpenLab`, stays in the exercise that is open, as after a
     /// reload.
@@ -41,13 +41,12 @@ public:
     /// Returns true if the teacher has paused this student's lab.
     bool isFrozen() const { return m_isFrozen; }
     bool isWatched() const { return m_isWatched; } ///< Returns true if the teacher is viewing this student's lab.
-    /// Returns true if another window holds the seat (the student's entry in the class roster) that this window had or
-    /// requested.
+    /// Returns true if this window has lost its place in the class, because another window or tab uses the same seat.
     bool isDisplaced() const { return m_isDisplaced; }
     bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
     /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
     SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
-    /// Returns the name by which the class server knows the exercise that is open or about to be opened.
+    /// Returns the name of the current exercise on the class server. The exercise is either open or about to be opened.
     const std::string& exercise() const;
     QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
     /// Returns the status to show to the student, such as being watched, paused or disconnected. May be empty.
@@ -106,12 +105,12 @@ private:
     std::vector<std::unique_ptr<Connection>> m_closingConnections;
     SavedSeat m_savedSeat;
     classroom::ClassTask m_task;
-    /// Why the class's exercise is not open, if it is not.
+    /// Why the class's exercise is not open, or TaskBlocker::None.
     classroom::TaskBlocker m_blocker = classroom::TaskBlocker::None;
     QString m_blockerMessage;
     classroom::StudentProgress m_progress; ///< The progress last reported to the class.
     std::string m_openLabName; ///< The name under which the open lab is reported to the class.
-    std::string m_openFolder; ///< Folder of that lab; empty if another lab has been opened since.
+    std::string m_openFolder; ///< Folder of the lab named m_openLabName. Cleared whenever a lab is opened.
     /// 0 until the class has assigned a seat.
     int m_seatNumber = 0;
     int m_joinGeneration = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.

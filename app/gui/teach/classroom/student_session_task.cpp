@@ -115,8 +115,9 @@ const std::string& StudentSession::exercise() const
     return m_blocker == classroom::TaskBlocker::None && !m_openLabName.empty() ? m_openLabName : m_task.lab;
 }
 
-/// Returns true if the open run has points that another student earned on this machine. That can happen because the
-/// start page resumes the run of whoever used the machine last.
+/// Returns true if the open run appears to belong to another student: the machine is shared, and the run has more
+/// points than this student has earned. That can happen because the start page resumes the run of whoever used the
+/// machine last.
 bool StudentSession::isOtherStudentsRun(const lab::GuideView& guide) const
 {
     const auto ownWork = m_savedSeat.labs.value(sanitizeLine(m_openLabName));
@@ -125,7 +126,8 @@ bool StudentSession::isOtherStudentsRun(const lab::GuideView& guide) const
         m_savedSeat.sharesMachine();
 }
 
-/// Identifies the newly opened lab. If it has resumed another student's run, reopens it with this student's own.
+/// Determines the name under which the newly opened lab is reported. If the lab has resumed another student's run,
+/// reopens the lab with this student's run.
 void StudentSession::onLabChanged(const lab::GuideView& guide)
 {
     m_openFolder = m_controller.options().labFolder;

@@ -7,8 +7,9 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the ID that the task's lab has among the student's own labs, if it is a teacher's lab that the class server
-/// does not send. Such a lab is handed out as a folder and matched by name. Returns an empty string for any other task.
+/// Returns the ID under which to look for the task's lab among the student's own labs. This applies if the teacher
+/// hands out a lab as a folder instead of sending it through the class server. Such a lab is matched by name. Returns
+/// an empty string for any other task.
 QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
     const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();

@@ -20,7 +20,8 @@ class WallView : public QWidget {
 public:
     explicit WallView(ClassHost& classHost, QWidget* parent = nullptr);
 
-    /// Shows the view on a screen other than that of `window` if there is one, and otherwise on top of `window`.
+    /// Shows the view full screen. Prefers a second screen, so that `window` stays visible. With only one screen, the
+    /// view covers `window`.
     void open(const QWidget& window);
 
 Q_SIGNALS:

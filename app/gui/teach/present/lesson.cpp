@@ -30,8 +30,8 @@ QString fillLessonPlaceholders(const std::string& text, const lab::Exercise& exe
     return filled;
 }
 
-/// Returns `text` as plain sentences for a teacher to send, omitting those with values that are only known during a
-/// run.
+/// Converts an exercise text to plain text that a teacher can send to students. Drops every sentence that contains "…",
+/// which marks a value that is only known during a run.
 QString toSendableText(const std::string& text, const lab::Exercise& exercise)
 {
     QStringList sentences;

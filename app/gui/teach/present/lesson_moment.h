@@ -56,8 +56,8 @@ struct LessonMoment {
     std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
 
-/// The moments (pause points) of a presentation so far, with a cursor at the one being shown. The cursor moves to a
-/// newly added moment only if it is the first one or expectMore() was called.
+/// The moments (pause points) of a presentation so far. A cursor marks the moment being shown. add() moves the cursor
+/// only if the list was empty or expectMore() was called.
 class LessonMomentList {
 public:
     void clear();

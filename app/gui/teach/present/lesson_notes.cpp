@@ -71,8 +71,8 @@ LessonNotes LessonNotes::load(const QString& labFolder, const QString& labId)
     return notes;
 }
 
-/// Returns the speaker note with the key `moment`, preferring the user's note to the lab's. Collapses whitespace in the
-/// key, because it is stored as a one-line heading, while an exercise's sentence may span several lines.
+/// Returns the speaker note with the key `moment`, preferring the user's note to the lab's. Whitespace in the key is
+/// collapsed: keys are stored as one-line headings, but an exercise's sentence may span several lines.
 QString LessonNotes::noteFor(const QString& moment) const
 {
     const auto title = moment.simplified();

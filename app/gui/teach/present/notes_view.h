@@ -72,7 +72,9 @@ private:
     void setEditing(bool on);
     void zoomNotes(int steps);
     void applyTheme();
-    QString defaultNotes() const; ///< Returns the step's text and hints, which are shown if the moment has no notes.
+    /// Returns the text shown for a moment without notes: its details, its choices and the step's text. A question also
+    /// gets the step's hints.
+    QString defaultNotes() const;
     QString nextMomentText() const;
 
     Presenter& m_presenter;

@@ -43,8 +43,8 @@ PresentationWindows::PresentationWindows(LabController& controller, QWidget& win
 
 PresentationWindows::~PresentationWindows() { shutDown(); }
 
-/// Detaches from the lab and hides the windows immediately. If a key press ends the lesson, this object is deleted only
-/// after that event has been handled, and the lab may be gone by then.
+/// Detaches from the lab, hides the windows and restores the user's theme. This cannot wait for the destructor: after a
+/// key press ends the lesson, this object is deleted later, and the lab may be gone by then.
 void PresentationWindows::shutDown()
 {
     if (m_isShutDown)
@@ -94,8 +94,8 @@ void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
     m_notes->setProjectorContent(pair);
 }
 
-/// When a new question comes up, closes any alternative view that the teacher has put on the projector, so that the
-/// question is visible.
+/// Makes a new question visible on the projector. Closes the overview or node comparison that the teacher may have
+/// selected there.
 void PresentationWindows::revealNewQuestion()
 {
     const auto* shown = m_presenter->moments().shown();

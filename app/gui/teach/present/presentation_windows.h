@@ -1,7 +1,7 @@
 #pragma once
 
-// Owns the presenter and its two windows, and places them on the screens: the projector view on the second screen and
-// the notes on the teacher's. With a single screen, the N key toggles the notes.
+// Owns the Presenter and its two windows. The projector view goes on the second screen, and the notes window goes on
+// the teacher's screen. With a single screen, the N key toggles the notes.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/teach/present/projector_content.h"

@@ -121,8 +121,9 @@ bool Presenter::revealVotes()
     return true;
 }
 
-/// Returns true if the teacher has already acted, for example by stopping the node, so that the step may only need time
-/// to pass.
+/// Returns true if the current step should continue without the lab's solution. That is the case if the teacher has
+/// already acted, for example by stopping a node, so the step may only need time to pass. Returns false after a
+/// problem, or if the step starts with a question. Does not check whether the step has passed.
 bool Presenter::isSolvedManually() const
 {
     return m_hasActed && m_nextAction == NextAction::Continue && !m_lesson.steps.value(m_step).startsWithQuestion;

@@ -57,8 +57,8 @@ public:
     /// Returns the in-flight messages to draw with snapshot().
     std::vector<MovingGlyph> messages() const;
     lab::SnapshotPtr liveSnapshot() const { return m_liveSnapshot; }
-    /// Returns a text that says what the lab is doing and what the Space key will do, while a real-time lab runs to the
-    /// presentation's next pause point. Otherwise returns an empty string.
+    /// Returns the hint shown while a real-time lab runs to the next pause point, such as "The lab is running. Space:
+    /// faster". Returns an empty string at other times, and always for simulated labs and real binaries.
     QString waitingText() const;
     /// Returns the texts of the moments that are certain to follow the shown one, in order.
     QStringList upcomingTexts() const;
@@ -71,9 +71,9 @@ Q_SIGNALS:
     void snapshotChanged();
     void messagesChanged();
     void notesToggleRequested();
-    /// Asks to switch the projector between side-by-side nodes and the topology view.
+    /// Asks to show the next overview or node comparison on the projector.
     void comparisonToggleRequested();
-    /// Asks to switch the projector's colours between those for a bright and a dark room.
+    /// Asks to switch the projector between the bright-room and the dark-room colours.
     void projectorColorsToggleRequested();
     void themeToggleRequested(); ///< Asks to toggle the main window's theme.
     void endRequested();

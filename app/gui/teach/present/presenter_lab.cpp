@@ -78,8 +78,8 @@ void Presenter::add(LessonMoment moment)
     Q_EMIT momentChanged();
 }
 
-/// Stores the displayed lab state, including the positions of the messages in flight, in each LessonMoment of the
-/// current pause. Going back to one then shows it as it last appeared.
+/// Stores the displayed lab state and in-flight messages in each LessonMoment of the current pause. When the teacher
+/// goes back, a moment then looks as it did last. Does nothing while the lab is running.
 void Presenter::storeLabStateInMoments()
 {
     if (m_controller.isPaused())
@@ -102,7 +102,7 @@ void Presenter::onEvents(const lab::EventBatch& events)
 }
 
 /// Called when the lab pauses or resumes. A new pause is only recorded here. Its LessonMoment is added with the next
-/// snapshot, so that it follows those of all earlier events.
+/// snapshot, so that the moments of earlier events come first.
 void Presenter::onPauseChanged()
 {
     if (!m_controller.isPaused()) {

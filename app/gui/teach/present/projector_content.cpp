@@ -32,7 +32,8 @@ QString settingsText(const lab::NodeSettings& settings)
     return lines.join(u'\n');
 }
 
-/// Aligns two texts line by line, inserting an empty line where only the other side has one.
+/// Aligns two texts in two columns and marks the lines that differ. A line that exists on only one side is paired with
+/// an empty line.
 SideBySideComparison sideBySide(const QString& left, const QString& right)
 {
     const auto lines = left.split(u'\n'), others = right.split(u'\n');

@@ -27,8 +27,9 @@ struct ProjectorContent {
     bool operator==(const ProjectorContent&) const = default;
 };
 
-/// Returns all choices: the overviews, then each pair of consecutive nodes of the same kind, first by state and then by
-/// configuration.
+/// Returns everything that the teacher can put on the projector: the two overviews, then the state comparisons, then
+/// the configuration comparisons. Each node is compared with the next node of its kind. Targets and guest nodes are
+/// left out.
 QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot);
 QString projectorContentTitle(const ProjectorContent& content);
 
@@ -42,7 +43,9 @@ struct SideBySideLine {
 /// The result of comparing two nodes, as two aligned columns.
 struct SideBySideComparison {
     QList<SideBySideLine> left, right;
-    int differences = 0; ///< Number of differing sections. If it is 0 for configurations, both columns are empty.
+    /// The number of differing lines (node states) or blocks of lines (configurations). For identical configurations,
+    /// both columns are empty.
+    int differences = 0;
 };
 
 SideBySideComparison compareNodes(const lab::NodeView& left, const lab::NodeView& right);

@@ -20,7 +20,7 @@ public:
 
     struct Layout {
         QFont sentenceFont, detailsFont;
-        QString details; ///< The leading sentences of the details that fit.
+        QString details; ///< The details, shortened to as many whole sentences as fit.
         QRectF sentenceBox = {}, detailsBox = {};
     };
     Layout layout() const;

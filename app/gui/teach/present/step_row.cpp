@@ -114,8 +114,8 @@ void StepRow::paintStep(QPainter& painter, int step, qreal left, bool showsTitle
         paintDots(painter, right + dotPitch * m_fontPixelSize);
 }
 
-/// Paints a dot for each pause point that the presentation has reached in this step, enlarging the displayed one. A
-/// pale dot at the end indicates that more will follow.
+/// Paints one dot per pause point reached in this step, for at most the last dotsMax points. The dot of the displayed
+/// point is larger. A pale dot at the end indicates that more will follow.
 void StepRow::paintDots(QPainter& painter, qreal left) const
 {
     const auto& colors = Theme::instance().colors();

@@ -12,8 +12,9 @@ using SiblingElements = std::vector<PageElement>;
 
 bool isText(const PageElement& element) { return element.role == "paragraph" || element.role == "heading"; }
 
-/// Wraps `members` (elements with the same group key, and any between them) in a group. A group of choices is named
-/// after the preceding text, which is their question.
+/// Wraps `members` in a radio group, checkbox group, tab list or list. `members` are the elements that share a group
+/// key, plus any elements between them. A group of choices takes its name from the preceding text, which is the
+/// question.
 PageElement wrapInGroup(SiblingElements members, const SiblingElements& preceding)
 {
     static const QMap<QString, QString> roles{{"radio", "radiogroup"}, {"checkbox", "group"}, {"tab", "tablist"}};
@@ -32,8 +33,9 @@ PageElement wrapInGroup(SiblingElements members, const SiblingElements& precedin
     return group;
 }
 
-/// Removes text that a screen reader would announce for both `group` and its children. If the group's name contains the
-/// text of its first text child, the name is treated as a summary and replaces all the child texts that it contains.
+/// Prevents a screen reader from announcing the same text for `group` and for its children. The name of a non-focusable
+/// group counts as a summary if it contains the text of the first text child. The summary then moves to that child, and
+/// other text children that the summary repeats are removed.
 void removeRepeatedText(PageElement& group, SiblingElements& children, bool isFocusable)
 {
     const auto description = group.aria.value("description");

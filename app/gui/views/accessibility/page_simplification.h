@@ -7,11 +7,13 @@
 
 namespace halab::app {
 
-/// Groups radio buttons, tabs and list items, and removes labels whose text the next element repeats.
+/// Groups radio buttons, tabs and list items. Also removes a label if the next element is a control or group with the
+/// same name.
 void simplifySiblings(std::vector<PageElement>& elements);
 
-/// Appends a widget's element and those of its child widgets to `out`. An element without a role is assigned one based
-/// on its content. Returns false if the element itself was omitted because it has no name or content.
+/// Appends a widget's `element` to `out`. The `children` are nested in a window or a named group, and otherwise
+/// appended as siblings. An element without a role gets a role based on its content. Returns false if `element` was
+/// omitted because it has no name or content.
 bool appendElement(
     PageElement element, std::vector<PageElement> children, bool isFocusable, std::vector<PageElement>& out);
 

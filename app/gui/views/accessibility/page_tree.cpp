@@ -62,8 +62,8 @@ void collectLayoutWidgets(const QLayout& layout, QWidgetList& widgets)
     }
 }
 
-/// Returns the visible children in layout order, followed by those outside any layout, from the top left. Qt itself
-/// orders children by creation.
+/// Returns the visible child widgets in reading order, rather than Qt's creation order. Widgets in a layout come first,
+/// in layout order. The rest follow from the top left. Skips windows, scroll bars, header views and the Announcer.
 QWidgetList childrenInReadingOrder(const QWidget& parent)
 {
     QWidgetList layoutOrder;

@@ -8,9 +8,9 @@
 
 namespace halab::app {
 
-/// Collects the accessibility updates that web/page/reader.js polls a few times per second. While an instance exists,
-/// it is the only receiver of Qt's accessibility events, because Qt's own browser bridge (6.8) would insert names into
-/// the page as markup.
+/// Collects accessibility updates for web/page/reader.js, which polls a few times per second. While an instance exists,
+/// it is the only receiver of Qt's accessibility events. Qt's own browser bridge (6.8) must not get them, because it
+/// would insert names into the page as markup.
 class ScreenReaderBridge : public QObject {
 public:
     static constexpr int pendingAnnouncementsMax = 8; ///< The oldest ones are dropped beyond this limit.

@@ -39,8 +39,8 @@ bool isProbe(const std::string& message)
     return message == "ping" || message == "ack" || message == "nack" || message == "indirect_ping";
 }
 
-/// Returns the label of a decision. If an Alertmanager sends after its peer wait, the label explains that it found no
-/// log entry from a peer.
+/// Returns the label of a notification decision. A first notification that is sent after a peer wait gets "sent: no log
+/// entry found". Other decisions get the event's brief text.
 QString decisionText(const Event& event)
 {
     const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
@@ -186,8 +186,8 @@ void SequenceItems::finishItem(SequenceItem* item, const Event& event)
     m_indexByEvent[event.id] = m_indexByEvent[item->event];
 }
 
-/// Returns true if the filter would accept `event` if it were of `kind`. This lets messages be filtered by their
-/// subject rather than their transport.
+/// Applies the filter to a copy of `event` whose kind is replaced by `kind`. This lets a message be filtered by its
+/// subject rather than its transport. For example, a failed scrape is also tested as kind::targetDown.
 bool SequenceItems::acceptsAs(const Event& event, const char* kind) const
 {
     auto other = event;
@@ -273,8 +273,9 @@ void SequenceItems::addGossipArrival(const Event& event)
     m_gossipInFlight.erase(m_indexByEvent[sent->event]);
 }
 
-/// Reveals the gossip message that caused a merge. Of all retransmissions, only the one that brought new state is worth
-/// showing.
+/// Handles the merge of a log entry or silence. If the filter accepts the merge, the gossip message that caused it
+/// becomes visible. Retransmissions that brought no new state are not worth showing. If the message is unknown, adds a
+/// point instead.
 void SequenceItems::addMerge(const Event& event)
 {
     auto* incoming = message(event.cause);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Builds the items of the sequence diagram from trace events, one event at a time, by pairing the events that start and
-// end each message, wait or downtime.
+// Builds the items of the sequence diagram from trace events, one event at a time. Each message, wait or downtime is
+// made by pairing its start event with its end event.
 
 #include "explain/delivery_tracker.h"
 #include "gui/views/sequence/sequence_item.h"
@@ -34,7 +34,8 @@ public:
     const std::deque<SequenceItem>& items() const { return m_items; }
     /// Returns the item that starts or ends with `event`, or nullptr if there is none.
     const SequenceItem* find(EventId event) const;
-    /// Returns true if either item directly or indirectly caused the other.
+    /// Returns true if either item directly or indirectly caused the other. Follows a chain of causes for at most 64
+    /// events.
     bool isCausallyRelated(const SequenceItem& a, const SequenceItem& b) const;
 
     static constexpr std::size_t itemsMax = 20'000;
@@ -56,7 +57,8 @@ private:
     SequenceItem* message(EventId eventId);
     /// Ends `item` at `event`. Does nothing if `item` is nullptr or has already ended.
     void finishItem(SequenceItem* item, const Event& event);
-    /// Ends the item that started with `begin` at `event`. Does nothing if `begin` is std::nullopt.
+    /// Finds the item that started with the event `begin`, and ends that item at `event`. Does nothing if `begin` is
+    /// std::nullopt.
     void finishItemStartedBy(const std::optional<Event>& begin, const Event& event);
     bool acceptsAs(const Event& event, const char* kind) const;
     std::set<EventId> causalAncestors(const SequenceItem& item) const;

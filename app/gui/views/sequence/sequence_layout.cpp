@@ -74,8 +74,8 @@ void mergeMessageBursts(std::vector<PlacedSequenceItem>& placed)
     placed = std::move(merged);
 }
 
-/// Removes point items that a following downtime icon would cover. A node that is killed right after resuming is shown
-/// only as killed.
+/// Removes point items that would be hidden under the icon of a later downtime. For example, a node that is killed
+/// right after resuming is shown only as killed.
 void removeCoveredPoints(std::vector<PlacedSequenceItem>& placed, const SequenceSizes& sizes)
 {
     std::vector<std::pair<int, qreal>> downtimes;

@@ -50,8 +50,8 @@ struct SequenceSizes {
     void fitLanes(std::vector<SequenceLane>& lanes, qreal availableHeight);
 };
 
-/// Returns the lanes in the order of the topology view: left to right, then top to bottom. If two or more nodes have no
-/// visible item, they are collapsed into the last lane.
+/// Returns one lane per node, in the order of the topology view: left to right, then top to bottom. If two or more
+/// nodes have no visible item, they share one lane at the bottom. No lanes are merged if all nodes lack visible items.
 std::vector<SequenceLane> layoutLanes(const std::vector<lab::NodeView>& nodes, const std::deque<SequenceItem>& items,
     const TimeScale& scale, const SequenceSizes& sizes);
 
@@ -60,7 +60,8 @@ std::vector<SequenceLane> layoutLanes(const std::vector<lab::NodeView>& nodes, c
 std::vector<PlacedSequenceItem> layoutSequence(const std::deque<SequenceItem>& items,
     const std::vector<SequenceLane>& lanes, const TimeScale& scale, const SequenceSizes& sizes, Time now);
 
-/// More than burstThreshold similar messages within burstWidth pixels are merged into one arrow with a count.
+/// A burst of similar messages is drawn as one arrow with a count. A burst is more than burstThreshold messages within
+/// burstWidth pixels.
 inline constexpr qreal burstWidth = 8;
 inline constexpr int burstThreshold = 5;
 /// Minimum horizontal extent of an arrow, in pixels per lane crossed, so that an instantaneous message stays visible.

@@ -23,8 +23,9 @@ struct Extent {
     qreal left = 0, right = 0;
 };
 
-/// Returns the key of an item's row: {true, y} between two lanes, or {false, lane} on a lane. Link cuts and messages
-/// lie between lanes. A failed scrape is the exception: it belongs to the lane on which its arrow ends.
+/// Returns a key shared by the items at the same height, whose labels compete for space. An item on a lane gets {false,
+/// lane}. Link cuts and messages lie between two lanes and get {true, y}. A failed scrape is the exception: it belongs
+/// to the lane on which its arrow ends.
 std::pair<bool, int> rowKeyOf(const PlacedSequenceItem& placedItem)
 {
     const bool isMessage = placedItem.item->kind == Kind::Message;
@@ -56,8 +57,8 @@ struct SequenceText {
     Q_DECLARE_TR_FUNCTIONS(SequenceView)
 };
 
-/// Places the dimension line between two notifications of one group, so that students don't have to calculate the
-/// interval. The label goes beside the line if it doesn't fit on it.
+/// Places the line that shows the time between two notifications of one group, so that students don't have to calculate
+/// it. If the line is too short for its label, the label goes to the right of the line.
 void placeNotificationInterval(PlacedSequenceItem& placedItem, const std::vector<PlacedSequenceItem>& placed,
     const TimeScale& scale, const SequenceSizes& sizes)
 {
@@ -90,7 +91,9 @@ QRectF textBoxOf(const PlacedSequenceItem& placedItem, const TimeScale& scale, c
     return {left, placedItem.box.center().y() - metrics.height() / 2, width, metrics.height()};
 }
 
-/// Removes labels that overlap an earlier one. Items in one lane can be simultaneous, such as the waits of two groups.
+/// Removes labels that would overlap. The earlier label stays, except that a decision always takes priority and a later
+/// decision covers an earlier decision. Overlaps occur because items in one lane can be simultaneous, such as the waits
+/// of two groups.
 void removeOverlappingLabels(
     std::vector<PlacedSequenceItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {

@@ -92,7 +92,7 @@ private:
     void paintLanes(QPainter& painter) const;
     void paintNames(QPainter& painter) const;
     void paintItem(QPainter& painter, const PlacedSequenceItem& placedItem) const;
-    /// Paints an item's label. Called after all icons and arrows, so that none crosses it.
+    /// Paints an item's label. Called after all icons and arrows are painted, so that the label is on top.
     void paintText(QPainter& painter, const PlacedSequenceItem& placedItem) const;
     void paintMessage(QPainter& painter, const PlacedSequenceItem& placedItem) const;
     void paintDecision(QPainter& painter, const PlacedSequenceItem& placedItem) const;

@@ -40,8 +40,8 @@ public:
             auto placed = placeBlock(block);
             if (lab::isDowntime(block.kind))
                 wasDowntimeBar = placed.shape == BlockShape::Bar;
-            // The mark for a node's return goes at the end of its downtime bar, which leaves its actual position free
-            // for the events that it causes.
+            // Move the "started" mark left, onto the end of the node's downtime bar. This leaves room for the events
+            // that the start causes.
             if (block.kind == BlockKind::Started && wasDowntimeBar)
                 placed.box.moveLeft(std::max(placed.box.left() - m_sizes.markWidth, m_scale.left));
             const bool isEarlier = (placed.shape == BlockShape::Bar ? endOf(block) : block.from) < m_scale.from;
@@ -130,8 +130,8 @@ private:
         }
     }
 
-    /// Places a label between a block and the next one. The label of a mark (an event icon) may overlap a bar that
-    /// shows the node's state, or the vertical line that indicates a flush.
+    /// Places the label of `placed` to its right, if the label fits before the next block. The label of a mark (an
+    /// event icon) may overlap a node-state bar or the vertical line of a flush.
     void labelBeside(PlacedBlock& placed, const BlockLine& line) const
     {
         const qreal left = placed.box.right() + 3;
@@ -208,8 +208,8 @@ bool isUnchangedRow(const lab::StoryRow& row, const TimeScale& scale)
         row.blocks, [&](const auto& block) { return block.from < scale.from && block.isOpen(); });
 }
 
-/// Sets the y position and height of each block in `line`. A scrape's dot is placed at the same height as the event
-/// icons and bars. If one of those would cover it, it moves to the strip below the bars.
+/// Sets the y position and height of each block in `line`. Ticks go in the strip below the bars. A scrape's dot is the
+/// exception: it stays level with the bars and event icons, unless a bar or icon would cover it.
 void placeLineVertically(BlockLine& line, qreal top, qreal height, const StepStorySizes& sizes)
 {
     const qreal bar = std::min(height - sizes.tickStripHeight, sizes.barHeightMax);

@@ -29,8 +29,8 @@ struct StepStorySizes {
     qreal rightMargin() const { return 5 * markWidth; }
 };
 
-/// Maximum distance, in mark widths, by which a mark is shifted to avoid earlier ones. Beyond that it is merged with
-/// the previous mark.
+/// How far a mark (an event icon) may move right to avoid earlier marks, in mark widths. A mark that would have to move
+/// further is merged with the previous mark.
 inline constexpr int marksShiftMax = 2;
 
 /// A story block with its shape, position and label.
@@ -49,7 +49,7 @@ struct PlacedBlock {
     const lab::StoryBlock& block() const { return *blocks.front(); }
 };
 
-/// The lines that the row of one node or link occupies.
+/// The vertical position of a node's or link's row, as a range of lines.
 struct PlacedStoryRow {
     const lab::StoryRow* row = nullptr;
     int firstLine = 0, lineCount = 1;
@@ -62,8 +62,8 @@ struct StepStoryLayout {
     int lineCount = 0, visibleLineCount = 0;
 };
 
-/// Lays out `rows`. Blocks still in progress extend to `now`. If `height` is too small for all rows, rows in which
-/// nothing starts or ends are omitted first.
+/// Positions and labels the blocks of `rows`. Blocks still in progress extend to `now`. If `height` is too small, omits
+/// rows in which no block starts or ends. The remaining rows may still need scrolling.
 StepStoryLayout layoutStory(const std::vector<lab::StoryRow>& rows, const TimeScale& scale, Time now, qreal height,
     const StepStorySizes& sizes);
 

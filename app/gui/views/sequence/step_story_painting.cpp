@@ -95,8 +95,8 @@ QColor storyBarFill(const lab::StoryBlock& bar)
     return bar.kind == StoryBlockKind::Firing ? storyBlockColor(bar) : Theme::instance().soft(storyBlockColor(bar));
 }
 
-/// Returns the block that determines the appearance of a merged group: the first failed or unwanted one, otherwise the
-/// first.
+/// Returns the block whose colour and icon stand for all blocks merged into `placed`. Prefers the first failure or
+/// unwanted notification. Falls back to the first block.
 const lab::StoryBlock& representativeBlock(const PlacedBlock& placed)
 {
     const auto found = std::ranges::find_if(placed.blocks,

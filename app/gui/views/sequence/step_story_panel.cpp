@@ -25,7 +25,7 @@ const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::strin
     return found == guide.steps.end() ? nullptr : &*found;
 }
 
-/// Returns true if the step only asks questions and requires no action in the lab.
+/// Returns true if the step is of kind "quiz", "explain" or "predict", or if each of its checks is a question.
 bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
 {
     static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
@@ -155,7 +155,8 @@ void StepStoryPanel::showEvent(QShowEvent*) { refresh(); }
 
 void StepStoryPanel::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
 
-/// Freezes the story while a question asks about it, and unfreezes it once that is answered.
+/// Freezes the story while the current step has an open question about past events. Unfreezes the story once all
+/// questions are answered correctly. The first step never freezes.
 void StepStoryPanel::updateFrozenState()
 {
     const auto& guide = m_snapshot->guide;

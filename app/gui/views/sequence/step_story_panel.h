@@ -1,7 +1,7 @@
 #pragma once
 
 // The panel below the topology view that shows the story of the current step: one row per node on a linear time axis.
-// It freezes while a question asks about it.
+// The story stops updating while the student has to answer a question about its events.
 
 #include "exercise/snapshot.h"
 #include "gui/views/sequence/step_story_view.h"
@@ -63,8 +63,8 @@ private:
 };
 
 /// Returns the time range of the events to show for a step, as of `now`. An empty `stepId` selects the current step.
-/// The range starts with the previous step if this step only asks questions, or if it is finished and nothing new
-/// happened during it.
+/// The range reaches back to an earlier step in two cases: the step only asks questions, or the step has finished
+/// without any new event.
 StoryPart findStoryPart(
     const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId = {});
 

@@ -268,8 +268,8 @@ void StepStoryView::selectBlock(const PlacedBlock* placed)
     viewport()->update();
 }
 
-/// Returns the block next to the selected one in its line, or nullptr. Without a selection, returns the very last
-/// block.
+/// Returns the block to the left (-1) or right (1) of the selected block, or nullptr at the end of the line. If no
+/// block is selected, returns the last block of the layout.
 const PlacedBlock* StepStoryView::horizontalNeighbour(int direction) const
 {
     const auto& blocks = placedBlocks();
@@ -281,7 +281,8 @@ const PlacedBlock* StepStoryView::horizontalNeighbour(int direction) const
     return isInRange && blocks[std::size_t(next)].line == current->line ? &blocks[std::size_t(next)] : nullptr;
 }
 
-/// Returns the nearest block in the next non-empty line, or nullptr.
+/// Returns the block closest to the selected block in the next non-empty line above (-1) or below (1), or nullptr. If
+/// no block is selected, returns the last block of the layout.
 const PlacedBlock* StepStoryView::verticalNeighbour(int direction) const
 {
     const auto* current = selectedBlock();
@@ -351,7 +352,7 @@ void StepStoryView::mouseMoveEvent(QMouseEvent* event)
     viewport()->setCursor(isOverNames || blockAt(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-/// If all rows are visible, the wheel scrolls through time.
+/// Scrolls vertically if some rows are out of view, and otherwise scrolls through time.
 void StepStoryView::wheelEvent(QWheelEvent* event)
 {
     if (verticalScrollBar()->maximum() > 0)

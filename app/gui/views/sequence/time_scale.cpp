@@ -8,7 +8,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the smallest round interval, in seconds, that puts ticks at least `distance` pixels apart.
+/// Returns the smallest round interval, in seconds, that puts ticks at least `distance` pixels apart. The result is at
+/// most two hours.
 double rulerStep(double secondsPerPixel, double distance)
 {
     constexpr std::array steps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0,

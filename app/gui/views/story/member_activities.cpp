@@ -31,7 +31,8 @@ QString formatInterval(Time from, Time until) { return QString::fromStdString(fo
 struct FlushProgress {
     std::optional<Time> flushedAt, logCheckedAt;
     std::optional<Time> failingSince; ///< Start of the first failed attempt.
-    /// Index of a peer wait that was added in advance and may still be cut short.
+    /// Index of the current peer wait in ActivityCollector::activities. The wait is added with its planned end, and may
+    /// still be cut short.
     std::optional<std::size_t> waitIndex;
 };
 

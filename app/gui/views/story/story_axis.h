@@ -1,7 +1,8 @@
 #pragma once
 
-// The non-linear time axis of a notification story. It spreads out events of one member that are only milliseconds
-// apart and folds idle periods, so that an hour's wait leaves space for the events at its ends.
+// The non-linear time axis of a notification story. If one member's events are only milliseconds apart, the axis
+// spreads them out. Long idle periods are shortened, so that an hour's wait leaves space for the events before and
+// after it.
 
 #include "base/time.h"
 

@@ -28,7 +28,8 @@ struct MarkCaption {
     bool prefersBelow = false;
 };
 
-/// Returns the caption beside an event's mark. The caption is empty if an activity bar already explains the event.
+/// Returns the caption beside an event's mark. Some event kinds get an empty caption, such as those that an activity
+/// bar already explains.
 MarkCaption markCaptionOf(const StoryTimelineEntry& moment)
 {
     switch (moment.kind) {
@@ -63,7 +64,7 @@ MarkCaption markCaptionOf(const StoryTimelineEntry& moment)
     }
 }
 
-/// Returns the order in which marks get a label if space is short. Lower values come first.
+/// Returns the label priority of an event kind. If space is short, marks with lower values get their labels first.
 int labelPriorityOf(HistoryEventKind kind)
 {
     static constexpr std::array order{HistoryEventKind::NflogChecked, HistoryEventKind::GaveUp,

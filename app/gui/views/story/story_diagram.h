@@ -59,7 +59,7 @@ struct PlacedStoryMark {
 struct StoryBar {
     int activityIndex = 0;
     QRectF box;
-    QRectF textBox; ///< The widest part of `box` that no mark or fold covers.
+    QRectF textBox; ///< A part of `box` that is free of marks and folds, for the label.
     QString text; ///< The longest label that fits into textBox; may be empty.
 };
 
@@ -95,8 +95,8 @@ public:
     /// Returns one label for each idle period that is cut out of the time axis, stating how much time is omitted.
     const std::vector<StoryLabel>& folds() const { return m_folds; }
     const StoryAxis& axis() const { return m_axis; }
-    /// Returns the arrow from a member's notification log check to the entry that arrived too late, or a null line if
-    /// there is none.
+    /// Returns the arrow that shows how late a notification log entry arrived. It leads from the member's log check to
+    /// the entry's arrival. The line is null if no late entry is in view.
     const QLineF& lateEntryArrow() const { return m_lateEntryArrow; }
     const QString& lateEntryText() const { return m_lateEntryText; }
     const std::vector<StoryAxis::Anchor>& anchors() const { return m_anchors; }

@@ -319,7 +319,8 @@ void StoryPage::showMoments()
     showMoment(selected);
 }
 
-/// Returns notes about corrected clock skew and about log lines that don't name their Alertmanager.
+/// Returns caveats to append to the date label, each starting with "; ". They mention corrected clock skew, and log
+/// lines without an Alertmanager name. Returns an empty string if there are no caveats.
 QString StoryPage::logCaveatsText() const
 {
     QString out;
@@ -431,7 +432,8 @@ void StoryPage::showMoment(int moment)
                 : tr("Concluded: %1").arg(sanitizeText(moments[std::size_t(moment)].evidence)));
 }
 
-/// Returns the original log line, or an error message if the file can no longer be read.
+/// Returns the original log line, or an error message if the file can no longer be read. Reads at most 1,500 bytes from
+/// the file.
 QString StoryPage::readLogLine(const explain::HistoryEventSource& source) const
 {
     constexpr std::size_t bytesMax = 1500;

@@ -42,8 +42,8 @@ public:
 
     /// Reads and analyzes logs, snapshots or folders that contain them, on a worker thread.
     void readFiles(const QStringList& paths);
-    /// Opens a file dialog and reads the selection; with `append`, in addition to the current files. Emits
-    /// filesChosen() unless cancelled.
+    /// Opens a file dialog and reads the chosen files. If `append` is true, the current files are kept too. Emits
+    /// filesChosen() unless the user cancels.
     void chooseFiles(bool append = false);
     /// Analyzes the trace events of the lab's own nodes.
     void readEvents(std::vector<Event> events);
@@ -57,7 +57,7 @@ public:
 
     bool isReading() const { return m_isReading; }
     const explain::DiagnosisReport& report() const { return m_report; }
-    /// Returns the story reduced to the selected explanation and the moments that are drawn.
+    /// Returns the displayed part of the selected story: one explanation and the moments drawn for it.
     const explain::NotificationStory& shownStory() const { return m_shownStory; }
     StoryLanes* lanes() const { return m_lanes; }
     MomentTable* momentTable() const { return m_momentTable; }
@@ -94,7 +94,8 @@ private:
     void showStory();
     void showExplanation();
     void showMoments();
-    /// `actionId` is "playBetter" (improved peer wait) or "playAgain" (unchanged).
+    /// Emits replayRequested() for the selected explanation, if it can be reproduced. `actionId` is "playBetter" for a
+    /// sufficient peer timeout, or "playAgain" for the original timeout.
     void requestReplay(const QString& actionId);
     void showMoment(int moment);
     QString readLogLine(const explain::HistoryEventSource& source) const;

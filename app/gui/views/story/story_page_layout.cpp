@@ -27,8 +27,8 @@ namespace halab::app {
 
 namespace {
 
-/// Window widths in font heights. Below the first, the cards are stacked. Below the second, the selectors move to their
-/// own row.
+/// Page widths in font heights. Below sideBySideCardsWidthMin, the cards are stacked. Below inlineSelectorsWidthMin,
+/// the selectors move to their own row.
 constexpr int sideBySideCardsWidthMin = 88, inlineSelectorsWidthMin = 96;
 
 QFrame* makeCard(QWidget* parent, const char* style = "true")

@@ -16,8 +16,8 @@ namespace halab::app {
 
 namespace {
 
-/// Width below which the timeline uses its compact layout. The number is used with two units: the buttons get short
-/// labels below this many characters, and move to the front below this many font heights.
+/// Width below which the timeline uses its compact layout. The number is used with two units. Below this many
+/// characters, the buttons get short labels. Below this many font heights, the buttons move to the left end.
 constexpr int compactTimeLineWidth = 60;
 
 QToolButton* makeMarkButton(QWidget* parent, const char* name, const QString& text)

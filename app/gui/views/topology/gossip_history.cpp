@@ -32,7 +32,8 @@ Time parseTimeField(const Event& event, std::string_view field, Time fallback)
     return parsed ? parsed->instant : fallback;
 }
 
-/// Returns the matchers as a title, or just the alert name if that is the only matcher.
+/// Returns a silence's title: its matchers without braces, cut to 200 bytes. If the only matcher is alertname="X",
+/// returns just X.
 std::string silenceTitle(std::string_view matchers)
 {
     constexpr std::size_t titleMax = 200;

@@ -1,8 +1,8 @@
 #pragma once
 
-// Reconstructs, for any time in a run, the notification log entries and silences that each Alertmanager wrote or
-// received, and the gossip lost on cut links. The trace doesn't show what a node loads from disk, so records from
-// before its last start are not reported.
+// Reconstructs the gossiped state of each Alertmanager at any time in a run. That state is the notification log entries
+// and silences that the node wrote or received. Also tracks the gossip lost on cut links. Records from before a node's
+// last start are not reported, because the trace doesn't show what a node loads from disk.
 
 #include "exercise/cluster_view.h"
 #include "gui/views/topology/topology_state.h"
@@ -23,10 +23,11 @@ public:
     void add(const Event& event);
 
     StoredRecords notificationLog(const std::string& node, Time moment) const;
-    /// Returns a node's silences at `moment`. Also uses the number of active silences that the node reports, to include
-    /// those that the trace doesn't show.
+    /// Returns a summary of a node's silences at `moment`: one silence to display, and the number of other active
+    /// silences. That number also uses the node's own count, because the trace doesn't show every silence.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
-    /// Returns the gossip that was lost on links that are still cut at `moment`.
+    /// Returns one entry for each link direction that is cut at `moment` and has dropped gossip. The entry describes
+    /// only the last loss.
     std::vector<LostGossip> lostGossip(Time moment) const;
 
 private:
@@ -48,8 +49,8 @@ private:
     };
     /// A state change in one direction of a link.
     struct LinkChange {
-        /// EntryLost and SilenceLost both mean that the link is cut. They tell whether the last gossip that it dropped
-        /// was a notification log entry or a silence.
+        /// EntryLost and SilenceLost both mean that the link is cut and has dropped gossip. The last dropped message
+        /// was a notification log entry or a silence, respectively.
         enum class State { Open, Cut, EntryLost, SilenceLost };
 
         Time at = zeroTime;

@@ -28,7 +28,8 @@ bool LinkLabelPlacer::isFree(const QRectF& box) const
         std::ranges::none_of(m_occupied, [&](const QRectF& other) { return other.intersects(box); });
 }
 
-/// Returns the free box around the marker that crosses the fewest lines, or a null rectangle if there is none.
+/// Returns a free box for the text next to `marker`, or a null rectangle if there is none. Of eight candidate
+/// positions, picks the box that covers the fewest line points. Stores that number in `crossingCount`.
 QRectF LinkLabelPlacer::placeTextBeside(
     const QRectF& marker, const QSizeF& textSize, qreal gap, int& crossingCount) const
 {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Finds positions for the markers and labels of links that don't cover a node, another marker or another label.
+// Positions the markers and labels of links. Avoids covering nodes, other markers and other labels where possible.
 
 #include <QPainterPath>
 #include <QPointF>

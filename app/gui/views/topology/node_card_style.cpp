@@ -37,8 +37,8 @@ qreal widestNameWidth(const std::vector<lab::NodeView>& nodes, const QFont& font
     return longest;
 }
 
-/// Returns a width that also fits the text that a card may show later, so that cards don't resize when their text
-/// changes.
+/// Returns the width to reserve for a card's text, based on the widest node name and a sample status text. Using a
+/// sample keeps cards from resizing when their status changes.
 qreal cardTextWidth(const std::vector<lab::NodeView>& nodes, const NodeCardStyle& style)
 {
     const auto sampleText = QString::fromStdString(I18n::tr("sent %n notification|sent %n notifications", nullptr, 1));

@@ -57,9 +57,9 @@ lab::picture::DiagramMetrics measureTopology(
 std::optional<qreal> spareWidth(
     const lab::picture::DiagramPlan& plan, const lab::picture::DiagramMetrics& measures, const QSizeF& available);
 
-/// Returns the largest style that fits into `available`. With `isPreview` the nodes aren't running, so they need no
-/// status pill. With `isProjector` the font stays at least as large as the theme's for as long as that fits. If nothing
-/// fits, returns a legible compact style that overflows.
+/// Returns the largest style that fits into `available`. `isPreview` rules out Kind::Full, because nodes that aren't
+/// running need no status pill. `isProjector` tries Kind::Large first, and goes below the theme's font size only if
+/// needed. If no style fits, returns a legible compact style that overflows.
 NodeCardStyle chooseCardStyle(
     const lab::picture::DiagramPlan& plan, const QSizeF& available, bool isPreview, bool isProjector = false);
 

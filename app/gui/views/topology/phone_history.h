@@ -1,7 +1,7 @@
 #pragma once
 
-// Reconstructs the notifications that each receiver had got at any time in a run, for the phone that represents it in
-// the topology view. A heartbeat counts as missing after twice its median interval.
+// Reconstructs each receiver's notifications at any time in a run. The topology view shows them on a phone that
+// represents the receiver. A heartbeat counts as missing after twice its median interval.
 
 #include "explain/notification_classifier.h"
 #include "gui/views/topology/topology_state.h"
@@ -30,7 +30,8 @@ private:
     };
     using Entries = std::deque<Entry>;
 
-    /// Returns the time of the last heartbeat if the next one is overdue at `moment`, otherwise zeroTime.
+    /// Returns the time of the last heartbeat if the next heartbeat is overdue at `moment`. Returns zeroTime otherwise,
+    /// or if fewer than three heartbeats have arrived.
     static Time silentSince(const Entries& entries, const Entries::const_iterator& end, Time moment);
 
     std::map<std::string, Entries> m_entries; ///< Keyed by receiver.

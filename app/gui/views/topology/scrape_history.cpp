@@ -41,7 +41,9 @@ double totalAxisLength(const std::vector<AxisSegment>& segments)
     return length;
 }
 
-/// Returns segments that cover as many `changes` as fit, newest first. The remaining length goes to the recent scrapes.
+/// Chooses the time ranges that a scrape chart shows. `changes` are the ages of failures, recoveries and interruptions,
+/// in scrape intervals. As many changes as fit are shown, newest first. The remaining length goes to the recent
+/// scrapes.
 std::vector<AxisSegment> fitAxisSegments(std::vector<double> changes)
 {
     std::ranges::sort(changes);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Records all scrapes, to provide the sample strips and scrape counts for any time in a run.
+// Records scrapes, up to the limits below. Provides the sample strips and scrape counts for any time in a run.
 
 #include "gui/views/topology/topology_state.h"
 
@@ -25,8 +25,8 @@ public:
     int successCount(const std::string& server, const std::string& target, Time moment) const;
     /// Returns the target that went down most recently, or an empty string if none did.
     std::string lastTargetDown(const std::vector<std::string>& targets, Time moment) const;
-    /// Returns one miniature chart per server of its scrapes of `target`. Each shows the latest scrapes, and those
-    /// around the latest failures and interruptions in scraping.
+    /// Returns a miniature chart of the scrapes of `target`, for each of `servers`. A chart shows the most recent
+    /// scrapes. It also shows the scrapes around the latest failures and interruptions.
     std::vector<SampleStrip> strips(
         const std::vector<std::string>& servers, const std::string& target, Time moment) const;
 

@@ -34,8 +34,8 @@ bool mentionsNode(const std::string& sentence, const lab::NodeView& node)
     return QString::fromStdString(sentence).contains(QString::fromStdString(node.name), Qt::CaseInsensitive);
 }
 
-/// Returns a fingerprint of the facts that `sentence` may depend on: the step, the node states, the notification counts
-/// of the receivers it mentions, and the cut links.
+/// Returns a fingerprint of the lab state, used to detect that `sentence` is outdated. It covers the step, the node
+/// states and the cut links. It also covers the notification count of each receiver named in `sentence`.
 std::string situationKeyOf(const lab::Snapshot& snapshot, const std::string& sentence)
 {
     std::string out = std::to_string(snapshot.guide.currentStep);
@@ -109,8 +109,8 @@ QString SentenceBanner::sentence() const { return isHidden() ? QString() : acces
 /// Keeps the narration visible until it is replaced, expires or no longer matches the lab's state.
 void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
 {
-    /// How long the lab may settle after a new narration before its state is recorded, to detect later that the
-    /// narration is outdated. In lab time, because at ×20 speed a lot can happen in one real second.
+    /// The delay between a new narration and the recording of the lab's state. A later change of that state makes the
+    /// narration outdated. In lab time, because at ×20 speed a lot can happen in one real second.
     constexpr Duration settleTime = std::chrono::milliseconds{1500};
     constexpr int displayTimeMaxMs = 40'000;
     if (std::exchange(m_isResuming, snapshot.guide.isCatchingUp()) &&

@@ -1,8 +1,8 @@
 #pragma once
 
-// A banner over the top of the topology view that shows the exercise's narration, or the reason for a pause with a
-// Continue button. The view reserves space for it even while it is hidden, so it never covers a card and nothing moves
-// when it appears.
+// A banner at the top of the topology view. It shows either the exercise's narration, or the reason for a pause and a
+// Continue button. The view reserves space for two typical sentences even while the banner is hidden. That keeps the
+// banner clear of the cards, and no card moves when it appears.
 
 #include "exercise/snapshot.h"
 
@@ -61,7 +61,7 @@ private:
     std::string m_narration; ///< The exercise's latest narration.
     std::uint64_t m_narrationNumber = 0;
     std::string m_situationKey; ///< Fingerprint of the nodes and links shortly after m_narration appeared.
-    /// Nodes mentioned in m_narration that were in their peer wait at that time.
+    /// The nodes that m_narration mentions and that were in their peer wait when m_situationKey was recorded.
     std::vector<std::string> m_waitingNodes;
     QElapsedTimer m_narrationAge;
     Time m_narrationLabTime = zeroTime;

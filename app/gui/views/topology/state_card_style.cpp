@@ -37,7 +37,7 @@ qreal paddedTextWidth(const QFont& font, const QString& text)
     return QFontMetricsF(font).horizontalAdvance(text) + 1;
 }
 
-/// Computes card widths that also fit any text that a card may show later, so that cards don't resize when their text
+/// Computes card widths from sample texts rather than the current texts, so that cards don't resize when their text
 /// changes.
 class CardWidthCalculator {
 public:

@@ -33,8 +33,8 @@ struct StateCardStyle {
     lab::picture::DiagramMetrics measures; ///< Holds the full size of each node's card.
 };
 
-/// Returns the largest style that fits, or std::nullopt if no node has state to show, links are bundled, or `available`
-/// is too small.
+/// Returns the largest style that fits into `available`. Returns std::nullopt if no style fits, if no node has state to
+/// show, or if the diagram bundles links.
 std::optional<StateCardStyle> chooseStateCardStyle(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available);
 

@@ -1,8 +1,8 @@
 #pragma once
 
-// Reconstructs the node state that the topology view displays, for any time in a run. It depends only on the events it
-// is given, so live runs, the past and recordings all look the same. It stores its own history because the event table
-// discards old scrapes.
+// Reconstructs the node state that the topology view displays, for any time in a run. The result depends only on the
+// given events and snapshot, so live runs, the past and recordings all look the same. The class stores its own history
+// because the event table discards old scrapes.
 
 #include "exercise/snapshot.h"
 #include "gui/views/topology/gossip_history.h"

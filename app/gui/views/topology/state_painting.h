@@ -8,8 +8,8 @@
 
 namespace halab::app {
 
-/// Draws the marker of a Prometheus. Each server has its own shape and colour, used for its samples, counts and scrapes
-/// in flight.
+/// Draws the marker that identifies a Prometheus in its samples, counts and in-flight scrapes. `serverIndex` selects
+/// the shape and colour. The four variants repeat from the fifth server on.
 void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex);
 
 class StatePainter {

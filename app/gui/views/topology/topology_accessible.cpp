@@ -13,7 +13,8 @@ class AccessibleTopologyItem : public AccessibleItem<TopologyView>, public QAcce
 public:
     using AccessibleItem::AccessibleItem;
 
-    /// With more links than this, none are listed; the L key still cycles through those of the selected node.
+    /// Screen readers get no link entries if the lab has more links than this. The L key still cycles through the links
+    /// of the selected node.
     static constexpr std::size_t linksMax = 60;
 
     static int countIn(const TopologyView& view)

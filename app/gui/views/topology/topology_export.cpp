@@ -26,7 +26,8 @@ struct TopologyExportText {
     Q_DECLARE_TR_FUNCTIONS(TopologyExportText)
 };
 
-/// Renders at double resolution, or lower if the image would be too large.
+/// Calls `paint` on an image of `size` and returns the PNG bytes. Uses double resolution, reduced if needed to stay
+/// within 40 million pixels and 30,000 pixels per side.
 Result<std::string> renderPng(const QSizeF& size, const std::function<void(QPainter&)>& paint)
 {
     constexpr qreal pixelRatioMax = 2, pixelCountMax = 40e6, sideMax = 30'000;

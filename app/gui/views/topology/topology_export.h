@@ -12,8 +12,8 @@ namespace halab::app {
 
 class TopologyView;
 
-/// Writes an image in the format of the extension of `path`: a PNG of the entire diagram, or an SVG of its cards,
-/// frames and lines.
+/// Saves the diagram to `path`, whose extension selects the format. A .png shows the entire diagram. An .svg has the
+/// cards, frames and lines. Returns an error for any other extension, or if the view is empty.
 Status writeTopologyImage(TopologyView& view, const QString& path);
 /// Asks for a file name and saves the diagram as `format` ("SVG" or "PNG"); in a browser this is a download. Shows any
 /// error to the user.

@@ -53,8 +53,8 @@ std::string TopologyView::cardAt(const QPointF& position) const
     return {};
 }
 
-/// Returns the node whose card or dot is at `position`. Returns an empty string if there is none, including between the
-/// dots of a multi-node card.
+/// Returns the name of the node at `position`, or an empty string if there is none. A card that groups several nodes
+/// shows them as dots. On such a card, `position` must hit a dot.
 QString TopologyView::nodeAt(const QPointF& position) const
 {
     const auto card = cardAt(position);
@@ -78,8 +78,8 @@ const lab::picture::DiagramFrame* TopologyView::frameAt(const QPointF& position,
     return nullptr;
 }
 
-/// Returns the lab's links, at most one per pair of nodes, for which `accepts` returns true. `accepts` receives the
-/// line that is drawn for the link (see lineOf()).
+/// Returns the lab's links whose drawn line (see lineOf()) satisfies `accepts`. The result has at most one link per
+/// pair of nodes.
 std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const
 {
     std::vector<lab::LinkView> links;
@@ -90,8 +90,9 @@ std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(
     return links;
 }
 
-/// Returns the links represented by the line nearest to `position`. If that line bundles the links of several cards,
-/// returns the links of the card whose branch is nearest.
+/// Returns the links that a click at `position` hits, or an empty list if no line is within lineHitTolerance. A
+/// separately drawn line takes priority over a bundle. In a bundle, the nearest branch selects a card, and only that
+/// card's links are returned.
 std::vector<lab::LinkView> TopologyView::linksAt(const QPointF& position) const
 {
     const auto at = mapToScene(position);

@@ -19,7 +19,8 @@ namespace {
 
 constexpr qreal markerTextGap = 4;
 constexpr qreal cardClearance = 5; ///< Leaves space for the outline of a selected node.
-/// With more faults than this, labels would hide the diagram, so only the hovered node's are shown.
+/// The maximum number of faults that all get a text label. More labels would hide the diagram, so above this limit only
+/// the faults of the hovered node get text.
 constexpr std::size_t labelledFaultsMax = 10;
 
 QFont faultFont(int line) { return line == 0 ? Theme::font(0.85, QFont::DemiBold) : Theme::font(0.85); }
@@ -86,8 +87,8 @@ void TopologyView::placeLabels()
     }
 }
 
-/// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. The marker
-/// and the link's tooltip remain.
+/// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. In a
+/// diagram with bundled links, the marker is dropped too if it has no free position. The link's tooltip always remains.
 void TopologyView::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText)
 {
     const auto path = toPainterPath(routeOf(link));

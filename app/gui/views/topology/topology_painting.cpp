@@ -22,7 +22,8 @@ namespace halab::app {
 namespace {
 
 constexpr qreal gridStep = 32;
-/// Pixels by which a card's shadow, its outline and the tag on its upper edge can extend beyond the card.
+/// Margin around a card that painting may touch, in pixels. It covers the shadow, the outline and the tag on the card's
+/// upper edge.
 constexpr qreal nodePaintMargin = 14;
 
 } // namespace
@@ -137,7 +138,7 @@ void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
     painter.drawPoints(dots);
 }
 
-/// Paints the frames, lines, labels and nodes that intersect `area`.
+/// Paints the frames, lines, fault labels and nodes. Items outside `area` may be skipped.
 void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 {
     paintFigures(painter, *m_figures, area);
@@ -231,7 +232,8 @@ bool TopologyView::isLostAtCut(const MovingGlyph& message) const
     });
 }
 
-/// Positions `message` and its label. `occupied` holds the labels placed so far, and is extended.
+/// Positions `message` and its label. `occupied` holds the boxes that a text label must avoid. If the message gets a
+/// text label, its box is appended.
 TopologyView::PlacedMessage TopologyView::placeMessage(const MovingGlyph& message, std::vector<QRectF>& occupied) const
 {
     constexpr qreal middle = 0.5; // the fixed position for reduced motion, and where lost messages stop

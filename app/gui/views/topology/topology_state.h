@@ -1,7 +1,8 @@
 #pragma once
 
-// Value types for the nodes' internal state at one time, limited to the parts that the current step shows in the
-// topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws them.
+// Value types for the nodes' internal state at one point in time. They hold only the parts that the current step shows
+// in the topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws
+// them.
 
 #include "exercise/step_display.h"
 #include "explain/notification_classifier.h"
@@ -13,7 +14,8 @@
 
 namespace halab::app {
 
-/// A miniature chart of one Prometheus's scrapes of one target. All strips in a diagram share the same time axis.
+/// A miniature chart of the samples that one Prometheus has scraped from one target. All strips in a diagram share the
+/// same time axis.
 struct SampleStrip {
     struct Sample {
         double x = 0; ///< From 0 at the left edge to 1 at the newest scrape of any server.
@@ -123,8 +125,8 @@ struct TopologyState {
 /// Lab time for which a record is highlighted as new and a phone rings.
 inline constexpr std::chrono::seconds recentHighlightDuration{3};
 
-/// Returns a title such as "AppDown · app-2" for the notification or alert group of `event`, or an empty string if it
-/// names no alert.
+/// Returns a title for the notification or alert group of `event`, such as "AppDown · app-2". Returns an empty string
+/// if the event has no alert name.
 std::string alertTitle(const Event& event);
 
 } // namespace halab::app

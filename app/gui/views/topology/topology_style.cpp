@@ -11,7 +11,7 @@ TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const T
     if (auto style = isProjector ? std::nullopt : chooseStateCardStyle(plan, state, available))
         return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true};
     const auto plain = chooseCardStyle(plan, available, isPreview, isProjector);
-    // show one line of state if all cards can grow by it
+    // Show a one-line state summary if the taller cards still fit.
     if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {
         auto banded = plain;
         banded.cardSize.rheight() += StatePainter::bandHeight(plain);

@@ -22,7 +22,8 @@ namespace {
 /// Pixels around a card for its shadow, its selection outline and the tag on its upper edge.
 constexpr qreal cardInvalidationMargin = 12;
 
-/// Returns true if both nodes' cards look the same. Counters that aren't displayed are ignored.
+/// Returns true if the card needs no repaint when its node changes from `a` to `b`. Counters that aren't displayed are
+/// ignored. The caller checks separately whether `state` has changed.
 bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
 {
     const auto visibleFields = [](const lab::NodeView& node) {
@@ -86,8 +87,8 @@ void TopologyView::invalidateChanges(const TopologyState& before)
             invalidateCard(name);
 }
 
-/// Schedules a repaint of whatever has changed since `before`. Repaints everything if a line has changed, because that
-/// can move any label. A change of a node's state counts too, because lines depend on the state of their endpoints.
+/// Schedules a repaint of whatever has changed since `before`. A changed line can move any label, so it causes a full
+/// repaint. A changed node state also causes a full repaint, because lines depend on the state of their endpoints.
 void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
 {
     const auto& current = plan();
@@ -324,8 +325,9 @@ void TopologyView::layOut()
     Q_EMIT laidOut();
 }
 
-/// Lays out the diagram in `layoutArea`. While the node panel is closed, reserves the space that it will need when
-/// opened, unless the cards would then show less detail.
+/// Lays out the diagram in `layoutArea`. While the node panel is closed, tries to keep the panel's space free. The
+/// space is used after all if the diagram would not fit, or if the cards would lose their full state or shrink to
+/// icons.
 void TopologyView::layOutIn(QRectF layoutArea)
 {
     const auto styleFor = [this](const QRectF& area) {

@@ -34,14 +34,15 @@ class TopologyView : public QWidget {
 public:
     explicit TopologyView(QWidget* parent = nullptr);
 
-    /// Displays `snapshot`. The cards show `state` in full if it fits, otherwise as a one-line summary if that fits.
+    /// Displays `snapshot`. The cards show `state` in full if there is enough space. With less space, they show a
+    /// one-line summary or omit the state.
     void showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState state = {});
     const TopologyState& state() const { return m_state; }
     bool showsState() const { return m_showsState; }
     /// Returns true if the cards show a one-line summary (a band) instead of their full state.
     bool showsBands() const { return m_showsBands; }
-    /// Returns a node's description for screen readers. It includes the node's state even if the card has no space for
-    /// it.
+    /// Returns a node's description for screen readers. The node's state is included even if the card is too small to
+    /// show it.
     QString descriptionOf(const lab::NodeView& view) const;
     /// Sets the messages in flight, which are drawn over the diagram.
     void showMessages(const std::vector<MovingGlyph>& messages);
@@ -60,8 +61,8 @@ public:
     void setReadOnly(bool on) { m_isReadOnly = on; }
     /// Scales everything, including lines, for viewing from a distance. The default is 1.
     void setScale(qreal scale);
-    /// Uses large cards for a classroom, with text no smaller than the theme's font times the scale as long as that
-    /// fits.
+    /// Uses large cards for a classroom projector. If space allows, the text is at least as large as the theme's font
+    /// multiplied by the scale.
     void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
@@ -93,8 +94,8 @@ public:
     /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
     lab::picture::DiagramFocus focus() const;
 
-    /// These act as a click on the element would. If it represents several nodes or links, a menu lists them first.
-    /// `at` is in screen coordinates.
+    /// The next three functions act like a click on a card, frame or link. If the element represents several nodes or
+    /// links, a menu lets the user choose one. `at` is in screen coordinates.
     void activateCard(const std::string& card, const QPoint& at, bool forMenu);
     void activateFrame(const lab::picture::DiagramFrame& frame, const QPoint& at);
     void activateLink(const std::vector<lab::LinkView>& links, const QPoint& at);
@@ -165,8 +166,8 @@ private:
     const lab::picture::DiagramFrame* frameAt(const QPointF& position, bool titleOnly) const;
     std::vector<lab::LinkView> linksAt(const QPointF& position) const;
     std::vector<lab::LinkView> linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const;
-    /// Returns a description of the in-flight message that a pause has frozen at `position`, or an empty string if
-    /// there is none.
+    /// Returns a description of the held message at `position`, or an empty string if there is none. A held message is
+    /// one that a pause has frozen in flight.
     QString heldMessageTextAt(const QPointF& position) const;
     QString toolTipAt(const QPointF& position) const;
     QString nodeToolTip(const lab::NodeView& view) const;
@@ -215,7 +216,7 @@ private:
     qreal settlingProgress(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
-    /// Paints the one-line state summary, if enabled. Returns the remaining part of `card` above it.
+    /// Paints the one-line state summary, if enabled. Returns the part of `card` above the summary.
     QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;

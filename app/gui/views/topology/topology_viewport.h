@@ -22,8 +22,8 @@ public:
     /// Becomes a child of `view` and overlays its controls on it.
     explicit TopologyViewport(QWidget& view);
 
-    /// Sets the diagram's size in scene coordinates, the widget area that it was laid out for, and the number of widget
-    /// pixels per scene unit before zooming.
+    /// Sets the geometry of the diagram. `content` is its size in scene coordinates. `layoutArea` is the widget area
+    /// that it was laid out for. `scale` is the number of widget pixels per scene unit before zooming.
     void setContent(const QSizeF& content, const QRectF& layoutArea, qreal scale);
     /// Keeps the entire diagram visible and ignores input. For views that cannot be scrolled.
     void setAlwaysFitted(bool on) { m_isAlwaysFitted = on; }
@@ -35,7 +35,8 @@ public:
     /// Returns the transform from scene to widget coordinates.
     QTransform transform() const;
     qreal scale() const { return m_scale * m_zoom; }
-    /// Returns the area that the buttons cover permanently because the diagram cannot scroll, or a null rectangle.
+    /// Returns the area in which the zoom buttons would hide content permanently. Returns a null rectangle if the
+    /// buttons are hidden, the user has zoomed, or the diagram can scroll vertically.
     QRect areaUnderButtons() const;
 
     void zoomBy(qreal factor, const QPointF& around);

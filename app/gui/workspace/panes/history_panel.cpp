@@ -126,8 +126,8 @@ void HistoryPanel::updateLayout()
     m_tabs->setVisible(m_displayMode == DisplayMode::Full);
     m_collapseButton->setVisible(m_displayMode == DisplayMode::Full);
     m_stack->setVisible(hasPage);
-    // Between other panes, the timeline separates them. With a single page it stays at the bottom, as on the window's
-    // other tabs.
+    // The timeline is normally at the top, where it separates this panel from the panes above. In SinglePage mode it is
+    // at the bottom, as on the window's other tabs.
     if (const int index = m_displayMode == DisplayMode::SinglePage ? m_column->count() - 1 : 0;
         m_timeLine && m_column->indexOf(m_timeLine) != index) {
         m_column->removeWidget(m_timeLine);

@@ -46,7 +46,7 @@ public:
     enum class DisplayMode {
         Full, ///< The timeline, the tabs and the current page.
         TimeLineOnly, ///< Only the timeline, below another pane in a small window.
-        SinglePage, ///< The current page and the timeline, in a small window whose own tabs switch the pages.
+        SinglePage, ///< The current page and the timeline. For a small window, which provides the tabs itself.
     };
     void setDisplayMode(DisplayMode mode);
     DisplayMode displayMode() const { return m_displayMode; }

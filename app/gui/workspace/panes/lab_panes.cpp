@@ -27,7 +27,7 @@ constexpr double defaultGuideWidth = 24.3, guideMin = 19.3;
 constexpr double defaultInspectorWidth = 26.5, inspectorMin = 21;
 constexpr double defaultHistoryHeight = 17, historyMin = 8;
 constexpr double topologyWidthMin = 20, nodeHeightMin = 21;
-// The calm view needs wider panes: its guide has a footer with three buttons, and its inspector one with five.
+// The calm view needs wider panes. The guide's footer has three buttons there, and the inspector's footer has five.
 constexpr double defaultCalmGuideWidth = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmTopologyWidthMin = 28;
 constexpr double defaultStoryHeight = 17, storyMin = 6, storyWithNodeHeightMin = 50;
 /// Minimum width in em of the history or step story pane beside a full-height inspector.
@@ -36,7 +36,7 @@ constexpr double savedPaneSizeMax = 200;
 /// Fractions of the window: the width of a wide inspector, and the maximum heights of the history and the story.
 constexpr double wideInspectorFraction = 0.6, historyFractionMax = 0.42, storyFractionMax = 0.27;
 
-/// Returns a pane's saved size in em, or `defaultSize` if it is missing or out of range.
+/// Returns a pane's saved size in em. Returns `defaultSize` if the setting is missing or out of range.
 double savedPaneSize(const char* pane, double defaultSize)
 {
     const double size = QSettings().value(QStringLiteral("panes/") + QLatin1String(pane), defaultSize).toDouble();
@@ -284,8 +284,8 @@ void LabPanes::setInspectorTall(bool tall)
         updateLayout();
 }
 
-/// Returns true if the inspector is visible and has been given the full height on request. This applies only while no
-/// pane is collapsed, because otherwise the inspector has the full height anyway.
+/// Returns true if the tall inspector layout is in effect: it was requested, the inspector is visible, and no pane is
+/// collapsed. With collapsed panes, the inspector has the full height anyway.
 bool LabPanes::isInspectorTall() const
 {
     return m_isTallInspectorRequested && m_collapseLevel == CollapseLevel::Nothing && !m_inspector->isHidden();
@@ -374,7 +374,7 @@ QString LabPanes::pageContaining(const QWidget* widget) const
     return m_history->isAncestorOf(widget) ? m_history->currentPage() : QString();
 }
 
-/// Keeps the focused widget's pane visible, and restores the focus afterwards.
+/// Switches the layout to `level`. The pane that has the keyboard focus stays visible and keeps the focus.
 void LabPanes::setCollapseLevel(CollapseLevel level)
 {
     if (level == m_collapseLevel)
@@ -443,8 +443,8 @@ void LabPanes::showEvent(QShowEvent* event)
     updateLayout();
 }
 
-/// Closes the inspector on Esc if it overlays the topology or was opened beside it. The inspector stays open while the
-/// user is typing, because Esc is then meant to dismiss a completion popup. Closing it would send further keys to the
+/// Closes the inspector on Esc, if the inspector overlays the topology or was opened beside it. While the user is
+/// typing, Esc is meant for a completion popup, so the inspector stays open. Otherwise further keys would go to the
 /// topology, where they could stop a node.
 void LabPanes::keyPressEvent(QKeyEvent* event)
 {
@@ -526,8 +526,8 @@ int LabPanes::inspectorWidth() const
 
 int LabPanes::inspectorWidthMin() const { return emToPixels(m_isCalm ? calmInspectorMin : inspectorMin); }
 
-/// Returns the guide's minimum width in pixels. It follows the font size only down to a fixed limit, because the
-/// guide's fields and icons don't shrink with the font.
+/// Returns the guide's minimum width in pixels. The width scales with the font size. It has a fixed lower limit,
+/// because the guide's fields and icons don't shrink with the font.
 int LabPanes::guideWidthMin() const
 {
     constexpr int controlsWidthPixels = 214;
@@ -561,8 +561,8 @@ void LabPanes::placeInspector()
 
 int LabPanes::timeLineHeight() const { return m_history->timeLine() ? m_history->timeLine()->sizeHint().height() : 0; }
 
-/// Called when the user moves a splitter. Temporary sizes, caused by a wide inspector or collapsed panes, are not
-/// saved.
+/// Saves the new pane size after the user has moved a splitter. Temporary sizes, caused by a wide inspector or
+/// collapsed panes, are not saved.
 void LabPanes::savePaneSizes()
 {
     if (sender() == m_columns && usesSavedWidths())

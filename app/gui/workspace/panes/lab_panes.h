@@ -63,8 +63,8 @@ public:
     void setNodeName(const QString& name);
     /// Gives the inspector more width at the expense of the other panes.
     void setInspectorWide(bool wide);
-    /// Sets whether the inspector gets the full height. The history or step story pane then lies below the topology
-    /// only, instead of below both.
+    /// Sets whether the inspector gets the full height. If so, the history or story pane lies below the topology only.
+    /// Otherwise that pane also extends below the inspector.
     void setInspectorTall(bool tall);
     /// Returns the visible panes in reading order, for moving the keyboard focus between them.
     QList<QWidget*> focusStops() const;
@@ -75,8 +75,8 @@ public:
 
 Q_SIGNALS:
     void collapseLevelChanged();
-    /// `space` is the width that the topology loses, and the height that it gains, when the calm view's inspector
-    /// opens.
+    /// Reports how opening the calm view's inspector resizes the topology. The topology loses space.width() and gains
+    /// space.height().
     void panelSpaceChanged(const QSize& space, bool isOpen);
     void detailsRequested(); ///< Emitted when the user requests a page that the calm view doesn't have.
     void closeRequested(); ///< Emitted on Esc while the inspector is open in the calm view.

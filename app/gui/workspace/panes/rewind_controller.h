@@ -57,8 +57,8 @@ public:
     void addEvents(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);
     void goToEvent(EventId id);
-    /// Makes the topology display the kinds of node state that a finished step specifies, while the user reviews that
-    /// step. `step` is 0-based, or -1 if no step is being reviewed.
+    /// Sets the finished step that the user is reviewing. The topology then uses that step's options for displaying
+    /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
     void replayLastSeconds() { m_replay.start(); }
 
@@ -82,7 +82,8 @@ private:
     lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;
-    QTimer m_refreshTimer; ///< Coalesces playhead moves, so that dragging renders only as often as there is time for.
+    /// Coalesces playhead moves, so that a drag redraws the panes at most once per event loop iteration.
+    QTimer m_refreshTimer;
 };
 
 } // namespace halab::app

@@ -27,7 +27,7 @@ public:
     /// Creates an icon button that follows the theme. The caller must add it to a row.
     QToolButton* addButton(const char* name, Symbol symbol, const QString& text, const QString& shortcut);
     QHBoxLayout* row() const { return m_row; }
-    QHBoxLayout* upperRow() const; ///< Returns the row that holds the title if that needs its own line.
+    QHBoxLayout* upperRow() const; ///< Returns the row above row(), for a title that needs its own line.
     ElidedLabel* title() const { return m_title; }
     QLabel* clock() const { return m_clock; }
     /// Shows the playhead's lab time on the clock.

@@ -19,8 +19,9 @@ class TopologyLegend;
 class RewindController;
 class TopologyView;
 
-/// Creates and connects the panes of a live or recorded run: the topology view or the equivalent node table, the
-/// inspector, and the history. It keeps them on the same moment and node. The owning page supplies the left pane.
+/// Creates and connects the panes of a live or recorded run. These are the topology view (or the node table), the
+/// inspector and the history. All panes show the same moment and the same selected node. The owning page supplies the
+/// left pane.
 class RunPanes : public QObject {
     Q_OBJECT
 

@@ -1,8 +1,8 @@
 #pragma once
 
-// The controls beside Pause: a button that runs to the next event, and a menu to run until something happens, replay
-// the last message, or allow the exercise to pause. The same menu is in the window's menu bar, which activates its
-// shortcuts.
+// The time controls beside the Pause button. One button runs the lab to the next event. A menu offers "Run until"
+// actions, a replay of the last message, and a setting that lets exercises pause the lab. The menu is also in the
+// window's menu bar, so that its shortcuts work.
 
 #include "lab/session.h"
 

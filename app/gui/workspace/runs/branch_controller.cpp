@@ -28,10 +28,10 @@ BranchController::BranchController(LabController& controller, RewindController& 
     , m_rewind(rewind)
     , m_page(new RunsPage(m_runs, parent))
 {
-    // Take events as they are produced, not as they are displayed: messages still being animated when the user leaves a
-    // run belong to it too.
+    // Collect events when they are produced, not when they are displayed. Otherwise a run would lose the messages that
+    // are still being animated when the user leaves it.
     connect(&controller, &LabController::rawEventsReceived, &m_runs, &Runs::addEvents);
-    // also while a run is being restored
+    // Raw snapshots also arrive while a run is being restored.
     connect(&controller, &LabController::rawSnapshotReceived, this, &BranchController::updateRunEnd);
     connect(&controller, &LabController::opened, this, [this] {
         m_runs.setRestoreState(Runs::RestoreState::Ready);
@@ -81,7 +81,8 @@ void BranchController::branchAt(Duration at)
         });
 }
 
-/// Saves the current run at position `now`, and starts a new one that branches from it at `at`.
+/// Saves the current run at position `now`, then starts a branch of that run. `at` is the branch point, measured from
+/// the start of the lab.
 void BranchController::saveRunAndBranch(
     Duration at, const lab::journal::Journal& journal, const lab::journal::JournalPosition& now)
 {

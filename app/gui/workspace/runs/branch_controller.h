@@ -48,7 +48,7 @@ private:
     void restoreCurrentRun(); ///< Restores the current run to the state in which the user left it.
     void startPendingFork();
 
-    /// A "What if" variant that starts once there is a simulated run to branch from.
+    /// A requested "What if" variant. It waits until there is a simulated run to branch from.
     struct PendingFork {
         /// Index into the guide's forks; -1 if none is pending.
         int index = -1;

@@ -53,7 +53,7 @@ MarkPointers unmatchedMarks(const MarkPointers& marks, MarkPointers others)
     return out;
 }
 
-/// Returns when the step after `step` began, or std::nullopt if the run has not finished `step`.
+/// Returns when the step after `step` began, or std::nullopt if no later step has begun.
 std::optional<Time> endOfStep(const RunMarks& run, const QString& step)
 {
     const auto isStep = [](const RunMark& mark) { return mark.kind == RunMark::Kind::Step; };

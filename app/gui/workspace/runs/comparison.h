@@ -35,8 +35,8 @@ struct ComparisonEndTimes {
     Time firstRun = zeroTime, secondRun = zeroTime;
 };
 
-/// Compares two runs, ignoring the guide's step marks, which aren't cluster events. An event that is only slightly
-/// earlier or later counts as the point of divergence, but isn't listed as a difference.
+/// Compares the events of two runs. The guide's step marks are ignored, because they aren't cluster events. An event
+/// that is shifted by up to 2 s can be the point of divergence, but isn't listed as a difference.
 RunDivergence compareRuns(const RunMarks& firstRun, const RunMarks& secondRun, const ComparisonEndTimes& until);
 
 /// The important events of a run so far, and the time that the run has reached.
@@ -45,12 +45,13 @@ struct RunSoFar {
     Time end = zeroTime;
 };
 
-/// Returns the time up to which `run` should be compared with `baseline`, from which it differs in `step`. This is when
-/// `run` finished that step, since later steps aren't a result of the difference. If `run` hasn't finished the step,
-/// uses the time at which `baseline` did.
+/// Returns the time up to which `run` is compared with `baseline`. The two runs act differently in `step`. The
+/// comparison ends when `run` finishes that step, because later steps aren't a result of the difference. If `run`
+/// hasn't finished the step, the step's end in `baseline` is used. The result is never later than run.end.
 Time variantEndTime(const RunSoFar& run, const RunSoFar& baseline, const QString& step);
 
-/// Returns a summary such as "Both are the same until 01:20.0. Then, in “First run” alone, prometheus-2 has stopped."
+/// Summarizes a comparison for the user: until when both runs are the same, and the first event that occurs in only one
+/// of them. Times are shown relative to `start`.
 QString describeRunComparison(
     const RunDivergence& comparison, const QString& firstName, const QString& secondName, Time start);
 

@@ -55,8 +55,8 @@ void LaneDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, 
         painter->setBrush(colors.panel);
         painter->drawEllipse(QPointF(branchX, y), 4, 4);
     }
-    // A branch's first action is at its branch point, so a mark is drawn there. In a root run, the marks at the very
-    // beginning are only its nodes starting.
+    // Allow a mark right at a branch point, because the branch's first action happens there. Skip the marks at the very
+    // beginning of a root run, because they only show the nodes starting.
     qreal lastMarkX = run.parent < 0 ? branchX : branchX - laneMarkDistance;
     for (const auto& mark : run.marks) {
         const qreal x = xOf(mark.at);

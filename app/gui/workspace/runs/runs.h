@@ -1,7 +1,7 @@
 #pragma once
 
-// The runs of one lab, which a student creates by going back in time and acting differently. Only the actions
-// (lab/journal) and the marks of a run are stored. It is replayed when it is shown again.
+// The runs of one lab. A student creates a new run by going back in time and acting differently. Only a run's actions
+// (lab/journal) and marks are stored, so the run is replayed whenever it is shown again.
 
 #include "exercise/snapshot.h"
 #include "gui/workspace/runs/comparison.h"
@@ -76,8 +76,8 @@ public:
     /// compared with its parent, or with another run if it has no parent. All other runs are compared with the current
     /// run.
     int counterpartOf(int index) const;
-    /// Returns whichever of the two runs is the “What if” that makes them diverge, or nullptr if they diverge for
-    /// another reason.
+    /// Returns the “What if” run that makes runs `first` and `second` diverge. Only these two runs are candidates. If
+    /// both qualify, returns the run that branches off earlier. Returns nullptr if neither qualifies.
     const LabRunBranch* whatIfBetween(int first, int second) const;
     /// Returns the time up to which run `index` is compared: the end of the step that `whatIf` changes, or the run's
     /// end if `whatIf` is nullptr.

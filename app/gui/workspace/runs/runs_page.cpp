@@ -33,7 +33,7 @@ struct DifferenceColumn {
 constexpr int comparisonIntervalMs = 250; ///< Time between updates while a run advances.
 /// Largest fraction of a table's width for its run name column, so that a long name leaves space for the other columns.
 constexpr double nameColumnShareMax = 0.36, onlyInColumnShareMax = 0.22;
-/// Page width, in characters, from which the two tables are placed side by side.
+/// Minimum page width for placing the two tables side by side, in em (the font height).
 constexpr int sideBySideWidthMin = 48;
 
 QTableWidget* makeTable(QWidget* parent, const char* name, const QString& accessibleName, int columns)

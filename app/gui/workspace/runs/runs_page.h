@@ -1,7 +1,8 @@
 #pragma once
 
-// The page that shows a lab's runs on one time axis, when two of them first differ, and the differences that follow. It
-// uses standard tables, so keyboards and screen readers work as with any table.
+// The page that compares a lab's runs. It shows all runs on one time axis. For two of the runs, it shows the point of
+// divergence and lists the differences. It uses standard tables, so keyboards and screen readers work as with any
+// table.
 
 #include "base/time.h"
 

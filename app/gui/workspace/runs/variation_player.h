@@ -1,7 +1,8 @@
 #pragma once
 
-// Simulates variations of an exercise (lab/pilot/variation_run.h) on a worker thread, because on the lab's thread they
-// would delay a real-time lab. It works in short time slices, so that a single-threaded web page keeps painting.
+// Simulates variations of an exercise (lab/pilot/variation_run.h). The simulation runs on a worker thread, because it
+// would delay a real-time lab on the lab's own thread. It runs in short time slices, so that a single-threaded web page
+// keeps painting.
 
 #include "gui/kit/platform/engine_thread.h"
 #include "lab/pilot/variation_run.h"

@@ -1,7 +1,8 @@
 #pragma once
 
-// Handles a step's slider and the “What if” forks in the calm view. It has the variation simulated, and shows it beside
-// the guide instead of the student's lab. That lab is not affected, and is shown again when the step changes.
+// Simulates and shows variations of an exercise in the calm view. A step's slider or a “What if” fork requests the
+// variation. The result temporarily covers the student's lab beside the guide. The lab is not affected, and reappears
+// when the step changes.
 
 #include "gui/workspace/runs/variation_view.h"
 
@@ -32,8 +33,8 @@ Q_SIGNALS:
 
 private:
     void playSliderValue(int step, int value);
-    /// Starts a simulation. If `value` is set, it selects one of a slider's values, and `index` is the exercise step
-    /// that has the slider. Otherwise `index` selects a “What if” in GuideView::forks.
+    /// Starts simulating a variation. For a slider, `index` is the exercise step and `value` is an index into the
+    /// slider's values. For a “What if”, `index` is an index into GuideView::forks and `value` is std::nullopt.
     void play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts);
     void show(const PlayedVariationPtr& played);
     void returnToGuide();

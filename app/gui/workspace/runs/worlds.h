@@ -13,8 +13,8 @@ namespace halab::app {
 
 class LabController;
 
-/// Controls the badge in the lab's header that shows the nodes' world (their runtime, such as simulated or loopback),
-/// and the badge's menu for switching to another one.
+/// Controls the world badge in the lab's header. A world is the runtime of the nodes, such as simulated or loopback.
+/// The badge shows the current world, and its menu switches to another world.
 class Worlds : public QObject {
     Q_OBJECT
 
@@ -23,8 +23,8 @@ public:
 
     QMenu* menu() const { return m_menu; }
     void showRuntime(const std::string& runtime);
-    /// Calls confirmSwitchTo() with the loopback world if the lab is simulated and loopback is available, otherwise
-    /// with the simulated world.
+    /// Offers to switch to the other world, through confirmSwitchTo(). A simulated lab is offered loopback if that is
+    /// available. In all other cases, the simulated world is offered.
     void confirmToggle();
     /// Explains what switching to `runtime` changes and what is lost. Emits switchRequested() if the student agrees.
     void confirmSwitchTo(const std::string& runtime);

@@ -295,7 +295,8 @@ private:
         return {};
     }
 
-    /// Called when the issue has been created or updated. Requests its transitions if it must be reopened or resolved.
+    /// Called when the issue has been created or updated. If the issue must be reopened or resolved, requests the list
+    /// of its available transitions.
     Answer onIssueWritten(Attempt& attempt)
     {
         auto& state = progress(attempt);

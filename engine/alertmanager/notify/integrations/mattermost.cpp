@@ -38,7 +38,7 @@ private:
         json.key("attachments").beginArray();
         for (const auto& attachment : attachments)
             writeAttachment(rendering, json, attachment);
-        if (attachments.empty()) // The attachment's keys are then at the top level.
+        if (attachments.empty()) // Without a list, the top-level settings describe the only attachment.
             writeAttachment(rendering, json, settings());
         json.endArray();
         fieldUnlessEmpty(json, "type", text("type"));

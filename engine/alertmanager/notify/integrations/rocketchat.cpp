@@ -44,8 +44,8 @@ private:
         return std::nullopt;
     }
 
-    /// Returns the secret `text`. Trims it if it was read from a file rather than from the inline setting `key`,
-    /// because files end with a newline.
+    /// Returns the secret `text`, trimmed if it came from a file, because files end with a newline. The secret came
+    /// from a file if the inline setting `key` is not set.
     std::string trimIfFromFile(const std::string& text, const char* key) const
     {
         return settings().isSet(key) ? text : trimSpace(text);

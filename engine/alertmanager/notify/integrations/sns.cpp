@@ -1,6 +1,6 @@
-// The Amazon SNS integration: posts a form that is signed with the receiver's keys. If upstream would look for keys
-// elsewhere (the environment, a profile, a role), nothing is sent and the decision says why. Retries that the AWS SDK
-// makes within one attempt are left to the next attempt here.
+// The Amazon SNS integration: posts a form that is signed with the receiver's keys. Upstream can also take keys from
+// the environment, a profile or a role. The emulation cannot: it then sends nothing, and the decision says why. The AWS
+// SDK retries within one attempt, whereas the emulation leaves retries to the next attempt.
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
@@ -20,8 +20,8 @@ constexpr std::size_t snsSmsBytesMax = 1600; ///< Limit for messages to a phone 
 
 constexpr char unmarshalErrorText[] = "failed to unmarshal error message";
 
-/// Returns the content of the <Message> element. Like the AWS SDK, returns unmarshalErrorText for XML without one, and
-/// an empty string if `xml` has no tags.
+/// Returns the content of the <Message> element. Like the AWS SDK, returns unmarshalErrorText if the XML lacks that
+/// element, and an empty string if `xml` has no tags at all.
 std::string extractXmlMessage(const std::string& xml)
 {
     constexpr std::string_view opening = "<Message>";
@@ -136,7 +136,8 @@ private:
         return body;
     }
 
-    /// Returns the request URL for the `configured` api_url, or for the region's endpoint if it is empty.
+    /// Returns the request URL. `configured` is the rendered api_url. If `configured` is empty, the region's endpoint
+    /// is used.
     Result<Url> requestUrl(const std::string& configured) const
     {
         const auto endpoint = snsPlace(settings());

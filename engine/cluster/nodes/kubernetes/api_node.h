@@ -1,7 +1,7 @@
 #pragma once
 
-// The node of the kind `kubernetes`. Its files are manifests, which a start or reload applies like `kubectl apply
-// --prune`. The ClusterController acts on the applied objects.
+// The node of the kind `kubernetes`. Its files are manifests. Starting or reloading the node applies them, like
+// `kubectl apply --prune`. The ClusterController acts on the applied objects.
 
 #include "base/flags.h"
 #include "cluster/nodes/kubernetes/objects.h"

@@ -96,7 +96,7 @@ void ClusterController::syncAppliedObjects()
         }
     }
     for (ManagedPod& pod : m_pods)
-        pod.blockedReason.clear(); // so that it is reported again if it persists
+        pod.blockedReason.clear(); // so that a pod that is still blocked is reported again
     m_reportedStatus.clear();
     evaluateNetworkPolicies(isFirst && !m_exercise.setup.empty() ? Actor::Setup : Actor::Kubernetes);
 }

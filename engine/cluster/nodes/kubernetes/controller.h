@@ -95,7 +95,8 @@ private:
     void advanceDrain(Drain& drain);
     void tryEvict(ManagedPod& pod);
     void recordStatusIfChanged(const StatefulSet& set);
-    /// Records an event at `node`, and logs `message`, in Kubernetes' wording, at the `kubernetes` node.
+    /// Records an event at `node`, and also writes `message` to the log of the `kubernetes` node. `message` should use
+    /// Kubernetes' own wording.
     EventId recordAndLog(const std::string& node, std::string_view kind, std::string_view reason, Fields fields,
         const std::string& message);
 

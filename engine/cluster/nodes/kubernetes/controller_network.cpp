@@ -14,7 +14,7 @@ namespace {
 struct ListeningPort {
     std::string protocol;
     std::uint16_t port = 0;
-    bool isUsed = false; ///< the source node sends traffic to this port; blocking other ports has no effect
+    bool isUsed = false; ///< true if the source node sends traffic to this port; blocking an unused port has no effect
 };
 
 std::vector<ListeningPort> listeningPortsOf(const NodeSpec& to, const NodeSpec& from)

@@ -57,8 +57,9 @@ void ClusterController::syncPod(ManagedPod& pod)
         setReady(pod, true);
 }
 
-/// The first restart is immediate, and the delay then doubles each time. Nothing happens on a machine that is off: a
-/// StatefulSet creates no new pod until it knows that the old one is gone.
+/// Restarts a stopped container, or makes its pod pending again if the pod was deleted. The first restart is immediate.
+/// Later restarts wait for a back-off that doubles up to backOffMax. Does nothing if the machine is off, because a
+/// StatefulSet replaces a pod only when the old pod is known to be gone.
 void ClusterController::handleStoppedContainer(ManagedPod& pod)
 {
     const Time now = m_world.now();

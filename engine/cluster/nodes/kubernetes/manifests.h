@@ -15,12 +15,14 @@ namespace halab::lab::kubernetes {
 
 using k8s::ManifestError;
 
-/// Adds the objects of all documents in `text` to `out`, and returns the errors in line order. `original`, if not
-/// nullptr, has the lab's initial StatefulSets, because the model cannot create others.
+/// Parses all YAML documents in `text` and adds their objects to `out`. Returns the errors in line order. `original`
+/// holds the lab's initial objects, or is nullptr. If it is given, a new StatefulSet or an unsupported change to an
+/// existing one is an error, because the model cannot apply it.
 std::vector<ManifestError> readManifest(
     const std::string& text, ManifestObjects& out, const ManifestObjects* original = nullptr);
 
-/// Parses several files, given by path. Returns the first error with its location.
+/// Parses several manifests. `files` maps each path to the file's text. On failure, returns only the first error, with
+/// its location if it has one.
 Result<ManifestObjects> readManifests(
     const std::map<std::string, std::string>& files, const ManifestObjects* original = nullptr);
 

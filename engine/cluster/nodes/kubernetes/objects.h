@@ -1,7 +1,7 @@
 #pragma once
 
-// The Kubernetes objects that a lab can simulate. engine/kubernetes makes the decisions about them, and
-// docs/kubernetes.md lists the limits.
+// The Kubernetes objects that a lab can simulate. The rules for scheduling, eviction and network policies are in
+// engine/kubernetes. docs/kubernetes.md lists the limits of the model.
 
 #include "base/time.h"
 #include "kubernetes/budget.h"

@@ -34,8 +34,8 @@ bool haveSameValues(const VariableMap& a, const VariableMap& b, const std::set<s
     });
 }
 
-/// Returns true if one of `referencedVariables` has different values in `a` and `b`, and its value in `a` is the value
-/// of another variable in `b`. For example, PEER in `a` equals ADDRESS in `b`.
+/// Returns true if the env file `a` appears to refer to the machine of the env file `b`. For example, PEER in `a`
+/// equals ADDRESS in `b`, while PEER in `b` has a different value. Only `referencedVariables` are compared.
 bool haveCrossReference(const VariableMap& a, const VariableMap& b, const std::set<std::string>& referencedVariables)
 {
     for (const std::string& name : referencedVariables) {

@@ -16,9 +16,10 @@ struct ComposeMachine {
     std::vector<Gap> gaps = {};
 };
 
-/// Returns the machines that run `project`; at least one. Env files in its folder that set `referencedVariables` are
-/// separate machines if they refer to each other, as when PEER in one equals ADDRESS in the other. Otherwise there is
-/// one machine, with the values of `.env` or, without that file, the values on which all env files agree.
+/// Returns the machines that run `project`. The result is never empty. Each env file in the project's folder is a
+/// candidate if it sets any of `referencedVariables`. Candidates become separate machines if they refer to each other,
+/// as when PEER in one file equals ADDRESS in another. Otherwise there is a single machine, which uses `.env`. If
+/// `.env` is missing, that machine uses the values on which all candidates agree.
 std::vector<ComposeMachine> findMachines(
     DeploymentInput& input, const ComposeProject& project, const std::set<std::string>& referencedVariables);
 

@@ -58,8 +58,8 @@ bool haveCommonKey(const yaml::Node& a, const yaml::Node& b)
         a.members, [&](const yaml::Member& member) { return b.find(member.key.text()) != nullptr; });
 }
 
-/// Returns the files that the compose files `names` refer to with `extends` or `include`. They are not separate
-/// projects.
+/// Returns the files that are referenced by `extends` or `include` in the compose files `names`. Referenced files do
+/// not form projects of their own.
 std::set<std::string> findIncludedFiles(DeploymentInput& input, const std::vector<std::string>& names)
 {
     std::set<std::string> out;
@@ -81,8 +81,8 @@ std::set<std::string> findIncludedFiles(DeploymentInput& input, const std::vecto
     return out;
 }
 
-/// Returns those of `names` that Compose loads by default in `folder`: COMPOSE_FILE from .env, or else the default file
-/// and its override.
+/// Returns the files that Compose loads by default in `folder`, limited to those in `names`. COMPOSE_FILE in .env
+/// selects the files if it is set. Otherwise they are the default file and its override file.
 std::vector<std::string> mainFiles(
     DeploymentInput& input, const std::string& folder, const std::vector<std::string>& names)
 {
@@ -154,7 +154,8 @@ Tristate isStartedInSwarm(const std::vector<StartCommand>& starts, const Compose
     return out;
 }
 
-/// Returns true if the override `changes` affects a service of `files` that may be a Prometheus or Alertmanager.
+/// Returns true if an override file changes a service that may be a Prometheus or Alertmanager. `changes` is the
+/// override's `services` map, and `files` are the compose files that it overrides.
 bool changesServer(DeploymentInput& input, const yaml::Node& changes, const std::vector<std::string>& files)
 {
     return std::ranges::any_of(changes.members, [&](const yaml::Member& member) {
@@ -280,7 +281,7 @@ private:
                     {std::to_string(includeDepthMax)})});
     }
 
-    /// Merges the definition `node` into `out`, after the services that it extends.
+    /// Merges the service definition `node` into `out`. If it has `extends`, the base service is merged first.
     void mergeDefinition(const yaml::Node& node, const std::string& file, ComposeService& out, int depth)
     {
         if (const auto* extends = memberOf(&node, "extends")) {
@@ -333,7 +334,7 @@ std::vector<ComposeProject> findProjects(DeploymentInput& input)
             .files = start.files});
         layered.insert(start.files.begin(), start.files.end());
     }
-    for (const StartCommand& start : starts) // unless a script also starts them on their own
+    for (const StartCommand& start : starts) // a file that a script also starts alone keeps its own project
         if (start.files.size() < 2)
             for (const std::string& name : start.files.empty() ? mainFiles(input, start.folder, names) : start.files)
                 layered.erase(name);

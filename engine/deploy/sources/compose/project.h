@@ -19,9 +19,10 @@ struct ComposeProject {
     std::vector<std::string> assumedFiles = {};
 };
 
-/// Returns all compose projects in the input. In each folder, the default file and its override file come first.
-/// Another file joins that project if it defines different services, and forms its own project if it defines the same
-/// ones. Files that a script starts together, or that the user gave together, are merged.
+/// Returns all compose projects in the input. Files that a script starts together form one project. In each folder, the
+/// default file and its override file form the main project. Another file joins the main project if its services are
+/// all new, or if it is a partial override that the user named. A self-contained file that redefines services forms a
+/// separate project.
 std::vector<ComposeProject> findProjects(DeploymentInput& input);
 
 /// Returns the project's services, merged from all its files, `extends` and `include`. Fills `topLevel`, and adds the

@@ -42,7 +42,7 @@ struct ComposeService {
     /// (host name, address) pairs from `extra_hosts` and `links`. The address is empty if unknown.
     std::vector<std::pair<std::string, std::string>> extraHosts;
     std::map<std::string, std::string> labels;
-    bool isDisabledByProfile = false; ///< True if COMPOSE_PROFILES selects none of its profiles.
+    bool isDisabledByProfile = false; ///< True if the service has profiles and COMPOSE_PROFILES selects none of them.
     std::optional<int> replicas;
     bool isGlobal = false; ///< True for `deploy.mode: global`: one container on each Swarm node.
     /// Yes if it uses Swarm-only keys; Unknown if its `deploy` section is also valid for Compose.

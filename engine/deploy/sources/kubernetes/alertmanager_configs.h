@@ -2,8 +2,8 @@
 
 // Converts prometheus-operator's AlertmanagerConfig fields to alertmanager.yml settings.
 //
-// The operator inlines the values of Secrets. Here each becomes a `*_file` key under /etc/alertmanager/secrets, so that
-// no secret ends up in a cluster or an export.
+// The operator inlines the values of Secrets. HA Lab instead turns each Secret reference into a `*_file` key with a
+// path under /etc/alertmanager/secrets. This keeps the referenced values out of clusters and exports.
 
 #include "base/yaml.h"
 

@@ -59,7 +59,8 @@ void evaluateDrains(ClusterContext& site, const PodGroup& pods, WorkloadResource
     const auto ownCount = allPods.size();
     const auto found = readBudgets(site, pods, allPods, resource);
 
-    // A budget may cover other workloads, too. Only those of Prometheus and Alertmanager are counted exactly.
+    // A budget may also cover the pods of other workloads. Exact pod counts are known only for Prometheus and
+    // Alertmanager.
     bool isCountExact = resource.replicas.has_value() && site.cluster.isComplete;
     std::set<const yaml::Node*> seenSpecs{pods.spec};
     for (const PodGroup& other : site.podGroups) {

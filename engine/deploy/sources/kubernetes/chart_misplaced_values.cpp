@@ -15,7 +15,8 @@ namespace {
 
 using yaml::Node;
 
-/// Records keys with the wrong letter case in `ignored` and corrects them, so that they cause no follow-up findings.
+/// Finds known chart keys that are written in the wrong letter case, and adds them to `ignored`. Renames each key to
+/// avoid follow-up findings, unless the correct spelling is also present.
 void fixKeyCase(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
     struct KnownKey {

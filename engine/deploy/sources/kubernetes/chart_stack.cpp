@@ -51,8 +51,8 @@ alertmanager:
     templates: ['/etc/alertmanager/config/*.tmpl']
 )";
 
-/// Placeholder values that are used instead of the chart's defaults if some of the user's Helm values could not be
-/// read, because those may override the defaults.
+/// Placeholders that replace the chart's defaults if some of the user's Helm values could not be read. The unread
+/// values may override any default.
 constexpr std::string_view unknownDefaults = R"(
 prometheus:
   podDisruptionBudget: {enabled: true, minAvailable: "{{ }}"}
@@ -143,8 +143,8 @@ void addChartBudget(const HelmRelease& release, const Node& server, const std::m
         makeChartObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
 }
 
-/// Returns the node that findings about the replica count point to: the `replicas` value if set, otherwise the server's
-/// key.
+/// Returns the node to use as the source location of findings about the replica count. It is the `replicas` value if
+/// set, otherwise the server's key.
 const Node& replicasLocationNode(const HelmRelease& release, const std::string& server, const std::string& spec)
 {
     const auto* replicas = memberAt(&release.values, server + "." + spec + ".replicas");
@@ -192,9 +192,9 @@ void addChartConfiguration(const HelmRelease& unmerged, const std::string& name,
     cluster.objects.push_back(std::move(secret));
 }
 
-/// Adds the NetworkPolicy of templates/alertmanager/networkpolicy.yaml. It admits peers only if `service.clusterPort`
-/// is set, which has no default, and then only over TCP. The rules for the web port are omitted, because they do not
-/// affect gossip.
+/// Adds the chart's NetworkPolicy for Alertmanager (templates/alertmanager/networkpolicy.yaml), if it is enabled. The
+/// built-in rule for peers allows only TCP. That rule also requires `service.clusterPort`, which has no default. The
+/// rules for the web port are omitted, because they do not affect gossip.
 void addChartPolicy(const HelmRelease& release, const std::string& name, ManifestCluster& cluster)
 {
     const Node values = valuesWithDefaults(release);

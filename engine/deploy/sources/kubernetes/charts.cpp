@@ -51,7 +51,9 @@ void findRepeatedPeers(const yaml::Node& node, const std::string& file, std::vec
         findRepeatedPeers(member.value, file, ignored);
 }
 
-/// Returns the supported chart of `release`, judging by its name or else its values, or an empty string.
+/// Returns the name of the supported chart that `release` installs, or an empty string. Tries the chart's name first
+/// and then the values. If an unknown chart is taken for kube-prometheus-stack, records that assumption in `release`
+/// and clears its version.
 std::string chartOfRelease(HelmRelease& release)
 {
     if (auto known = supportedChartName(release.chart); !known.empty())

@@ -34,22 +34,23 @@ struct HelmRelease {
     std::string version = {}; ///< The chart version as written; empty means the latest.
 };
 
-/// Adds to `cluster` the objects that its HelmReleases, Argo CD Applications and similar resources install. A second
-/// installation of a chart in the same namespace is assumed to be meant for another cluster. Returns these additional
-/// clusters.
+/// Installs the charts that the resources of `cluster` request, such as HelmReleases and Argo CD Applications. The
+/// generated objects are added to `cluster`. A second installation of a chart in the same namespace is assumed to be
+/// meant for another cluster. Returns these additional clusters.
 std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestCluster& cluster);
 
 /// Returns a cluster for each release that a script or helmfile installs, and for each unreferenced values file.
 /// Unnamed releases get `defaultReleaseName`, or the chart's name if that is empty.
 std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName);
 
-/// Adds the release's objects to `cluster`, and the values that the chart does not read to `ignored`.
+/// Adds the release's objects to `cluster`. Values that have no effect on the chart are recorded in `ignored`.
 void installRelease(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored);
 
 /// Returns the chart name without its repository ("kube-prometheus-stack" for
 /// "prometheus-community/kube-prometheus-stack"), or an empty string if the chart is not supported.
 std::string supportedChartName(std::string_view name);
-/// Returns the supported chart that `values` belong to, judging by keys unique to it, or an empty string.
+/// Detects the supported chart that `values` are for, from keys that only this chart has. Returns an empty string if no
+/// chart matches.
 std::string detectChart(const yaml::Node* values);
 
 // Values layers.
@@ -66,14 +67,15 @@ std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& f
 /// Sets the release's subcharts from the chart in `folder`, and adds its values.yaml as the lowest layer.
 void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder);
 /// Returns a copy of `release` with its layers merged into `values`. YAML nodes store a line but no file, so all
-/// positions refer to a single layer: the topmost one that contains `path` or, failing that, the longest prefix of
-/// `path`. Values from other layers get the position of their parent map.
+/// positions must refer to a single layer. `path` selects that layer: the topmost layer that contains `path` is used.
+/// If no layer does, shorter prefixes of `path` are tried. Values from other layers get the position of their parent
+/// map.
 HelmRelease mergeLayers(const HelmRelease& release, std::string_view path);
 
 // The emulated charts. Each install function adds the chart's objects to the cluster.
 
-/// Finds values under keys that kube-prometheus-stack does not read, and adds them to `ignored`. Moves them to the
-/// intended key to avoid follow-up findings.
+/// Finds settings that kube-prometheus-stack ignores, and adds them to `ignored`. Misplaced specs and keys in the wrong
+/// letter case are also corrected in `values`, to avoid follow-up findings.
 void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector<IgnoredSetting>& ignored);
 void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);

@@ -15,8 +15,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Returns the path of the Chart.yaml if the file `name` is a chart template, whose output is unknown. Otherwise
-/// returns an empty string.
+/// Returns the path of the chart's Chart.yaml if the file `name` is a Helm template, or an empty string otherwise. HA
+/// Lab does not render templates, so their output is unknown.
 std::string chartOfTemplate(const DeploymentInput& input, std::string_view name)
 {
     for (auto at = name.find("templates/"); at != std::string_view::npos; at = name.find("templates/", at + 1))
@@ -84,8 +84,8 @@ void splitByFolder(ManifestCluster cluster, std::vector<ManifestCluster>& out)
         splitByFolder(std::move(part), out);
 }
 
-/// Appends `cluster` to `out`, split by namespace if the same server exists in several. Other objects without a
-/// namespace go into every part.
+/// Appends `cluster` to `out`. If the same server exists in several namespaces, appends one cluster per namespace
+/// instead. Objects without a namespace are then copied to every cluster, unless they may define a server.
 void splitByNamespace(ManifestCluster cluster, std::vector<ManifestCluster>& out)
 {
     std::map<std::string, std::string> namespaceByIdentity;

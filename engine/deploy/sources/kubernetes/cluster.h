@@ -31,8 +31,8 @@ struct ManifestCluster {
 /// Returns the clusters of all input files. Files used by a kustomization are not also read as plain manifests.
 std::vector<ManifestCluster> readClusters(DeploymentInput& input);
 
-/// Returns one cluster for each kustomization that no other one includes. `consumedFiles` receives the files that the
-/// kustomizations use.
+/// Returns one cluster for each top-level kustomization, that is, each kustomization not included by another.
+/// `consumedFiles` receives the files that the kustomizations use.
 std::vector<ManifestCluster> kustomizedClusters(DeploymentInput& input, std::set<std::string>& consumedFiles);
 
 } // namespace halab::deploy::kubernetes

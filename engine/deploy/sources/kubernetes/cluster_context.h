@@ -55,7 +55,8 @@ std::uint16_t gossipPortOf(const DeployedServer& server);
 /// Returns the location of `metadata.name`, which findings about the object as a whole point to.
 SourceLocation nameLocation(const Manifest& manifest);
 
-/// Returns a gap if `countNode` is not a number or exceeds the `modelledCount` of pods; otherwise an empty vector.
+/// Returns a gap if the replica count in `countNode` is not a number or exceeds `modelledCount`, the number of pods in
+/// the model. Otherwise returns an empty vector.
 std::vector<Gap> replicaCountGaps(const yaml::Node* countNode, int modelledCount, const std::string& file);
 
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.

@@ -19,8 +19,8 @@ std::uint16_t resolvePort(const yaml::Node* port, const PodGroup& pods)
     return pods.portNamed(port);
 }
 
-/// Adds the Service's `port` to the server's gossipIngressPorts if it leads to the gossip port of an Alertmanager with
-/// a fixed advertise address. The peers of such an Alertmanager connect through the Service, for both TCP and UDP.
+/// Records a Service's `port` in the server's gossipIngressPorts. Applies only to the gossip port of an Alertmanager
+/// with a fixed advertise address. The peers of such an Alertmanager connect through the Service, for both TCP and UDP.
 void addGossipPort(DeployedServer& server, const PublishedPort& port)
 {
     const SourceValue* advertised = server.flag("cluster.advertise-address");

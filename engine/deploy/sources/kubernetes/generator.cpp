@@ -43,7 +43,8 @@ void addGeneratorData(DeploymentInput& input, const SourceDocument& kustomizatio
     }
 }
 
-/// Runs the entries under the key `generator`, which create, merge into or replace objects of `kind`.
+/// Runs one kustomize generator, such as "configMapGenerator". Depending on its `behavior`, each entry creates an
+/// object of `kind`, merges into an existing object or replaces it.
 void addGenerated(DeploymentInput& input, const SourceDocument& kustomization, const std::string& folder,
     std::string_view generator, std::string_view kind, std::vector<Manifest>& objects)
 {

@@ -16,8 +16,8 @@ void runGenerators(DeploymentInput& input, const SourceDocument& kustomization, 
 /// The pseudo kind of the manifests that makeChartManifest() returns.
 inline constexpr std::string_view kustomizeChartKind = "HelmChartOfAKustomization";
 
-/// Wraps an entry of `helmCharts` in a manifest. Its root is the entry, and its files are the values files, later ones
-/// overriding earlier ones.
+/// Wraps an entry of `helmCharts` in a manifest. Manifest::root is the entry, and Manifest::files holds the values
+/// files. Later files override earlier ones.
 Manifest makeChartManifest(
     DeploymentInput& input, const SourceDocument& kustomization, const yaml::Node& entry, const std::string& folder);
 

@@ -46,7 +46,8 @@ void copyPositions(Node& node, const Node* layerNode, const Node& parent)
     }
 }
 
-/// Returns the topmost layer that has `path` or, failing that, its longest prefix. Falls back to the top layer.
+/// Returns the topmost layer that contains `path`. If no layer does, tries shorter prefixes of `path`, and finally
+/// falls back to the top layer.
 const ValuesLayer& findDefiningLayer(const std::vector<ValuesLayer>& layers, std::string_view path)
 {
     while (!path.empty()) {

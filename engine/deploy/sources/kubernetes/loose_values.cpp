@@ -112,8 +112,8 @@ bool mayHoldValues(std::string_view text)
         std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
 }
 
-/// Replaces the labels that depend on the Helm release name with a placeholder, in the selectors of affinity rules and
-/// topologySpreadConstraints. A values file does not reveal the release name, so these pod labels are unknown.
+/// Replaces release-dependent labels in scheduling selectors with a placeholder. This covers `affinity` and
+/// `topologySpreadConstraints`. A values file does not reveal the Helm release name, so these pod labels are unknown.
 void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
 {
     static constexpr std::array<std::string_view, 4> releaseLabels{
@@ -147,8 +147,8 @@ bool isVendoredChart(DeploymentInput& input, const std::string& folder)
     });
 }
 
-/// Builds a release from a single values file. Its chart is empty if it cannot be detected, and it has no layers if the
-/// file holds no values.
+/// Builds a release from a single values file. HelmRelease::chart is empty if no chart is detected. The release has no
+/// layers if the file does not look like Helm values.
 HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
 {
     const SourceDocument document = documentOf(input, name);
@@ -171,8 +171,9 @@ HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
     return out;
 }
 
-/// Returns true if `base` appears to hold the shared values that `file` overrides. Its name must suggest that, and it
-/// must be next to `file`, in a parent folder, or in a sibling folder such as "base".
+/// Returns true if `base` appears to hold shared values that `file` overrides. The name of `base` must be generic, such
+/// as "common.yaml", or a shorter form of the name of `file`. `base` must also be next to `file`, in a parent folder,
+/// or in a sibling folder such as "base".
 bool isBaseFor(const std::string& base, const std::string& file)
 {
     const auto isShared = [](std::string_view word) {
@@ -197,8 +198,9 @@ bool isBaseFor(const std::string& base, const std::string& file)
     return (baseWords.empty() || hasSharedName) && !rest.empty() && std::ranges::count(rest, '/') <= 2;
 }
 
-/// Returns true if `base` and `upper` may hold values for the same chart, and that chart was detected for at least one
-/// of them.
+/// Returns true if `base` and `upper` may hold values for the same chart. If both have a detected chart, the charts
+/// must match. If only one has, the other file must be in the same folder and have a generic key such as
+/// `replicaCount`. Returns false if neither has a detected chart.
 bool canBeLayered(const HelmRelease& base, const HelmRelease& upper)
 {
     const auto hasGenericValues = [](const HelmRelease& candidate) {

@@ -20,8 +20,8 @@ std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods
 /// Adds a gap to each server of a workload.
 void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap);
 
-/// Adds a Gap to the workload's servers for each of `errors`, which describe fields of `file` that HA Lab's Kubernetes
-/// model does not know or finds invalid.
+/// Reports unknown or invalid fields of the manifest `file` as gaps on the workload's servers. `errors` comes from HA
+/// Lab's Kubernetes model. Errors about placeholders are skipped, because placeholders get their own gaps.
 void addFieldGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::ManifestError>& errors,
     const std::string& file, ServerAspect aspect);
 

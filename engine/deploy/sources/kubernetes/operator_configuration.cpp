@@ -96,8 +96,8 @@ void mergeConfig(Node& config, Node fragment, std::size_t position)
     routes.items.insert(routes.items.begin() + static_cast<std::ptrdiff_t>(position), std::move(route));
 }
 
-/// Returns the error with which Alertmanager would reject `fragment`, or an empty string if it is valid or still has
-/// placeholders.
+/// Validates `fragment` with Alertmanager's configuration loader and returns the error message. Returns an empty string
+/// if the fragment is valid or still has "${" placeholders.
 std::string validateFragment(const Node& fragment, const Node* global)
 {
     Node config = parseSnippetAt(operatorDefaultConfig, fragment);
@@ -280,8 +280,8 @@ bool hasVectorSelector(const promql::Expr& expression)
     return std::ranges::any_of(children, [](const promql::ExprPtr* child) { return hasVectorSelector(**child); });
 }
 
-/// Returns true if the alert certainly has no `namespace` label: none is configured, and its expression selects no
-/// series.
+/// Returns true if the alert is not expected to have a `namespace` label. Neither the rule's labels nor the external
+/// labels may set it. The expression must also have no series selector, as in vector(1).
 bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
 {
     if (alert.labels.contains("namespace") || setup.externalLabels.contains("namespace"))
@@ -290,8 +290,8 @@ bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
     return expression && !hasVectorSelector(*expression);
 }
 
-/// Records the routes of `configuration` that would match an alert of `prometheus`, but miss it because it has no
-/// namespace.
+/// Records the routes of `configuration` that miss an alert only because of the operator's namespace matcher. Checks
+/// those alerts of `prometheus` that have no `namespace` label.
 void recordUnreachableRoutes(ClusterContext& site, const Manifest& configuration, const PrometheusSetup& prometheus)
 {
     AlertmanagerSetup setup; // a match-all root with this route as its child

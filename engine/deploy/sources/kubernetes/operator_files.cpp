@@ -56,7 +56,8 @@ std::string trimTrailingComments(const std::string& text)
     return edit::textOf(lines);
 }
 
-/// Returns a rule file with the groups of all selected PrometheusRules, or an empty string.
+/// Returns a rule file with the groups of all PrometheusRules that `prometheus` may select, or an empty string. Omits
+/// the chart's built-in rules and the self-monitoring group of an earlier HA Lab export.
 std::string renderRuleFile(const ClusterContext& site, const Manifest& prometheus)
 {
     std::string out;
@@ -112,8 +113,8 @@ std::string renderScrapeJob(const Manifest& manifest)
     return out;
 }
 
-/// Returns true if a ServiceMonitor selects the deployment's own servers. The ServiceMonitors that HA Lab generates for
-/// a Helm chart have no selector, and always count as selecting them.
+/// Returns true if a ServiceMonitor selects a Service with at least one backend in the deployment. Also returns true if
+/// the monitor has no selector, like the ServiceMonitors that HA Lab generates for a Helm chart.
 bool monitorsServers(const ClusterContext& site, const Manifest& monitor)
 {
     const auto* selector = memberAt(monitor.root.get(), "spec.selector");

@@ -40,7 +40,8 @@ public:
                 .originIfKnown = ValueOrigin::Default}});
     }
 
-    /// Adds a flag with the value of the spec's `field`, or else with `defaultValue` unless that is empty.
+    /// Adds a flag with the value of the spec's `field`. If the field is not set, uses `defaultValue`, or adds no flag
+    /// if `defaultValue` is empty.
     void addFromField(std::string name, std::string_view field, const std::string& defaultValue = {})
     {
         const auto* value = memberOf(m_spec, field);

@@ -14,8 +14,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Returns the file that a {name: SECRET, key: KEY} reference selects, or std::nullopt if it is unavailable or not
-/// YAML.
+/// Returns the Secret entry named by a {name: SECRET, key: KEY} reference. Returns std::nullopt if the entry is
+/// unavailable or is not valid YAML.
 std::optional<SourceDocument> readSecretKey(
     const ClusterContext& site, const Manifest& owner, const yaml::Node* reference)
 {
@@ -62,8 +62,8 @@ void setExternalLabels(const Manifest& manifest, const yaml::Node* spec, const s
         }
 }
 
-/// Adds the pods behind the Service of an `alerting.alertmanagers` entry as static targets. Records service discovery
-/// instead if they cannot be determined.
+/// Resolves an `alerting.alertmanagers` entry to targets. The pods behind the entry's Service become static targets. If
+/// the pods cannot be determined, `out` is marked as using service discovery instead.
 void addAlertmanagerTargets(
     const ClusterContext& site, const Manifest& owner, const yaml::Node& entry, AlertmanagerTargets& out)
 {
@@ -156,7 +156,7 @@ void setRules(const ClusterContext& site, const Manifest& manifest, PrometheusSe
         }
         setup.areRulesKnown = setup.areRulesKnown && isSelected != Tristate::Unknown;
     }
-    // If the input has no rules at all, assume that they are defined elsewhere.
+    // If no PrometheusRule in the input is selected, assume that the rules are defined elsewhere.
     setup.areRulesKnown = setup.areRulesKnown && isAnyKnown && site.cluster.isComplete;
 }
 

@@ -22,7 +22,8 @@ void replaceKeepingPosition(Node& old, const Node& value)
     setPosition(old, locationNode);
 }
 
-/// Returns the key that identifies the items of the field `list`, or an empty string if a patch replaces that list.
+/// Returns the strategic merge key of a list field, such as "name" for "containers". Returns an empty string if a patch
+/// replaces the whole list.
 std::string_view mergeKeyOf(std::string_view list)
 {
     struct ListMergeKey {

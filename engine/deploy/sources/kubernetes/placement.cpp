@@ -62,8 +62,9 @@ Separation separationOf(std::vector<k8s::Pod> pods)
     return k8s::canShareNode(pods) ? Separation::No : Separation::Preferred;
 }
 
-/// Returns how strictly the workload's pods are kept on different nodes. A single replica is compared with the other
-/// workloads of its kind, which provide its redundancy.
+/// Returns how strictly the workload's pods are kept on different nodes. A workload with one replica gets its
+/// redundancy from other workloads of the same server kind. Its pod is therefore compared with their pods, and the
+/// strictest separation counts.
 Separation separationOf(const Workload& workload, const std::vector<Workload>& workloads)
 {
     auto pods = workload.pods;
@@ -114,7 +115,8 @@ void placeServers(ClusterContext& site, const std::vector<Workload>& workloads)
 
 void evaluatePlacement(ClusterContext& site)
 {
-    constexpr std::size_t maxPlacedServers = 200; // the cost is quadratic; above this, none are placed
+    // placement takes quadratic time, so it is skipped entirely for more servers
+    constexpr std::size_t maxPlacedServers = 200;
     std::vector<Workload> workloads;
     std::size_t serverCount = 0;
     for (const PodGroup& pods : site.podGroups)
@@ -126,8 +128,8 @@ void evaluatePlacement(ClusterContext& site)
         if (!workload.isKnown || (!isSmall && resource.replicas == 1))
             continue;
         resource.antiAffinity = separationOf(workload, workloads);
-        // Pods can only stay pending if they are restricted to named nodes or zones; otherwise another node may always
-        // exist.
+        // Count pending pods only if the rules name specific nodes or zones. Without such a restriction, the cluster
+        // may always have another node.
         const auto& rules = workload.pods.front().scheduling;
         if (resource.replicas && (!rules.nodeTerms.empty() || !rules.nodeName.empty()))
             resource.pendingPods = static_cast<int>(

@@ -16,7 +16,7 @@ using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 
 /// The combined effect of the ingress or egress policies on gossip.
 struct GossipFilter {
-    /// Whether any policy selects the pods, and whether the result is certain.
+    /// `isRestricted` is true if any policy may select the pods. `isKnown` is false if the result is uncertain.
     bool isRestricted = false, isKnown = true;
     bool allowsTcp = true, allowsUdp = true;
     SourceLocation location; ///< Location of the last port entry that covers gossip, or else of the first policy.
@@ -28,8 +28,8 @@ bool isStandardNetworkPolicy(const Manifest& manifest)
     return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
 
-/// Returns a copy of `policies` in which a rule allows all peers if it cannot be determined whether one of its peers,
-/// such as an ipBlock, matches `pod`.
+/// Returns the most permissive interpretation of `policies`. For some peers, such as an ipBlock, the files do not show
+/// whether they match `pod`. A rule with such a peer is changed to allow all peers.
 std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     std::vector<k8s::NetworkPolicy> policies, Direction direction, const k8s::Pod& pod)
 {
@@ -103,7 +103,7 @@ void applyNetworkPolicies(ClusterContext& site)
                     I18n::tr("HA Lab does not read this kind of policy. It may block gossip or alerts."));
         if (!ingress.isRestricted && !egress.isRestricted)
             continue;
-        // A policy that was not read may open what these leave closed.
+        // An unread policy may allow traffic that the known policies block.
         const bool isKnown = ingress.isKnown && egress.isKnown && site.cluster.isComplete;
         addGap(ingress.isRestricted ? ingress.location : egress.location,
             isKnown

@@ -10,8 +10,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Returns true if the probe requests /-/ready, which responds with 503 during WAL replay, while /-/healthy responds
-/// with 200.
+/// Returns true if the probe requests /-/ready. During WAL replay, /-/ready responds with 503, whereas /-/healthy
+/// responds with 200.
 bool needsReadiness(const yaml::Node* probe)
 {
     const auto mentionsReadyPath = [](const yaml::Node& word) {
@@ -34,7 +34,8 @@ std::optional<k8s::ProbeTiming> timingOf(const yaml::Node* probe, const k8s::Pro
 
 std::optional<StartupDeadline> startLimitOf(const yaml::Node& container, const std::string& file)
 {
-    // A startup probe that passes during the replay hands over to the liveness probe, at the earliest after its delay.
+    // If the startup probe passes during the replay, the liveness probe sets the deadline. The liveness probe cannot
+    // run before the startup probe's initial delay has elapsed.
     const auto *startup = memberOf(&container, "startupProbe"), *liveness = memberOf(&container, "livenessProbe");
     const bool startupChecksReadiness = needsReadiness(startup);
     const auto* probe = startupChecksReadiness ? startup : liveness;

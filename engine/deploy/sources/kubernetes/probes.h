@@ -1,6 +1,6 @@
 #pragma once
 
-// Computes how long a container's probes let Prometheus replay its write-ahead log before they restart it.
+// Computes how long Prometheus may replay its write-ahead log before a failing probe restarts the container.
 
 #include "deploy/deployment.h"
 

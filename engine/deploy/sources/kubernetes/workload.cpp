@@ -26,7 +26,8 @@ struct ReplicaCount {
     std::vector<Gap> gaps = {};
 };
 
-/// Returns the spec of the autoscaler that targets `manifest` and overrides its replica count, or nullptr.
+/// Returns the spec of the autoscaler for `manifest`, or nullptr if there is none. An autoscaler overrides the
+/// manifest's replica count.
 const yaml::Node* autoscalerOf(const ManifestCluster& cluster, const Manifest& manifest)
 {
     for (const Manifest& candidate : cluster.objects) {
@@ -76,8 +77,8 @@ PodIdentity identityOf(const Manifest& manifest, int index, const std::map<std::
     return out;
 }
 
-/// Returns the pod's DNS names under its Service. The Service should be headless, but CoreDNS resolves them for any
-/// Service.
+/// Returns the pod's DNS names under its Service. The Service is not required to be headless, because CoreDNS resolves
+/// pod names for any Service.
 std::vector<std::string> podDnsNames(
     const ClusterContext& site, const Manifest& manifest, const yaml::Node* pod, const PodIdentity& identity)
 {

@@ -159,8 +159,9 @@ private:
         return done + 1;
     }
 
-    /// Interprets the body of a loop once, for a loop whose number of iterations is unknown. The variables that the
-    /// loop assigns, and those in `changed`, are marked as unknown both before and after the body.
+    /// Interprets a loop with an unknown number of iterations by running its body, `range`, once. Variables that are
+    /// assigned in `head` or `range` become unknown, both before and after the body. `changed` names further variables
+    /// to treat this way.
     void runUnknownLoop(TokenRange head, TokenRange range, std::vector<std::string> changed)
     {
         for (const TokenRange part : {head, range})
@@ -196,7 +197,8 @@ private:
             else
                 from = std::max(from + 1, runCommand(from, last));
         }
-        // A newly set default ("if [ -z $X ]; then X=1") stays known, but a variable with two possible values does not.
+        // A variable that a branch changes becomes unknown, because it has two possible values. A variable that a
+        // branch first defines stays known, as in "if [ -z $X ]; then X=1".
         std::vector<std::string> changed;
         for (const auto& [name, old] : before)
             if (const auto& now = m_state.variables[name]; !isEqual(old, now))

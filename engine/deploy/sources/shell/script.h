@@ -20,8 +20,8 @@ struct ShellCommand {
 
 using CommandCallback = std::function<void(const ShellCommand& command)>;
 
-/// Calls `onCommand` for each command that the script `files[name]` runs, starting in the script's folder. Returns a
-/// gap for each limit that was reached.
+/// Interprets the script `files[name]` and calls `onCommand` for each command that it may run. The initial working
+/// directory is the script's folder. Returns gaps if a limit cut the interpretation short.
 std::vector<Gap> readScript(
     const std::map<std::string, std::string>& files, const std::string& name, const CommandCallback& onCommand);
 

@@ -13,13 +13,15 @@
 
 namespace halab::deploy::shell {
 
-/// Stands for the user's working directory, whose absolute path is unknown, in expanded paths such as "$PWD/conf".
+/// The prefix that represents the user's working directory in expanded paths such as "$PWD/conf". The real absolute
+/// path is unknown.
 inline constexpr std::string_view workingDirectoryMarker = "//here/";
 
 /// Converts a path that starts with workingDirectoryMarker to an input path. Returns other paths unchanged.
 std::string stripDirectoryMarker(const std::string& path);
 
-/// Longer words become unknown. This stops the exponential growth of a variable that contains itself twice.
+/// The maximum size of an expanded word. Longer words become unknown. This stops the exponential growth caused by
+/// repeating X=$X$X.
 inline constexpr std::size_t wordBytesMax = 16 * 1024;
 
 /// The variables, arguments and folders that expansion depends on.

@@ -182,8 +182,9 @@ private:
         m_words.push_back(std::move(value));
     }
 
-    /// Replaces a leading reference to another unit ("data.volume:/prometheus") with the name that the unit sets in
-    /// `key`, or with Podman's default name.
+    /// Resolves a leading reference to another Quadlet unit, such as "data.volume" in "data.volume:/prometheus". The
+    /// reference is replaced with the value of `key` in that unit. Falls back to Podman's default name, such as
+    /// "systemd-data".
     SourceValue resolveUnitReference(SourceValue reference, std::string_view extension, std::string_view key) const
     {
         const auto end = std::min(reference.value.find(':'), reference.value.size());

@@ -12,8 +12,8 @@
 
 namespace halab::deploy::systemd {
 
-/// The defaults of a Debian package: unit name, executable, the flag that sets the data directory, and its default
-/// value.
+/// The defaults of a Debian package. `dataFlag` is the flag that sets the data directory, and `dataPath` is the default
+/// directory.
 struct DebianPackage {
     std::string_view unit, program, dataFlag, dataPath;
 };

@@ -72,7 +72,8 @@ StepError enterUserNamespace()
     std::snprintf(line.data(), line.size(), "%u %u 1", user, user);
     if (!writeText("/proc/self/uid_map", line.data()))
         return errorAtStep("uid_map");
-    // Mounts must never propagate outside, where the lab's folders are removed recursively.
+    // Mounts must never propagate out of this namespace. Otherwise, removing the lab's folders recursively would
+    // descend into the mounted folders.
     if (::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
         return errorAtStep("mount --make-rprivate /");
     return {};

@@ -6,8 +6,8 @@
 
 namespace halab::loopback {
 
-/// Main loop of the helper. Executes commands (helper_protocol.h) from `socket` until the other end closes, then exits,
-/// which also kills its programs. Call in a freshly forked process.
+/// Main loop of the helper. Executes commands (helper_protocol.h) from `socket`, and exits when the other end closes.
+/// Exiting also kills all programs that the helper started. Call in a freshly forked process.
 [[noreturn]] void runNamespaceHelper(int socket);
 
 } // namespace halab::loopback

@@ -1,7 +1,7 @@
 #pragma once
 
-// Isolates the hosts of a lab like containers: each gets its own network namespace with one interface. A helper process
-// creates them, without root if the system allows it.
+// Isolates the hosts of a lab like containers. Each host gets its own network namespace with one interface. A helper
+// process creates the namespaces, without root if the system allows it.
 
 #include "base/result.h"
 #include "host/address.h"
@@ -26,7 +26,7 @@ public:
     Status start();
 
     /// Creates a host with this address, and returns its TUN descriptor. Each read yields one IP packet that the host
-    /// sent, and each write delivers one to it.
+    /// sent. Each write delivers one packet to the host.
     Result<Descriptor> addHost(HostNumber host, const IpAddress& address);
     /// Opens a socket in the host's namespace. On failure, returns an invalid descriptor and sets errno.
     Descriptor openSocket(HostNumber host, int family, int type);

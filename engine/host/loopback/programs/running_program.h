@@ -11,7 +11,8 @@
 
 namespace halab::loopback {
 
-/// A process that runs in a host's container. Reports its output line by line, and its exit after the last line.
+/// A process that runs in a host's container. Output is reported line by line. The exit is reported after the last
+/// line.
 class RunningProgram final : public ProgramHandle {
 public:
     RunningProgram(Reactor& reactor, SocketNetwork& network, NamespaceManager::Process process, ProgramSpec spec);

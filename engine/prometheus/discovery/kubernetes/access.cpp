@@ -94,7 +94,8 @@ private:
         return nullptr;
     }
 
-    /// Returns the decoded Base64 content of KEY-data if there is any, otherwise the file path in KEY.
+    /// Reads a kubeconfig setting that is either inline or in a file. For the key "client-key", returns the
+    /// Base64-decoded "client-key-data" if that is valid and not empty. Otherwise returns the path in "client-key".
     outbound::ValueOrFile fileOrData(const yaml::Node& map, const std::string& key) const
     {
         outbound::ValueOrFile out;

@@ -15,11 +15,13 @@ namespace halab::prometheus::kubernetes {
 struct ApiServerAccess {
     Url server;
     outbound::ClientConfig client;
-    std::string ownNamespace; ///< The namespace of the pod that this server runs in. Empty unless own_namespace is set.
+    /// The namespace of the pod that Prometheus runs in. Set only if own_namespace is enabled and the pod's service
+    /// account is used.
+    std::string ownNamespace;
 };
 
-/// Returns the access settings from the kubeconfig file, from `api_server`, or else from the pod's service account.
-/// Errors use the messages of Prometheus' client if it has one.
+/// Returns the address of the API server and the credentials for it. Uses `kubeconfig_file` if set, otherwise
+/// `api_server`, otherwise the pod's service account. Errors that Prometheus also reports have Prometheus' wording.
 Result<ApiServerAccess> resolveApiAccess(
     const KubernetesDiscovery& config, const Disk& disk, const std::map<std::string, std::string>& environment);
 

@@ -54,7 +54,8 @@ private:
                 (this->*addTargets)(object);
     }
 
-    /// Returns the labels for the object's namespace: its name and, if attach_metadata requests it, its metadata.
+    /// Returns the meta labels for the object's namespace. The namespace's name is always included. The namespace's
+    /// labels and annotations are included if attach_metadata requests them.
     MetaLabels namespaceLabels(const json::Value& object) const
     {
         MetaLabels labels;
@@ -178,8 +179,9 @@ private:
     /// The pods that endpoints have referred to so far, with the ports that they used.
     using UsedPortsByPod = std::map<ObjectKey, std::set<std::uint16_t>>;
 
-    /// Adds the labels of the pod that an endpoint refers to. As in Prometheus, the container port gets the endpoint's
-    /// protocol, because a container may use one port number with two protocols, as DNS servers do.
+    /// Adds the labels of the pod that an endpoint refers to, and records `port` in `usedPorts`. As in Prometheus, the
+    /// container port is labelled with the endpoint's protocol. The port number alone is ambiguous: a DNS server, for
+    /// example, uses one number for two protocols.
     void addPodLabels(const json::Value& reference, std::optional<std::uint16_t> port, const std::string& protocol,
         MetaLabels& labels, UsedPortsByPod& usedPorts)
     {
@@ -210,7 +212,7 @@ private:
             labels.setBool("pod_container_init", container.isInit);
     }
 
-    /// Adds a target for each container port of these pods that no endpoint uses.
+    /// Adds a target for each container port that no endpoint uses. Only the pods in `usedPorts` are considered.
     void addRemainingPortTargets(const UsedPortsByPod& usedPorts, const MetaLabels& labels)
     {
         for (const auto& [key, ports] : usedPorts) {

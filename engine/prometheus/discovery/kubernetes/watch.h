@@ -44,8 +44,8 @@ private:
     void requestListPage(const std::string& continueToken);
     void onListResponse(const Result<http::Response>& response);
     void applyListToCache();
-    /// Lists again from the event loop, outside the current response callback. Waits first if the watch ended almost
-    /// immediately.
+    /// Schedules a new list request, to be sent outside the current response callback. The request is delayed if the
+    /// watch ended almost immediately.
     void scheduleRelist();
     void startWatch();
     void onWatchData(const std::string& bytes);

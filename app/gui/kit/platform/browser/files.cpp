@@ -49,8 +49,8 @@ EM_JS(void, halab_choose_files, (int question, const char* accept, int many, int
 });
 // clang-format on
 
-/// Copies each drop on the page into a new subfolder (1, 2, …) of `into`. Qt's own events name no files before the
-/// drop, and don't support folders.
+/// Installs the page's handler for dropped files and folders. Each drop is copied into a new subfolder (1, 2, …) of
+/// `into`. Qt's own drag events are not used: they name no files before the drop, and don't support folders.
 // clang-format off
 EM_JS(void, halab_take_dropped, (const char* into, double bytesMax, int filesMax), {
     const parent = UTF8ToString(into);
@@ -141,8 +141,8 @@ UploadRequest& dropped()
     return one;
 }
 
-/// Converts the first filter for an HTML file input: "Logs (*.log *.txt);;All files (*)" → ".log,.txt". Empty, which
-/// accepts all files, if it has no suffixes.
+/// Converts the first of Qt's name filters to the `accept` attribute of an HTML file input: "Logs (*.log *.txt);;All
+/// files (*)" → ".log,.txt". Returns an empty string, which accepts all files, if that filter has no suffixes.
 QString endingsOf(const QString& filters)
 {
     static const QRegularExpression suffix(QStringLiteral("\\*(\\.\\w+)"));

@@ -6,12 +6,10 @@
 
 namespace halab::app {
 
-/// An event filter that does for new windows what a desktop's window system does and a browser does not.
-///
-/// Focus: Qt activates a window before its widgets are visible, and then skips from the focused field to the next one,
-/// so that text typed right away would be lost. The filter restores the focus.
-///
-/// Size and style: it fits dialogs to the screen, even a phone's, and styles their frames to match the theme.
+/// An event filter that sets up new windows in the browser, as a desktop's window system would. It fits dialogs to the
+/// screen, even a phone's, and styles their frames to match the theme. It also restores a new window's initial focus.
+/// Qt activates a window before its widgets are visible, and so skips from the focused field to the next. Text typed
+/// right away would be lost.
 class NewWindowFilter : public QObject {
     Q_OBJECT
 

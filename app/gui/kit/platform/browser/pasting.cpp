@@ -8,8 +8,8 @@
 
 #include <emscripten.h>
 
-/// Passes pasted text to C++ through the file at `path`. Disables execCommand meanwhile, because Qt would copy the text
-/// back to the browser's clipboard.
+/// Installs the page's paste handler, which passes pasted text to C++ through the file at `path`. The handler disables
+/// execCommand during the paste, because Qt would otherwise copy the text back to the browser's clipboard.
 // clang-format off
 EM_JS(void, halab_take_pasted, (const char* path), {
     const file = UTF8ToString(path);

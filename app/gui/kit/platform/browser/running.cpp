@@ -63,15 +63,16 @@ void askBeforeLeaving(const std::function<bool()>& hasWork)
         halab_ask_before_leaving();
 }
 
-/// Shows the window exactly once. If it is shown, hidden and shown again, Qt no longer treats it as the active window
-/// and it receives no key events.
+/// Shows the main window, frameless and filling the tab. The window must be shown only once. After it is hidden and
+/// shown again, Qt no longer treats it as active, and it receives no key events.
 void showMainWindow(QWidget& window)
 {
     window.setWindowFlag(Qt::FramelessWindowHint); // the tab has a title already
     window.showMaximized();
 }
 
-/// Leaks both objects on purpose: main() returns to the browser, whose event loop keeps the application running.
+/// Returns 0 immediately, because the browser's event loop keeps the application running after main() returns. Leaks
+/// `application` and `window` on purpose, so that they outlive main().
 int runApplication(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
 {
     static_cast<void>(window.release());

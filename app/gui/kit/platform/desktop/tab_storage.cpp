@@ -16,8 +16,8 @@ QHash<QString, QString>& tabStorageEntries()
 
 QString readTabStorage(const QString& key) { return tabStorageEntries().value(key); }
 
-/// Always stores the text, since a desktop window is never reloaded. Returns false only if the text exceeds the size
-/// limit of a browser tab.
+/// Stores the text in memory, which is enough because a desktop window is never reloaded. Like the browser build,
+/// returns false if the text exceeds tabValueLengthMax. The text is stored even then.
 bool writeTabStorage(const QString& key, const QString& text)
 {
     tabStorageEntries().insert(key, text);
