@@ -73,7 +73,7 @@ void Roster::rename(Seat& seat, const std::string& enteredName)
     ++m_revision;
 }
 
-void Roster::logEntry(Seat& seat, SeatActivity logEntry)
+void Roster::appendLogEntry(Seat& seat, SeatActivity logEntry)
 {
     seat.activityLog.push_back(std::move(logEntry));
     if (seat.activityLog.size() > activitiesMax)
@@ -110,7 +110,7 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
         HALAB_TRY(claimSeat(found->second, request.clientId, now));
         auto& seat = m_seats.at(found->second.seat);
         if (!seat.isConnected)
-            logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
+            appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
         rename(seat, request.name);
         seat.isConnected = true;
         seat.hasLeft = false;
@@ -124,7 +124,7 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
     rename(seat, request.name);
     seat.joinedAt = seat.lastContactAt = seat.lastProgressAt = seat.taskAssignedAt = now;
     seat.isFrozen = m_isFrozen;
-    logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Joined, .question = {}, .value = {}});
+    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Joined, .question = {}, .value = {}});
     auto ticket = m_makeTicket();
     m_sessionsByTicket[ticket] = {.seat = seat.number, .pendingCommands = {}, .holder = request.clientId};
     if (!request.clientId.empty())
@@ -154,7 +154,7 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
         const bool isKnown = (!isOtherExercise && containsAnswer(before, entry)) ||
             (bestResult != seat.results.end() && containsAnswer(bestResult->second.progress, entry));
         if (!isKnown && !answer.value.empty())
-            logEntry(seat,
+            appendLogEntry(seat,
                 {.at = at,
                     .kind = answer.isRight ? SeatActivity::Kind::AnsweredRight : SeatActivity::Kind::AnsweredWrong,
                     .step = before.step,
@@ -163,7 +163,7 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
                     .lab = current.lab});
     }
     if (!isOtherExercise && current.hintsTaken > before.hintsTaken)
-        logEntry(seat,
+        appendLogEntry(seat,
             {.at = at,
                 .kind = SeatActivity::Kind::HintTaken,
                 .step = current.step,
@@ -179,7 +179,7 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
     const bool isRepeated =
         isOtherExercise && bestResult != seat.results.end() && current.isDone() && bestResult->second.progress.isDone();
     if (current.step >= 0 && !isRepeated)
-        logEntry(seat,
+        appendLogEntry(seat,
             {.at = at,
                 .kind = current.isDone() ? SeatActivity::Kind::ExerciseDone : SeatActivity::Kind::StepReached,
                 .step = current.step,
@@ -203,7 +203,7 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
     auto& seat = m_seats.at(session.seat);
     if (!seat.isConnected) {
         seat.lastProgressAt = now; // time spent disconnected does not count as being stuck
-        logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
+        appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
     }
     seat.isConnected = true;
     seat.hasLeft = false;
@@ -282,7 +282,7 @@ void Roster::leave(const std::string& ticket, Time now, const std::string& clien
     seat.isConnected = false;
     seat.hasLeft = true;
     seat.lastContactAt = now;
-    logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
+    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
 }
 
 void Roster::send(const std::vector<int>& seats, TeacherCommand command)
@@ -305,7 +305,7 @@ void Roster::send(const std::vector<int>& seats, TeacherCommand command)
             continue;
         const auto& lab = seat.progress.lab.empty() ? m_task.lab : seat.progress.lab;
         ++seat.hintsSent[lab];
-        logEntry(seat,
+        appendLogEntry(seat,
             {.at = m_lastPollAt,
                 .kind = SeatActivity::Kind::HintSent,
                 .value = truncateToLine(command.text, answerBytesMax),
@@ -379,7 +379,7 @@ bool Roster::markAbsentSeats(Time now)
         if (!seat.isConnected || now - seat.lastContactAt < disconnectTimeout)
             continue;
         seat.isConnected = false;
-        logEntry(
+        appendLogEntry(
             seat, {.at = seat.lastContactAt, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
     }
     return m_revision != before;

@@ -161,7 +161,7 @@ private:
     std::string uniqueName(const std::string& wanted, int seat) const;
     void rename(Seat& seat, const std::string& enteredName);
     /// Appends to the seat's activity log, and drops the oldest entry if the log is full.
-    void logEntry(Seat& seat, SeatActivity logEntry);
+    void appendLogEntry(Seat& seat, SeatActivity logEntry);
     void logProgressChanges(Seat& seat, const StudentProgress& current, Time at);
 
     ClassTask m_task;

@@ -59,7 +59,7 @@ public:
     /// Records the event with which the sender gave up after `attempts` attempts. The event is stored only if no
     /// failure is known yet, or if it reports a later attempt with a new error. That happens when an attempt is in
     /// flight at the deadline.
-    void finalFailure(const HistoryEvent& finalFailure, int attempts)
+    void recordFinalFailure(const HistoryEvent& finalFailure, int attempts)
     {
         if (m_failures.empty())
             m_failures.emplace_back(1, &finalFailure);
@@ -165,7 +165,7 @@ std::vector<SendOutcome> findFailedSends(
             failures.add(*event);
         } else if (event->kind == HistoryEventKind::GaveUp) {
             if (const int attempts = std::max(event->number, failures.attempts()); attempts > 0) {
-                failures.finalFailure(*event, attempts);
+                failures.recordFinalFailure(*event, attempts);
                 out.push_back(makeSendOutcome(*event, failures, attempts, false));
                 out.back().interruption = describeInterruption(clusterHistory, *event);
             }

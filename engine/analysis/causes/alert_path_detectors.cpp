@@ -31,10 +31,11 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
     });
     const auto alertmanagers =
         promise == Truthful ? NodeNameList{context.finding.sender} : context.survivors(ServerKind::Alertmanager);
-    const bool isReceived = std::ranges::any_of(
-        context.trace.scopes(kind::alertReceived, context.windowStart, context.windowEnd), [&](const Event* event) {
-            return containsValue(alertmanagers, event->node) && event->fieldText("status") == "firing";
-        });
+    const bool isReceived =
+        std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.windowEnd),
+            [&](const Event* event) {
+                return containsValue(alertmanagers, event->node) && event->fieldText("status") == "firing";
+            });
     if (!isReceived)
         return firing.empty() ? detectNotFiring(context) : detectUndeliveredAlert(context, firing, alertmanagers);
     if (promise == Truthful) { // The alert has arrived again since it was wrongly resolved.
@@ -54,7 +55,7 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
         return detectNoSurvivor(context, ServerKind::Alertmanager);
     NodeNameList withoutAlert = alertmanagers; // These could have notified in time, had they received the alert.
     for (const Event* event :
-        context.trace.scopes(kind::alertReceived, context.windowStart, context.finding.violationAt))
+        context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.finding.violationAt))
         std::erase(withoutAlert, event->node);
     return withoutAlert.empty() || firing.empty() ? std::nullopt
                                                   : detectUndeliveredAlert(context, firing, withoutAlert);
@@ -181,7 +182,7 @@ std::optional<RootCause> detectSlowReplica(const FindingContext& context)
             job != nullptr && job->interval ? Setting{job->location, "scrape_interval", *job->interval}
                                             : Setting{global, "scrape_interval", setup.scrapeInterval}};
     };
-    const auto fired = context.trace.scopes(kind::alertFiring, alert->startsAt, context.windowEnd);
+    const auto fired = context.trace.eventsOfKind(kind::alertFiring, alert->startsAt, context.windowEnd);
     const std::string slowNode = fired.empty() ? survivors.front() : fired.front()->node;
     const Duration timeToFire =
         (fired.empty() ? context.windowEnd : TraceQuery::timeOf(*fired.front())) - alert->startsAt;
@@ -210,10 +211,10 @@ std::optional<RootCause> detectSlowReplica(const FindingContext& context)
 std::optional<RootCause> detectBlockedSending(const FindingContext& context)
 {
     constexpr Duration waitMin = std::chrono::seconds{20}; // Twice the default timeout.
-    const auto posts = context.trace.scopes(kind::alertPost, context.finding.run.failureStart, context.windowEnd);
+    const auto posts = context.trace.eventsOfKind(kind::alertPost, context.finding.run.failureStart, context.windowEnd);
     std::map<EventId, Duration> completedAt;
     for (const char* endKind : {kind::alertPostOk, kind::alertPostFailed})
-        for (const Event* event : context.trace.scopes(endKind, context.finding.run.failureStart))
+        for (const Event* event : context.trace.eventsOfKind(endKind, context.finding.run.failureStart))
             completedAt[event->cause] = TraceQuery::timeOf(*event);
     for (const Event* post : posts) {
         const Duration begin = TraceQuery::timeOf(*post),
@@ -244,14 +245,14 @@ std::optional<RootCause> detectUndeliveredAlert(
     const FindingContext& context, const NodeNameList& firing, const NodeNameList& alertmanagers)
 {
     const auto firstPost = [&](std::string_view kind, const NodeNameList& to) -> const Event* {
-        for (const Event* event : context.trace.scopes(kind, context.windowStart, context.windowEnd))
+        for (const Event* event : context.trace.eventsOfKind(kind, context.windowStart, context.windowEnd))
             if (containsValue(firing, event->node) && containsValue(to, event->fieldText("to")))
                 return event;
         return nullptr;
     };
     const std::string &node = firing.front(), unreached = lint::joinWithAnd(alertmanagers);
     const auto isFromNode = [&](const Event* event) { return event->fieldText("from") == node; };
-    const bool wasReceived = std::ranges::any_of(context.trace.scopes(kind::alertReceived), isFromNode);
+    const bool wasReceived = std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived), isFromNode);
     NodeNameList balancers;
     for (const lab::NodeSpec& spec : context.input.cluster.nodes)
         if (spec.kind == lab::NodeKind::Balancer)

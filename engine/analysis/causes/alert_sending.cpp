@@ -80,7 +80,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
     const auto isFromSurvivor = [&](const Event* decision) {
         return std::ranges::find(survivors, decision->node) != survivors.end();
     };
-    const auto allDecisions = context.trace.scopes(kind::decision, context.windowStart, context.windowEnd);
+    const auto allDecisions = context.trace.eventsOfKind(kind::decision, context.windowStart, context.windowEnd);
     const auto other = std::ranges::find_if(allDecisions, isFromSurvivor);
     if (other == allDecisions.end() || std::ranges::any_of(decisions, isFromSurvivor))
         return std::nullopt;
@@ -93,7 +93,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
 
 RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision)
 {
-    const Event& alert = *context.trace.scopes(kind::alertReceived).front();
+    const Event& alert = *context.trace.eventsOfKind(kind::alertReceived).front();
     const std::string name = alert.fieldText("alertname");
     RootCause out{.keyword = "routed-to-nobody",
         .explanation = formatText(I18n::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
@@ -229,7 +229,7 @@ std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
 std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
 {
     const auto received =
-        context.testAlert() == nullptr ? TraceEventPointers() : context.trace.scopes(kind::alertReceived);
+        context.testAlert() == nullptr ? TraceEventPointers() : context.trace.eventsOfKind(kind::alertReceived);
     const auto other = std::ranges::find_if(received, [&](const Event* event) {
         return event->fieldText("from") != received.front()->fieldText("from") &&
             event->fieldText("labels") != received.front()->fieldText("labels");

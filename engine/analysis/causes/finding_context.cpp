@@ -102,7 +102,7 @@ const lab::drill::DrillTestAlert* FindingContext::testAlert() const
 
 TraceEventPointers FindingContext::receiverEvents(std::string_view kind, Duration since) const
 {
-    TraceEventPointers out = trace.scopes(kind, since);
+    TraceEventPointers out = trace.eventsOfKind(kind, since);
     if (!finding.receiver.empty())
         std::erase_if(out, [&](const Event* event) { return event->fieldText("receiver") != finding.receiver; });
     return out;
@@ -140,7 +140,7 @@ const DeployedIntegration* FindingContext::integration(const Event& event) const
 
 std::vector<const DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
 {
-    for (const Event* event : trace.scopes(kind::alertReceived))
+    for (const Event* event : trace.eventsOfKind(kind::alertReceived))
         if (const auto& setup = server(node).alertmanager; setup && event->node == node) {
             std::map<std::string, std::string> labels;
             for (const auto& [name, value] : TraceQuery::parseLabels(event->fieldText("labels")))

@@ -22,10 +22,10 @@ RootCause unknownCause(const FindingContext& context)
     if (!decisions.empty()) {
         const Event& decision = next == decisions.end() ? *decisions.back() : **next;
         observation = formatText(I18n::tr("%1 decided: %2"), {decision.node, decision.text});
-    } else if (!context.trace.scopes(kind::alertReceived).empty()) {
+    } else if (!context.trace.eventsOfKind(kind::alertReceived).empty()) {
         observation = I18n::tr("An Alertmanager received the alert, and decided nothing about it.");
     } else {
-        observation = context.trace.scopes(kind::alertFiring).empty()
+        observation = context.trace.eventsOfKind(kind::alertFiring).empty()
             ? I18n::tr("No Prometheus fired the alert.")
             : I18n::tr("The alert fired, and no Alertmanager received it.");
     }

@@ -104,7 +104,7 @@ Result<TraceQuery> TraceQuery::replay(const lab::drill::Scenario& scenario, cons
     return out;
 }
 
-TraceEventPointers TraceQuery::scopes(std::string_view kind, Duration from, Duration to) const
+TraceEventPointers TraceQuery::eventsOfKind(std::string_view kind, Duration from, Duration to) const
 {
     TraceEventPointers out;
     for (const Event& event : m_events)

@@ -27,7 +27,7 @@ public:
 
     /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the
     /// cluster.
-    TraceEventPointers scopes(std::string_view kind, Duration from = {}, Duration to = Duration::max()) const;
+    TraceEventPointers eventsOfKind(std::string_view kind, Duration from = {}, Duration to = Duration::max()) const;
     /// Returns the last event of one of these kinds on `node` up to `to`, or nullptr.
     const Event* lastEvent(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
     /// Returns true if `node` is stopped, killed or paused at that time.

@@ -51,7 +51,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
     affected.insert(lost.begin(), lost.end());
     for (const char* symptomKind : {kind::targetDown, kind::alertPostFailed, kind::notificationFailed})
         for (const Event* event :
-            context.trace.scopes(symptomKind, context.finding.run.failureStart, context.windowEnd))
+            context.trace.eventsOfKind(symptomKind, context.finding.run.failureStart, context.windowEnd))
             if ((lost.empty() || event->kind == kind::targetDown) &&
                 !context.trace.isUnavailable(event->node, context.windowEnd) &&
                 (lost.empty() || affected.contains(event->fieldText("to"))))
@@ -69,7 +69,8 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
 std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
 {
     constexpr Duration notificationDelay = std::chrono::minutes{2};
-    for (const Event* pending : context.trace.scopes(kind::alertPending, context.windowStart, context.windowEnd)) {
+    for (const Event* pending :
+        context.trace.eventsOfKind(kind::alertPending, context.windowStart, context.windowEnd)) {
         const AlertRule* rule = context.rule(pending->node, pending->fieldText("alertname"));
         if (rule == nullptr || !rule->forDuration ||
             TraceQuery::timeOf(*pending) + *rule->forDuration < context.finding.violationAt - notificationDelay)

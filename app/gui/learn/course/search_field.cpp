@@ -59,7 +59,7 @@ QRect SearchField::clearButtonRect() const
     return {width() - side - scaledToFont(5), (height() - side) / 2, side, side};
 }
 
-QRect SearchField::hintWidth() const
+QRect SearchField::hintRect() const
 {
     const QFontMetrics metrics(shortcutHintFont());
     const int width = metrics.horizontalAdvance(searchShortcutText()) + scaledToFont(10),
@@ -82,10 +82,10 @@ void SearchField::paintEvent(QPaintEvent* event)
     }
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.window);
-    painter.drawRoundedRect(QRectF(hintWidth()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    painter.drawRoundedRect(QRectF(hintRect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
     painter.setPen(colors.muted);
     painter.setFont(shortcutHintFont());
-    painter.drawText(hintWidth(), Qt::AlignCenter, searchShortcutText());
+    painter.drawText(hintRect(), Qt::AlignCenter, searchShortcutText());
 }
 
 void SearchField::keyPressEvent(QKeyEvent* event)

@@ -28,7 +28,7 @@ private:
     void applyTheme();
     QRect clearButtonRect() const; ///< a null rectangle while the field is empty
     /// Returns the rectangle of the shortcut hint, which is painted only while the field is empty.
-    QRect hintWidth() const;
+    QRect hintRect() const;
 };
 
 } // namespace halab::app
