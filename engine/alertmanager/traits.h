@@ -12,7 +12,8 @@
 namespace halab::alertmanager {
 
 /// Minor version numbers for Traits::isAtLeast().
-inline constexpr int v0_28 = 28, v0_29 = 29, v0_30 = 30, v0_31 = 31, v0_32 = 32, v0_33 = 33, v0_34 = 34;
+inline constexpr int v0_26 = 26, v0_27 = 27, v0_28 = 28, v0_29 = 29, v0_30 = 30, v0_31 = 31, v0_32 = 32, v0_33 = 33,
+                     v0_34 = 34;
 
 /// The behaviours of one Alertmanager release. Each flag's comment names the version in which the behaviour changed.
 struct Traits {

@@ -27,9 +27,9 @@ bool areSeveralSet(const Settings& settings, std::initializer_list<const char*> 
 const Schema& basicAuthSchema()
 {
     static const Schema schema{"config.plain", "",
-        {until(33, {"username", FieldType::String, std::string{}, false}), since(33, {"username"}),
-            since(28, {"username_file", FieldType::FilePath}), since(28, {"username_ref"}),
-            {"password", FieldType::Secret}, {"password_file", FieldType::FilePath}, since(28, {"password_ref"})}};
+        {until(v0_33, {"username", FieldType::String, std::string{}, false}), since(v0_33, {"username"}),
+            since(v0_28, {"username_file", FieldType::FilePath}), since(v0_28, {"username_ref"}),
+            {"password", FieldType::Secret}, {"password_file", FieldType::FilePath}, since(v0_28, {"password_ref"})}};
     return schema;
 }
 
@@ -37,7 +37,7 @@ const Schema& authorizationSchema()
 {
     static const Schema schema{"config.Authorization", "",
         {{"type"}, {"credentials", FieldType::Secret}, {"credentials_file", FieldType::FilePath},
-            since(28, {"credentials_ref"})}};
+            since(v0_28, {"credentials_ref"})}};
     return schema;
 }
 
@@ -62,22 +62,23 @@ HttpConfigError checkProxy(const Settings& settings)
 const Schema& oauth2Schema()
 {
     static const Schema schema{"config.OAuth2", "",
-        {until(33, {"client_id", FieldType::String, std::string{}, false}), since(33, {"client_id"}),
-            until(28, {"client_secret", FieldType::Secret, Secret{}, false}),
-            since(28, until(33, {"client_secret", FieldType::Secret, Secret{{}, true}, false})),
-            since(33, {"client_secret", FieldType::Secret}),
-            until(33, {"client_secret_file", FieldType::FilePath, std::string{}, false}),
-            since(33, {"client_secret_file", FieldType::FilePath}),
-            since(28, until(33, {"client_secret_ref", FieldType::String, std::string{}, false})),
-            since(33, {"client_secret_ref"}), since(33, {"client_certificate_key_id"}),
-            since(33, {"client_certificate_key", FieldType::Secret}), since(33, {"client_certificate_key_file"}),
-            since(33, {"client_certificate_key_ref"}), since(33, {"grant_type"}), since(33, {"signature_algorithm"}),
-            since(33, {"iss"}), since(33, {"audience"}), since(33, {"claims", FieldType::Tree}),
-            {"scopes", FieldType::Strings}, until(33, {"token_url", FieldType::String, std::string{}, false}),
-            since(33, {"token_url"}), {"endpoint_params", FieldType::Map}, until(28, {"proxy_url", FieldType::AnyUrl}),
-            {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}, since(28, {"proxy_url", FieldType::AnyUrl}),
-            since(28, {"no_proxy"}), since(28, {"proxy_from_environment", FieldType::Bool}),
-            since(28, {"proxy_connect_header", FieldType::SecretLists})},
+        {until(v0_33, {"client_id", FieldType::String, std::string{}, false}), since(v0_33, {"client_id"}),
+            until(v0_28, {"client_secret", FieldType::Secret, Secret{}, false}),
+            since(v0_28, until(v0_33, {"client_secret", FieldType::Secret, Secret{{}, true}, false})),
+            since(v0_33, {"client_secret", FieldType::Secret}),
+            until(v0_33, {"client_secret_file", FieldType::FilePath, std::string{}, false}),
+            since(v0_33, {"client_secret_file", FieldType::FilePath}),
+            since(v0_28, until(v0_33, {"client_secret_ref", FieldType::String, std::string{}, false})),
+            since(v0_33, {"client_secret_ref"}), since(v0_33, {"client_certificate_key_id"}),
+            since(v0_33, {"client_certificate_key", FieldType::Secret}), since(v0_33, {"client_certificate_key_file"}),
+            since(v0_33, {"client_certificate_key_ref"}), since(v0_33, {"grant_type"}),
+            since(v0_33, {"signature_algorithm"}), since(v0_33, {"iss"}), since(v0_33, {"audience"}),
+            since(v0_33, {"claims", FieldType::Tree}), {"scopes", FieldType::Strings},
+            until(v0_33, {"token_url", FieldType::String, std::string{}, false}), since(v0_33, {"token_url"}),
+            {"endpoint_params", FieldType::Map}, until(v0_28, {"proxy_url", FieldType::AnyUrl}),
+            {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}, since(v0_28, {"proxy_url", FieldType::AnyUrl}),
+            since(v0_28, {"no_proxy"}), since(v0_28, {"proxy_from_environment", FieldType::Bool}),
+            since(v0_28, {"proxy_connect_header", FieldType::SecretLists})},
         [](Settings& s, const Traits& traits) { return traits.isAtLeast(v0_28) ? checkProxy(s) : HttpConfigError(); },
         false, nullptr, 28};
     return schema;
@@ -236,9 +237,9 @@ HttpConfigError checkTls(Settings& tls, const Traits&)
 const Schema& tlsSchema()
 {
     static const Schema schema{"config.plain", "",
-        {since(28, {"ca"}), since(28, {"cert"}), since(28, {"key", FieldType::Secret}),
+        {since(v0_28, {"ca"}), since(v0_28, {"cert"}), since(v0_28, {"key", FieldType::Secret}),
             {"ca_file", FieldType::FilePath}, {"cert_file", FieldType::FilePath}, {"key_file", FieldType::FilePath},
-            since(28, {"ca_ref"}), since(28, {"cert_ref"}), since(28, {"key_ref"}), {"server_name"},
+            since(v0_28, {"ca_ref"}), since(v0_28, {"cert_ref"}), since(v0_28, {"key_ref"}), {"server_name"},
             {"insecure_skip_verify", FieldType::Bool, false, false}, {"min_version", FieldType::TlsVersion},
             {"max_version", FieldType::TlsVersion}},
         checkTls};
@@ -270,16 +271,16 @@ const Schema& httpSchema()
             {"oauth2", FieldType::Block, {}, true, oauth2Schema},
             {"bearer_token", FieldType::Secret},
             {"bearer_token_file", FieldType::FilePath},
-            until(28, {"proxy_url", FieldType::AnyUrl}),
-            until(28, {"proxy_connect_header", FieldType::SecretLists}),
+            until(v0_28, {"proxy_url", FieldType::AnyUrl}),
+            until(v0_28, {"proxy_connect_header", FieldType::SecretLists}),
             {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema},
             {"follow_redirects", FieldType::Bool, true, false},
             {"enable_http2", FieldType::Bool, true, false},
-            since(28, {"proxy_url", FieldType::AnyUrl}),
-            since(28, {"no_proxy"}),
-            since(28, {"proxy_from_environment", FieldType::Bool}),
-            since(28, {"proxy_connect_header", FieldType::SecretLists}),
-            since(28, {"http_headers", FieldType::NamedBlocks, {}, true, headersSchema}),
+            since(v0_28, {"proxy_url", FieldType::AnyUrl}),
+            since(v0_28, {"no_proxy"}),
+            since(v0_28, {"proxy_from_environment", FieldType::Bool}),
+            since(v0_28, {"proxy_connect_header", FieldType::SecretLists}),
+            since(v0_28, {"http_headers", FieldType::NamedBlocks, {}, true, headersSchema}),
         },
         checkHttp, true};
     return schema;

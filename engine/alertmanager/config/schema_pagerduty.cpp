@@ -74,10 +74,10 @@ const Schema& pagerduty()
             templated("client", R"({{ template "pagerduty.default.client" . }})"),
             templated("client_url", R"({{ template "pagerduty.default.clientURL" . }})"),
             templated("description", R"({{ template "pagerduty.default.description" .}})"),
-            until(30, {"details", FieldType::Map}), since(30, {"details", FieldType::Tree}),
+            until(v0_30, {"details", FieldType::Map}), since(v0_30, {"details", FieldType::Tree}),
             {"images", FieldType::BlockList, {}, true, pagerdutyImage},
             {"links", FieldType::BlockList, {}, true, pagerdutyLink}, {"source"}, {"severity"}, {"class"},
-            {"component"}, {"group"}, since(30, timeout())},
+            {"component"}, {"group"}, since(v0_30, timeout())},
         checkPagerduty};
     return schema;
 }

@@ -46,12 +46,12 @@ Complaint exactlyOne(const Settings& settings, const std::string& a, const std::
 const Schema& webhook()
 {
     static const Schema schema{"config.plain", "[]*config.WebhookConfig",
-        {sendResolved(true), http(), until(26, {"url", FieldType::Url, {}, false}),
-            since(26, until(31, {"url", FieldType::SecretUrl, {}, false})), since(31, {"url", FieldType::TemplateUrl}),
-            since(26, {"url_file", FieldType::String, std::string{}, false}),
+        {sendResolved(true), http(), until(v0_26, {"url", FieldType::Url, {}, false}),
+            since(v0_26, until(v0_31, {"url", FieldType::SecretUrl, {}, false})), since(v0_31, {"url", FieldType::TemplateUrl}),
+            since(v0_26, {"url_file", FieldType::String, std::string{}, false}),
             {"max_alerts", FieldType::Unsigned, 0LL, false},
-            since(28, timeout()),
-            since(32, {"payload", FieldType::Anything})},
+            since(v0_28, timeout()),
+            since(v0_32, {"payload", FieldType::Anything})},
         [](Settings& s, const Traits&) {
             return s.knows("url_file") ? exactlyOne(s, "url", "url_file")
                                        : required(s, "url", "missing URL in webhook config");
@@ -105,13 +105,13 @@ const Schema& email()
     static const Schema schema{"config.plain", "[]*config.EmailConfig",
         {sendResolved(false), {"to"}, {"from"}, {"hello"}, {"smarthost", FieldType::HostPort}, {"auth_username"},
             {"auth_password", FieldType::Secret}, {"auth_password_file"}, {"auth_secret", FieldType::Secret},
-            since(31, {"auth_secret_file"}), {"auth_identity"}, {"headers", FieldType::Map},
+            since(v0_31, {"auth_secret_file"}), {"auth_identity"}, {"headers", FieldType::Map},
             templated("html", R"({{ template "email.default.html" . }})"), {"text"},
             {"require_tls", FieldType::OptionalBool},
-            until(28, {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}),
-            since(28, {"tls_config", FieldType::Block, {}, true, tlsSchema}),
-            since(31, {"force_implicit_tls", FieldType::OptionalBool}),
-            since(30, {"threading", FieldType::ZeroBlock, {}, true, threading})},
+            until(v0_28, {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}),
+            since(v0_28, {"tls_config", FieldType::Block, {}, true, tlsSchema}),
+            since(v0_31, {"force_implicit_tls", FieldType::OptionalBool}),
+            since(v0_30, {"threading", FieldType::ZeroBlock, {}, true, threading})},
         checkEmail};
     return schema;
 }
@@ -167,7 +167,7 @@ const Schema& opsgenie()
 const Schema& wechat()
 {
     static const Schema schema{"config.plain", "[]*config.WechatConfig",
-        {sendResolved(false), http(), {"api_secret", FieldType::Secret}, since(31, {"api_secret_file"}),
+        {sendResolved(false), http(), {"api_secret", FieldType::Secret}, since(v0_31, {"api_secret_file"}),
             {"corp_id"},
             templated("message", R"({{ template "wechat.default.message" . }})"), {"api_url", FieldType::Url},
             templated("to_user", R"({{ template "wechat.default.to_user" . }})"),
@@ -201,16 +201,16 @@ Complaint checkPushover(Settings& s, const Traits&)
 const Schema& pushover()
 {
     static const Schema schema{"config.plain", "[]*config.PushoverConfig",
-        {sendResolved(true), http(), {"user_key", FieldType::Secret}, since(26, {"user_key_file"}),
-            {"token", FieldType::Secret}, since(26, {"token_file"}),
+        {sendResolved(true), http(), {"user_key", FieldType::Secret}, since(v0_26, {"user_key_file"}),
+            {"token", FieldType::Secret}, since(v0_26, {"token_file"}),
             templated("title", R"({{ template "pushover.default.title" . }})"),
             templated("message", R"({{ template "pushover.default.message" . }})"),
-            templated("url", R"({{ template "pushover.default.url" . }})"), {"url_title"}, since(26, {"device"}),
+            templated("url", R"({{ template "pushover.default.url" . }})"), {"url_title"}, since(v0_26, {"device"}),
             {"sound"}, templated("priority", R"({{ if eq .Status "firing" }}2{{ else }}0{{ end }})"),
             {"retry", FieldType::GoDuration, std::string("1m0s")},
-            {"expire", FieldType::GoDuration, std::string("1h0m0s")}, since(27, {"ttl", FieldType::GoDuration}),
-            until(29, {"html", FieldType::Bool, false, false}), since(29, {"html", FieldType::Bool, false}),
-            since(29, {"monospace", FieldType::Bool, false})},
+            {"expire", FieldType::GoDuration, std::string("1h0m0s")}, since(v0_27, {"ttl", FieldType::GoDuration}),
+            until(v0_29, {"html", FieldType::Bool, false, false}), since(v0_29, {"html", FieldType::Bool, false}),
+            since(v0_29, {"monospace", FieldType::Bool, false})},
         checkPushover};
     return schema;
 }
@@ -248,8 +248,8 @@ const Schema& sigv4()
 {
     static const Schema schema{"sigv4.plain", "",
         {{"region"}, {"access_key"}, {"secret_key", FieldType::Secret}, {"profile"}, {"role_arn"},
-            since(33, {"external_id"}), since(28, {"use_fips_sts_endpoint", FieldType::Bool, false}),
-            since(33, {"service_name"})},
+            since(v0_33, {"external_id"}), since(v0_28, {"use_fips_sts_endpoint", FieldType::Bool, false}),
+            since(v0_33, {"service_name"})},
         [](Settings& s, const Traits&) -> Complaint {
             if (s.isSet("access_key") != s.isSet("secret_key"))
                 return "must provide a AWS SigV4 Access key and Secret Key if credentials are specified in the SigV4 "
@@ -268,7 +268,7 @@ const Schema& sns()
             given({"sigv4", FieldType::Block, {}, false, sigv4}), {"topic_arn"},
             {"phone_number"}, {"target_arn"}, templated("subject", R"({{ template "sns.default.subject" . }})"),
             templated("message", R"({{ template "sns.default.message" . }})"), {"attributes", FieldType::Map},
-            since(33, {"use_aws_http_client", FieldType::Bool, false})},
+            since(v0_33, {"use_aws_http_client", FieldType::Bool, false})},
         [](Settings& s, const Traits&) -> Complaint {
             // The original's test lets all three together pass, too.
             const int given = s.isSet("topic_arn") + s.isSet("phone_number") + s.isSet("target_arn");
@@ -303,8 +303,8 @@ const Schema& telegram()
 {
     static const Schema schema{"config.plain", "[]*config.TelegramConfig",
         {sendResolved(true), http(), {"api_url", FieldType::Url}, {"bot_token", FieldType::Secret},
-            since(26, {"bot_token_file"}), {"chat_id", FieldType::Integer}, since(31, {"chat_id_file"}),
-            since(28, {"message_thread_id", FieldType::Int}),
+            since(v0_26, {"bot_token_file"}), {"chat_id", FieldType::Integer}, since(v0_31, {"chat_id_file"}),
+            since(v0_28, {"message_thread_id", FieldType::Int}),
             templated("message", R"({{ template "telegram.default.message" . }})"),
             {"disable_notifications", FieldType::Bool, false}, templated("parse_mode", "HTML")},
         checkTelegram};
@@ -314,10 +314,10 @@ const Schema& telegram()
 const Schema& discord()
 {
     static const Schema schema{"config.plain", "[]*config.DiscordConfig",
-        {sendResolved(true), http(), {"webhook_url", FieldType::SecretUrl}, since(27, {"webhook_url_file"}),
-            since(28, {"content"}), templated("title", R"({{ template "discord.default.title" . }})"),
-            templated("message", R"({{ template "discord.default.message" . }})"), since(28, {"username"}),
-            since(28, {"avatar_url"})},
+        {sendResolved(true), http(), {"webhook_url", FieldType::SecretUrl}, since(v0_27, {"webhook_url_file"}),
+            since(v0_28, {"content"}), templated("title", R"({{ template "discord.default.title" . }})"),
+            templated("message", R"({{ template "discord.default.message" . }})"), since(v0_28, {"username"}),
+            since(v0_28, {"avatar_url"})},
         [](Settings& s, const Traits&) {
             return s.knows("webhook_url_file") ? exactlyOne(s, "webhook_url", "webhook_url_file") : Complaint{};
         },

@@ -70,15 +70,15 @@ const Schema& slack()
 {
     static const Schema schema{"config.plain", "[]*config.SlackConfig",
         {sendResolved(false), http(), {"api_url", FieldType::SecretUrl}, {"api_url_file"},
-            since(30, {"app_token", FieldType::Secret}), since(30, {"app_token_file"}),
-            since(30, {"app_url", FieldType::Url}), {"channel"},
+            since(v0_30, {"app_token", FieldType::Secret}), since(v0_30, {"app_token_file"}),
+            since(v0_30, {"app_url", FieldType::Url}), {"channel"},
             templated("username", R"({{ template "slack.default.username" . }})"),
-            until(32, templated("color", R"({{ if eq .Status "firing" }}danger{{ else }}good{{ end }})")),
-            since(32, templated("color", R"({{ template "slack.default.color" . }})")),
+            until(v0_32, templated("color", R"({{ if eq .Status "firing" }}danger{{ else }}good{{ end }})")),
+            since(v0_32, templated("color", R"({{ template "slack.default.color" . }})")),
             templated("title", R"({{ template "slack.default.title" . }})"),
             templated("title_link", R"({{ template "slack.default.titlelink" . }})"),
             templated("pretext", R"({{ template "slack.default.pretext" . }})"),
-            templated("text", R"({{ template "slack.default.text" . }})"), since(31, {"message_text"}),
+            templated("text", R"({{ template "slack.default.text" . }})"), since(v0_31, {"message_text"}),
             {"fields", FieldType::BlockList, {}, true, slackField}, {"short_fields", FieldType::Bool, false, false},
             templated("footer", R"({{ template "slack.default.footer" . }})"),
             templated("fallback", R"({{ template "slack.default.fallback" . }})"),
@@ -87,7 +87,7 @@ const Schema& slack()
             templated("icon_url", R"({{ template "slack.default.iconurl" . }})"), {"image_url"}, {"thumb_url"},
             {"link_names", FieldType::Bool, false, false}, {"mrkdwn_in", FieldType::Strings},
             {"actions", FieldType::BlockList, {}, true, slackAction},
-            since(32, {"update_message", FieldType::Bool, false, false}), since(30, timeout())},
+            since(v0_32, {"update_message", FieldType::Bool, false, false}), since(v0_30, timeout())},
         checkSlack};
     return schema;
 }
