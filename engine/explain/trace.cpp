@@ -203,6 +203,8 @@ private:
         m_alerts.erase(event.node);
         if (event.fieldText("node_kind") == "alertmanager")
             m_alertmanagers.insert(event.node);
+        else if (event.fieldText("node_kind") == "balancer") // It forwards the alerts of a Prometheus.
+            m_alertSenders.insert(event.node);
         return true;
     }
 
@@ -276,7 +278,7 @@ private:
 
     bool onAlertPosted(const Event& event, HistoryEvent& /*fact*/)
     {
-        m_prometheusServers.insert(event.node);
+        m_alertSenders.insert(event.node);
         return false;
     }
 
@@ -285,7 +287,7 @@ private:
         historyEvent.kind = HistoryEventKind::AlertReceived;
         historyEvent.text = event.fieldText("labels");
         historyEvent.alerts = {m_alerts[event.node].onAlertReceived(event)};
-        if (const auto from = event.fieldText("from"); m_prometheusServers.contains(from))
+        if (const auto from = event.fieldText("from"); m_alertSenders.contains(from))
             historyEvent.peer = from;
         auto& firing = m_firingPeriods[serverAlertKey(historyEvent.peer, event)];
         historyEvent.startedAt = firing.since;
@@ -399,7 +401,7 @@ private:
 
     ClusterHistory m_clusterHistory;
     Time m_now = zeroTime; ///< The time of the latest event.
-    std::set<std::string> m_alertmanagers, m_prometheusServers;
+    std::set<std::string> m_alertmanagers, m_alertSenders;
     std::map<std::string, const Event*> m_pauses; ///< by node
     std::map<std::string, FiringPeriod> m_firingPeriods; ///< by server and alert
     std::map<std::string, FlushedAlertTracker> m_alerts; ///< by member

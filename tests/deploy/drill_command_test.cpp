@@ -50,6 +50,16 @@ private Q_SLOTS:
     }
     void cleanup() { QFile::remove(m_folder.filePath(".halab.yaml")); }
 
+    void diagnosesAlertThatExpiresBehindLoadBalancer()
+    {
+        const QString lab = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/tell-every-one";
+        const auto report = parseJsonObject(run(ourProgram(), {"drill", lab, "--format=json", "--shard=1/1000"}).out);
+        QMap<QString, QString> causes;
+        for (const auto& finding : report["findings"].toArray())
+            causes[finding.toObject()["id"].toString()] = finding.toObject()["cause_name"].toString();
+        QCOMPARE(causes["once:nothing"], QString("ran-out"));
+    }
+
     void rejectsInvalidUsage_data()
     {
         QTest::addColumn<QString>("expectedText");
