@@ -32,7 +32,7 @@ struct ServerResponse {
 /// Why a server could not be queried.
 enum class UnavailableReason {
     Down, ///< There is no response, or a server error such as that of a proxy that cannot reach the server.
-    Starting, ///< A Prometheus whose API is not ready.
+    Starting, ///< A Prometheus whose API is not ready, because it is starting or stopping.
     AccessDenied, ///< The server requires credentials or is rate limiting. It may be healthy.
     UnknownService, ///< The response is from neither a Prometheus nor an Alertmanager.
 };

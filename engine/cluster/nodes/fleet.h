@@ -134,7 +134,7 @@ public:
     };
 
     const NodeSlot* find(const std::string& node) const;
-    /// Returns true if the node is starting, settling, running or stopping.
+    /// Returns true if the node has a process that is neither paused nor stopping.
     bool isUp(const std::string& node) const;
     /// Returns true if "address:port" belonged to a node before it got a new address.
     bool isFormerAddress(const std::string& address) const;
