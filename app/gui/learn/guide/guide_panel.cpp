@@ -333,7 +333,7 @@ void GuidePanel::showSliderOutcome(int step, const QString& text)
 
 void GuidePanel::setPausedNoteVisible(bool visible) { m_pausedNote->setVisible(visible); }
 
-void GuidePanel::showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings)
+void GuidePanel::showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings) const
 {
     if (auto* card = currentCard())
         card->showDraftFindings(findings);

@@ -38,7 +38,7 @@ public:
 
     void show(const lab::GuideView& guide);
     /// Shows the lint findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
-    void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
+    void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings) const;
     void clear();
     void showNotRunning(); ///< clears the panel and reports that no lab is running
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.

@@ -132,9 +132,10 @@ void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
     painter.setPen(QPen(colors.hairline, 1.6));
     const auto firstDotFrom = [](qreal edge) { return std::floor(edge / gridStep) * gridStep + gridStep / 2; };
     QPolygonF dots;
-    for (qreal x = firstDotFrom(area.left()); x < area.right() + 1; x += gridStep)
-        for (qreal y = firstDotFrom(area.top()); y < area.bottom() + 1; y += gridStep)
-            dots << QPointF(x, y);
+    const qreal left = firstDotFrom(area.left()), top = firstDotFrom(area.top());
+    for (int column = 0; left + column * gridStep < area.right() + 1; ++column)
+        for (int row = 0; top + row * gridStep < area.bottom() + 1; ++row)
+            dots << QPointF(left + column * gridStep, top + row * gridStep);
     painter.drawPoints(dots);
 }
 

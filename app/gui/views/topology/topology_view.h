@@ -46,7 +46,7 @@ public:
     QString descriptionOf(const lab::NodeView& view) const;
     /// Sets the messages in flight, which are drawn over the diagram.
     void showMessages(const std::vector<MovingGlyph>& messages);
-    void setSelectedNode(const QString& node);
+    void setSelectedNode(const QString& name);
     QString selectedNode() const { return m_selectedNode; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< nullptr before the first snapshot
     const lab::picture::DiagramScene& scene() const { return m_scene; }
@@ -84,7 +84,7 @@ public:
     void clear();
 
     /// Returns a node's card in widget coordinates, or an empty rectangle for an unknown node. For tests and menus.
-    QRectF cardRect(const QString& node) const;
+    QRectF cardRect(const QString& name) const;
     const NodeCardStyle& cardStyle() const { return m_cardStyle; }
     /// Returns the path of `link` in widget coordinates.
     QPainterPath linkPath(const lab::LinkView& link) const;
