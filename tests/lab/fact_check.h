@@ -408,6 +408,9 @@ private:
                 (happened({kind::nodePaused}, sender, 0) || happened({kind::nodePaused}, first.fieldText("from"), 0));
         if (cause == "forgotten")
             return happened({kind::nodeStarted}, sender, first.id);
+        // Within one group, the receiver got either both alerts in one notification, or different labels in two.
+        if (cause == "two-alerts" && (first.id == second.id ? first.fieldInteger("firing") > 1 : differs("labels")))
+            return true;
         if (cause == "two-configurations" || cause == "regrouped" || cause == "two-routes" || cause == "two-alerts")
             return differs("group") || differs("receiver") || (cause == "two-alerts" && differs("firing"));
         if (cause == "servers-disagree" || cause == "ran-out" || cause == "resolved-missed" || cause == "overtaken")
