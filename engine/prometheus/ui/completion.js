@@ -34,7 +34,7 @@ export function contextAt(text) {
       continue;
     }
     if (/^[a-zA-Z_:]/.test(word)) {
-      if (!isInBrackets) context = {kind: metric !== null || parentheses.fetchedAt(-1) ? 'label' : 'name', word, metric};
+      if (!isInBrackets) context = {kind: metric !== null || parentheses.at(-1) ? 'label' : 'name', word, metric};
       if (metric !== null) label = word;
       else name = word;
       continue;
@@ -45,7 +45,7 @@ export function contextAt(text) {
     if (word === ']') isInBrackets = false;
     if (word === '(') parentheses.push(labelListKeywords.has(name.toLowerCase()));
     if (word === ')') parentheses.pop();
-    if ((word === '{' || word === '(' || word === ',') && (metric !== null || parentheses.fetchedAt(-1)))
+    if ((word === '{' || word === '(' || word === ',') && (metric !== null || parentheses.at(-1)))
       context = {kind: 'label', word: '', metric};
     if (/\S/.test(word)) name = '';
     if (word.startsWith('#')) context = null;
