@@ -12,7 +12,7 @@ class AlertLogTest : public QObject {
 private Q_SLOTS:
     void logsDebugLinesLikeUpstream_data()
     {
-        QTest::addColumn<QString>("like");
+        QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("message");
         QTest::addColumn<QString>("fields");
         const auto group = QStringLiteral("aggrGroup={}:{alertname=\"Down\"} ");
@@ -60,11 +60,11 @@ private Q_SLOTS:
     }
     void logsDebugLinesLikeUpstream()
     {
-        QFETCH(const QString, like);
+        QFETCH(const QString, release);
         QFETCH(const QString, message);
         QFETCH(const QString, fields);
         AlertmanagerFixture lab;
-        lab.likeRelease = like.toStdString();
+        lab.likeRelease = release.toStdString();
         QVERIFY(lab.start("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
         lab.wait(20s);

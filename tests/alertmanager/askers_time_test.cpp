@@ -14,7 +14,7 @@ private Q_SLOTS:
     void shiftsOnlyDateFields_data()
     {
         QTest::addColumn<QString>("json");
-        QTest::addColumn<QString>("moved"); // Shifted by two hours.
+        QTest::addColumn<QString>("expectedJson"); // Shifted by two hours.
         const auto row = [](const char* name, const char* json, const char* moved) {
             QTest::newRow(name) << json << moved;
         };
@@ -49,8 +49,9 @@ private Q_SLOTS:
     void shiftsOnlyDateFields()
     {
         QFETCH(QString, json);
-        QFETCH(QString, moved);
-        QCOMPARE(QString::fromStdString(halab::alertmanager::api::shiftTimestamps(json.toStdString(), 2h)), moved);
+        QFETCH(QString, expectedJson);
+        QCOMPARE(
+            QString::fromStdString(halab::alertmanager::api::shiftTimestamps(json.toStdString(), 2h)), expectedJson);
     }
 };
 

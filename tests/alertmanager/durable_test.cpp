@@ -132,7 +132,7 @@ class DurableTest : public QObject {
 private Q_SLOTS:
     void acknowledgedChangesSurvivePowerLoss_data()
     {
-        QTest::addColumn<QString>("what");
+        QTest::addColumn<QString>("operation");
         QTest::addColumn<bool>("snapshotsOnly");
         QTest::addColumn<QString>("states");
         QTest::newRow("created") << "create" << false << "active";
@@ -142,7 +142,7 @@ private Q_SLOTS:
     }
     void acknowledgedChangesSurvivePowerLoss()
     {
-        QFETCH(QString, what);
+        QFETCH(QString, operation);
         QFETCH(bool, snapshotsOnly);
         QFETCH(QString, states);
         SingleNodeFixture fixture;
@@ -150,9 +150,9 @@ private Q_SLOTS:
         fixture.start();
         const auto id = fixture.createSilence();
         QVERIFY(!id.empty());
-        if (what == "expire")
+        if (operation == "expire")
             QCOMPARE(fixture.request("DELETE", "/api/v2/silence/" + id).status, 200);
-        if (what == "edit")
+        if (operation == "edit")
             QCOMPARE(fixture.editSilence(id).status, 200);
         fixture.powerCycle(); // At the same instant as the response.
         QCOMPARE(QString::fromStdString(fixture.silenceStates()), states);

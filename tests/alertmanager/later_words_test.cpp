@@ -16,8 +16,8 @@ private Q_SLOTS:
     void jsonErrorsMatchRelease_data()
     {
         QTest::addColumn<QString>("body");
-        QTest::addColumn<QString>("first"); // The error up to 0.28.
-        QTest::addColumn<QString>("later"); // The error of 0.33.
+        QTest::addColumn<QString>("oldMessage"); // The error up to 0.28.
+        QTest::addColumn<QString>("newMessage"); // The error of 0.33.
         const auto row = [](const char* name, const char* body, const char* first, const char* later) {
             QTest::newRow(name) << body << first << later;
         };
@@ -45,10 +45,11 @@ private Q_SLOTS:
     void jsonErrorsMatchRelease()
     {
         QFETCH(QString, body);
-        QFETCH(QString, first);
-        QFETCH(QString, later);
+        QFETCH(QString, oldMessage);
+        QFETCH(QString, newMessage);
         const auto text = body.replace('\'', '"').toStdString();
-        for (const auto& [release, message] : {std::pair("0.25", first), {"0.28", first}, {"0.33", later}}) {
+        for (const auto& [release, message] :
+            {std::pair("0.25", oldMessage), {"0.28", oldMessage}, {"0.33", newMessage}}) {
             const auto result = api::readAlerts(text, *findRelease(release));
             QVERIFY(!result);
             const auto expected = api::parseError("alerts", message.toStdString());
@@ -58,8 +59,8 @@ private Q_SLOTS:
 
     void tlsErrorsMatchRelease_data()
     {
-        QTest::addColumn<QString>("first");
-        QTest::addColumn<QString>("later");
+        QTest::addColumn<QString>("oldMessage");
+        QTest::addColumn<QString>("newMessage");
         QTest::newRow("unknown authority")
             << "x509: certificate signed by unknown authority"
             << "tls: failed to verify certificate: x509: certificate signed by unknown authority";
@@ -79,18 +80,18 @@ private Q_SLOTS:
     }
     void tlsErrorsMatchRelease()
     {
-        QFETCH(QString, first);
-        QFETCH(QString, later);
-        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.25"), first.toStdString())), first);
-        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.28"), first.toStdString())), later);
+        QFETCH(QString, oldMessage);
+        QFETCH(QString, newMessage);
+        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.25"), oldMessage.toStdString())), oldMessage);
+        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.28"), oldMessage.toStdString())), newMessage);
     }
 
     void corsPreflightMatchesRelease_data()
     {
         QTest::addColumn<QString>("method");
         QTest::addColumn<QString>("fields");
-        QTest::addColumn<QString>("first"); // The methods and headers that 0.25 allows.
-        QTest::addColumn<QString>("later"); // The same for 0.33.
+        QTest::addColumn<QString>("oldHeaders"); // The methods and headers that 0.25 allows.
+        QTest::addColumn<QString>("newHeaders"); // The same for 0.33.
         const auto row = [](const char* name, const char* method, const char* fields, const char* first,
                              const char* later) { QTest::newRow(name) << method << fields << first << later; };
         row("no fields", "GET", "", "GET ", "GET ");
@@ -109,8 +110,8 @@ private Q_SLOTS:
     {
         QFETCH(QString, method);
         QFETCH(QString, fields);
-        QFETCH(QString, first);
-        QFETCH(QString, later);
+        QFETCH(QString, oldHeaders);
+        QFETCH(QString, newHeaders);
         http::Request request;
         request.method = "OPTIONS";
         request.headers = {{"Origin", "http://x"}, {"Access-Control-Request-Method", method.toStdString()},
@@ -121,8 +122,8 @@ private Q_SLOTS:
             return QString::fromStdString(response.headers.value("Access-Control-Allow-Methods") + " " +
                 response.headers.value("Access-Control-Allow-Headers"));
         };
-        QCOMPARE(allowed("0.25"), first);
-        QCOMPARE(allowed("0.33"), later);
+        QCOMPARE(allowed("0.25"), oldHeaders);
+        QCOMPARE(allowed("0.33"), newHeaders);
         QCOMPARE(api::preflightResponse(request, *findRelease("0.33")).status, 204);
     }
 };

@@ -181,7 +181,7 @@ private Q_SLOTS:
 
     void jiraCreatesUpdatesAndTransitionsIssues_data()
     {
-        QTest::addColumn<QString>("found"); // The status category of the issue that the search returns, if any.
+        QTest::addColumn<QString>("issueStatus"); // The status category of the issue that the search returns, if any.
         QTest::addColumn<bool>("isResolved");
         QTest::addColumn<QString>("requests");
         const char* search = "POST /rest/api/2/search {'fields':['status'],'jql':'%1project=\\'OPS\\' and "
@@ -206,7 +206,7 @@ private Q_SLOTS:
     }
     void jiraCreatesUpdatesAndTransitionsIssues()
     {
-        QFETCH(QString, found);
+        QFETCH(QString, issueStatus);
         QFETCH(bool, isResolved);
         QFETCH(QString, requests);
         NotifyWorld world(
@@ -214,9 +214,10 @@ private Q_SLOTS:
             "priority: High, labels: ['{{ .Status }}'], reopen_transition: Again, resolve_transition: Close, "
             "reopen_duration: 1h, fields: {team: '{{ 7 }}'}}]",
             {}, "0.33");
-        auto issue = found.isEmpty()
+        auto issue = issueStatus.isEmpty()
             ? QString()
-            : QString("{'key':'OPS-1','fields':{'status':{'name':'x','statusCategory':{'key':'%1'}}}}").arg(found);
+            : QString("{'key':'OPS-1','fields':{'status':{'name':'x','statusCategory':{'key':'%1'}}}}")
+                  .arg(issueStatus);
         issue.replace('\'', '"');
         world.answers["/rest/api/2/search"] = {
             .status = 200, .headers = {}, .body = "{\"issues\":[" + issue.toStdString() + "]}"};

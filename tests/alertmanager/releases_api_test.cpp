@@ -26,10 +26,10 @@ class ReleasesApiTest : public QObject {
 private Q_SLOTS:
     void respondsLikeSelectedRelease_data()
     {
-        QTest::addColumn<QByteArray>("like");
+        QTest::addColumn<QByteArray>("release");
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<QByteArray>("answer"); ///< expected prefix of the status and body
+        QTest::addColumn<QByteArray>("expectedResponse"); ///< expected prefix of the status and body
         const auto addRows = [](const char* name, const char* request, const std::string& body,
                                  const std::array<std::string, std::size(releases)>& responses) {
             auto response = responses.begin();
@@ -66,21 +66,21 @@ private Q_SLOTS:
     }
     void respondsLikeSelectedRelease()
     {
-        QFETCH(QByteArray, like);
+        QFETCH(QByteArray, release);
         QFETCH(QByteArray, request);
         QFETCH(QByteArray, body);
-        QFETCH(QByteArray, answer);
+        QFETCH(QByteArray, expectedResponse);
         AlertmanagerFixture lab;
-        lab.likeRelease = like.toStdString();
+        lab.likeRelease = release.toStdString();
         QVERIFY(lab.start("alertmanager-1"));
         const auto methodAndPath = request.split(' ');
         const auto response = lab.sendRequest(
             "alertmanager-1", methodAndPath[0].toStdString(), methodAndPath[1].toStdString(), body.toStdString());
-        QVERIFY2(formatStatusAndBody(response).startsWith(answer), formatStatusAndBody(response).constData());
+        QVERIFY2(formatStatusAndBody(response).startsWith(expectedResponse), formatStatusAndBody(response).constData());
         const bool isV2Request = request.contains("/api/v2/");
-        QCOMPARE(response.headers.value("Cache-Control") == "no-store", isV2Request && like != "0.25");
+        QCOMPARE(response.headers.value("Cache-Control") == "no-store", isV2Request && release != "0.25");
         const auto status = lab.getJson("alertmanager-1", "/api/v2/status");
-        QVERIFY(status["versionInfo"]["version"].text().starts_with(like.toStdString() + "."));
+        QVERIFY(status["versionInfo"]["version"].text().starts_with(release.toStdString() + "."));
     }
 
     /// A silence keeps its annotations even when it is updated on a release that does not support them.
@@ -171,7 +171,7 @@ private Q_SLOTS:
     void rejectsFlagsOfLaterReleases_data()
     {
         QTest::addColumn<QString>("arguments");
-        QTest::addColumn<QString>("complaint");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("unknown")
             << "--dispatch.start-delay=4s"
             << "unknown long flag '--dispatch.start-delay': it is known since 0.30, start with --like=0.33";
@@ -186,7 +186,7 @@ private Q_SLOTS:
     void rejectsFlagsOfLaterReleases()
     {
         QFETCH(QString, arguments);
-        QFETCH(QString, complaint);
+        QFETCH(QString, expectedError);
         Options options{defaultRelease()};
         halab::Flags flags("alertmanager", "");
         bindFlags(flags, options);
@@ -195,7 +195,7 @@ private Q_SLOTS:
             argumentList.push_back(argument.toStdString());
         QVERIFY(flags.parse(argumentList));
         const auto checked = checkRelease(options);
-        QCOMPARE(checked ? QString() : QString::fromStdString(checked.error().message), complaint);
+        QCOMPARE(checked ? QString() : QString::fromStdString(checked.error().message), expectedError);
     }
 
     /// Every release fails to start with an invalid configuration. Earlier releases still write the silences file, but

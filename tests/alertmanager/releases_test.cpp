@@ -43,7 +43,7 @@ private Q_SLOTS:
 
     void flushTimesDependOnRelease_data()
     {
-        QTest::addColumn<QString>("what");
+        QTest::addColumn<QString>("scenario");
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("arrivals"); // in seconds; group_wait 10 s, group_interval 60 s
         const auto addRows = [](const char* scenario, const std::array<const char*, 3>& arrivals) {
@@ -58,20 +58,21 @@ private Q_SLOTS:
     }
     void flushTimesDependOnRelease()
     {
-        QFETCH(QString, what);
+        QFETCH(QString, scenario);
         QFETCH(QString, release);
         QFETCH(QString, arrivals);
         PipelineFixture fixture;
-        const auto delay = what.contains("delay") ? Duration(seconds{20}) : Duration{};
+        const auto delay = scenario.contains("delay") ? Duration(seconds{20}) : Duration{};
         PipelineNode node(*fixture.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, -1, true,
             releaseOf(release), delay);
         const model::Labels a{{"alertname", "A"}, {"job", "web"}}, b{{"alertname", "B"}, {"job", "web"}};
-        node.putAlert(a, what.contains("founds") || what.contains("delay") ? Duration(seconds{300}) : Duration{});
-        if (what.contains("second")) {
+        node.putAlert(
+            a, scenario.contains("founds") || scenario.contains("delay") ? Duration(seconds{300}) : Duration{});
+        if (scenario.contains("second")) {
             fixture.runFor(seconds{2});
             node.putAlert(b, seconds{300});
             fixture.runFor(seconds{63});
-        } else if (what.contains("again")) {
+        } else if (scenario.contains("again")) {
             fixture.runFor(seconds{30});
             node.putAlert(a, seconds{30}, true);
             fixture.runFor(seconds{45});

@@ -16,7 +16,7 @@ private Q_SLOTS:
     void parsesQuery_data()
     {
         QTest::addColumn<QString>("query");
-        QTest::addColumn<QString>("kept");
+        QTest::addColumn<QString>("normalizedQuery");
         QTest::addColumn<QStringList>("expectedText"); // a substring of each expected warning
         const auto addRow = [](const QString& query, const QString& normalizedQuery, const QStringList& warnings = {}) {
             QTest::newRow(qPrintable("?" + query.left(60))) << query << normalizedQuery << warnings;
@@ -66,10 +66,10 @@ private Q_SLOTS:
     void parsesQuery()
     {
         QFETCH(QString, query);
-        QFETCH(QString, kept);
+        QFETCH(QString, normalizedQuery);
         QFETCH(QStringList, expectedText);
         const auto parsed = parseUrlParameters(query, allowedValues());
-        QCOMPARE(formatUrlParameters(parsed), kept);
+        QCOMPARE(formatUrlParameters(parsed), normalizedQuery);
         QVERIFY2(parsed.warnings.size() == expectedText.size(), qPrintable(parsed.warnings.join(u'\n')));
         for (qsizetype i = 0; i < expectedText.size(); ++i)
             QVERIFY2(parsed.warnings[i].contains(expectedText[i]), qPrintable(parsed.warnings[i]));

@@ -221,7 +221,7 @@ private Q_SLOTS:
     void reportsUnsendableLabsAndSecrets_data()
     {
         QTest::addColumn<QByteArray>("runtimes");
-        QTest::addColumn<QByteArray>("more");
+        QTest::addColumn<QByteArray>("extraConfig");
         QTest::addColumn<QString>("expectedText");
         QTest::addColumn<bool>("isPossible");
         const auto addRow = [](const char* name, const QByteArray& extraConfig, const char* expectedMessage,
@@ -241,10 +241,10 @@ private Q_SLOTS:
     void reportsUnsendableLabsAndSecrets()
     {
         QFETCH(QByteArray, runtimes);
-        QFETCH(QByteArray, more);
+        QFETCH(QByteArray, extraConfig);
         QFETCH(QString, expectedText);
         QVERIFY(test::writeTeachersLab(
-            customLabFolder(), test::teachersLabYaml().replace("loopback, simulated", runtimes), more));
+            customLabFolder(), test::teachersLabYaml().replace("loopback, simulated", runtimes), extraConfig));
         const auto package = packLabForClass(customLabFolder());
         QVERIFY2(package.problem.contains(expectedText) && package.problem.isEmpty() == expectedText.isEmpty(),
             qPrintable(package.problem));

@@ -70,8 +70,8 @@ private Q_SLOTS:
 
     void breaksOnlyOverlongIdentifiers_data()
     {
-        QTest::addColumn<int>("letters");
-        QTest::addColumn<QString>("shown");
+        QTest::addColumn<int>("lineLength");
+        QTest::addColumn<QString>("expectedText");
         const auto addRow = [](int lineLength, const char* expected) {
             QTest::addRow("%d %s", lineLength, expected) << lineLength << QString::fromUtf8(expected);
         };
@@ -85,9 +85,11 @@ private Q_SLOTS:
     }
     void breaksOnlyOverlongIdentifiers()
     {
-        QFETCH(int, letters);
-        QFETCH(QString, shown);
-        QCOMPARE(code_in_texts::markBreakOpportunities(addCodeBreakHints(QString(shown).remove(u'¦'), letters)), shown);
+        QFETCH(int, lineLength);
+        QFETCH(QString, expectedText);
+        QCOMPARE(
+            code_in_texts::markBreakOpportunities(addCodeBreakHints(QString(expectedText).remove(u'¦'), lineLength)),
+            expectedText);
     }
 
     void doesNotBreakFlagInSentence()

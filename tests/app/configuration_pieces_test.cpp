@@ -34,10 +34,10 @@ private Q_SLOTS:
     void computesAndRevertsLineDiff_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("baseline");
         QTest::addColumn<QList<int>>("changed");
         QTest::addColumn<int>("after");
-        QTest::addColumn<QStringList>("gone");
+        QTest::addColumn<QStringList>("removedLines");
         const auto addRow = [](const char* name, const char* text, const char* other, const QList<int>& changed,
                                 int after, const QStringList& removedLines) {
             QTest::newRow(name) << QString::fromLatin1(text) << QString::fromLatin1(other) << changed << after
@@ -54,17 +54,17 @@ private Q_SLOTS:
     void computesAndRevertsLineDiff()
     {
         QFETCH(QString, text);
-        QFETCH(QString, other);
+        QFETCH(QString, baseline);
         QFETCH(int, after);
-        const auto difference = diffLines(text, other);
+        const auto difference = diffLines(text, baseline);
         QTEST(difference.changed, "changed");
         QCOMPARE(difference.removed.isEmpty(), after == -2);
         if (after == -2)
             return;
         QCOMPARE(difference.removed.front().afterLine, after);
-        QTEST(difference.removed.front().lines, "gone");
+        QTEST(difference.removed.front().lines, "removedLines");
         const int line = difference.changed.isEmpty() ? std::max(0, after) : difference.changed.front();
-        QCOMPARE(revertHunk(text, other, line), other);
+        QCOMPARE(revertHunk(text, baseline, line), baseline);
     }
 
     void reportsErrorsAtTheirLocation_data()
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isMain");
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("line");
-        QTest::addColumn<QString>("word");
+        QTest::addColumn<QString>("markedText");
         QTest::addColumn<QString>("expectedText");
         using enum lab::NodeKind;
         const auto addRow = [](const char* name, lab::NodeKind kind, bool isMain, const QString& text, int line,
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QFETCH(bool, isMain);
         QFETCH(QString, text);
         QFETCH(int, line);
-        QFETCH(QString, word);
+        QFETCH(QString, markedText);
         QFETCH(QString, expectedText);
         const auto found = validateConfigFile({.kind = kind,
             .path = isMain || kind == lab::NodeKind::Prometheus ? "/c.yml" : "/c.tmpl",
@@ -112,8 +112,8 @@ private Q_SLOTS:
             return;
         QVERIFY2(found.front().text.contains(expectedText), qPrintable(found.front().text));
         QCOMPARE(found.front().line, line);
-        if (!word.isEmpty())
-            QCOMPARE(text.split(u'\n')[line].mid(found.front().column, found.front().length), word);
+        if (!markedText.isEmpty())
+            QCOMPARE(text.split(u'\n')[line].mid(found.front().column, found.front().length), markedText);
     }
 
     void validatesKubernetesManifest()
@@ -190,7 +190,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("value");
-        QTest::addColumn<QString>("meant"); // the resulting argument, or a substring of the error
+        QTest::addColumn<QString>("expectedText"); // the resulting argument, or a substring of the error
         const auto addRow = [](const char* name, const char* value, const char* expected) {
             QTest::addRow("%s|%s", name, value)
                 << QString::fromUtf8(name) << QString::fromUtf8(value) << QString::fromUtf8(expected);
@@ -235,17 +235,17 @@ private Q_SLOTS:
     {
         QFETCH(QString, name);
         QFETCH(QString, value);
-        QFETCH(QString, meant);
+        QFETCH(QString, expectedText);
         const auto flag = parseTypedFlag(name, value);
-        QCOMPARE(flag.has_value(), !meant.isEmpty());
+        QCOMPARE(flag.has_value(), !expectedText.isEmpty());
         if (!flag)
             return;
         NodeConfigDraft draft;
         draft.setFlags({{.name = "storage.path", .value = "/a"}, *flag});
         if (const auto error = draft.flagsError(lab::NodeKind::Alertmanager); !error.isEmpty())
-            QVERIFY2(error.contains(meant), qPrintable(error));
+            QVERIFY2(error.contains(expectedText), qPrintable(error));
         else
-            QCOMPARE(QString::fromStdString(flagsToArguments({*flag}).front()), meant);
+            QCOMPARE(QString::fromStdString(flagsToArguments({*flag}).front()), expectedText);
     }
 
     /// An Alertmanager address with the gossip port or an unknown host is valid configuration, but still gets a

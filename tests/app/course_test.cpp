@@ -301,8 +301,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>(
             "marks"); // One character per exercise: d done, b begun, B begun and last open, - untouched, c challenge.
         QTest::addColumn<QString>("level");
-        QTest::addColumn<int>("why");
-        QTest::addColumn<int>("place");
+        QTest::addColumn<int>("expectedReason");
+        QTest::addColumn<int>("expectedIndex");
         const auto addRow = [](const char* name, const char* marks, const char* level, LabRecommendation::Reason reason,
                                 int index) { QTest::newRow(name) << marks << level << int(reason) << index; };
         using Why = LabRecommendation::Reason;
@@ -341,8 +341,8 @@ private Q_SLOTS:
             labs << lab;
         }
         const auto next = recommendLab(labs, progress, level, lastOpenId);
-        QTEST(int(next.reason), "why");
-        QTEST(next.labIndex, "place");
+        QTEST(int(next.reason), "expectedReason");
+        QTEST(next.labIndex, "expectedIndex");
     }
 
     void advancesToNextUnfinishedExercise()

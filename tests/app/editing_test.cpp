@@ -42,7 +42,7 @@ private Q_SLOTS:
     void appliesLineCommands_data()
     {
         QTest::addColumn<int>("key");
-        QTest::addColumn<int>("with");
+        QTest::addColumn<int>("modifiers");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
         constexpr int control = Qt::ControlModifier, shift = Qt::ShiftModifier, alt = Qt::AltModifier;
@@ -69,12 +69,12 @@ private Q_SLOTS:
     void appliesLineCommands()
     {
         QFETCH(int, key);
-        QFETCH(int, with);
+        QFETCH(int, modifiers);
         QFETCH(QString, before);
         FileEditor editor;
         editor.show();
         setMarkedText(editor, before);
-        QTest::keyClick(&editor, Qt::Key(key), Qt::KeyboardModifiers(with));
+        QTest::keyClick(&editor, Qt::Key(key), Qt::KeyboardModifiers(modifiers));
         QTEST(markedText(editor), "after");
         if (markedText(editor) != before) {
             editor.undo(); // the command is a single undo step
@@ -178,7 +178,7 @@ private Q_SLOTS:
     void foldsBlockAtCursor_data()
     {
         QTest::addColumn<QString>("text"); // `^` is the cursor
-        QTest::addColumn<QString>("seen");
+        QTest::addColumn<QString>("visibleLines");
         const auto addRow = [](const char* name, const char* text, const char* visibleLines) {
             QTest::newRow(name) << QString::fromLatin1(text) << QString::fromLatin1(visibleLines);
         };
@@ -207,7 +207,7 @@ private Q_SLOTS:
         setMarkedText(editor, text);
         const auto fullText = editor.text();
         QTest::keyClick(&editor, Qt::Key_F4);
-        QTEST(visibleLines(editor), "seen");
+        QTEST(visibleLines(editor), "visibleLines");
         QVERIFY(editor.textCursor().block().isVisible());
         QCOMPARE(editor.text(), fullText);
         editor.replaceText(fullText + QStringLiteral("z: 1\n")); // as a reload does

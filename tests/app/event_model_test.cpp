@@ -17,7 +17,7 @@ private Q_SLOTS:
     void retainsNewestEvents_data()
     {
         QTest::addColumn<int>("bodyBytes");
-        QTest::addColumn<int>("rowsAtMost");
+        QTest::addColumn<int>("maxRows");
         QTest::newRow("small events: by number") << 10 << int(EventModel::eventsMax);
         QTest::newRow("large events: by memory") << 60'000 << 660;
     }
@@ -25,7 +25,7 @@ private Q_SLOTS:
     void retainsNewestEvents()
     {
         QFETCH(int, bodyBytes);
-        QFETCH(int, rowsAtMost);
+        QFETCH(int, maxRows);
         EventModel model;
         EventId id = 0;
         for (int batch = 0; batch < 210; ++batch) {
@@ -39,8 +39,8 @@ private Q_SLOTS:
             }
             model.add(std::make_shared<const std::vector<Event>>(std::move(events)));
         }
-        QCOMPARE_LE(model.rowCount(), rowsAtMost);
-        QCOMPARE_GE(model.rowCount(), rowsAtMost * 8 / 10);
+        QCOMPARE_LE(model.rowCount(), maxRows);
+        QCOMPARE_GE(model.rowCount(), maxRows * 8 / 10);
         QCOMPARE(model.eventAt(model.rowCount() - 1)->id, id);
         QCOMPARE(model.eventAt(0)->id, id - EventId(model.rowCount()) + 1);
         // the time of the last evicted event

@@ -59,7 +59,7 @@ private Q_SLOTS:
     void executesScriptCommands_data()
     {
         QTest::addColumn<QString>("script");
-        QTest::addColumn<QString>("prints");
+        QTest::addColumn<QString>("expectedOutput");
         QTest::addColumn<int>("code");
         const auto addRow = [](const char* script, const char* prints, int code) {
             QTest::newRow(script) << script << prints << code;
@@ -92,11 +92,11 @@ private Q_SLOTS:
     void executesScriptCommands()
     {
         QFETCH(const QString, script);
-        QFETCH(const QString, prints);
+        QFETCH(const QString, expectedOutput);
         QFETCH(const int, code);
         write("script", script.toUtf8().replace(';', '\n'));
         const auto out = runLab({m_folder.path(), "--script=script"});
-        QVERIFY2(out.contains(prints) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
+        QVERIFY2(out.contains(expectedOutput) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
     }
 
     /// Typed faults are recorded, so they are still in effect when the recording is resumed. A mistyped command does

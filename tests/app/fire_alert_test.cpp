@@ -81,7 +81,7 @@ private Q_SLOTS:
     void parsesLabels_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("read"); // the formatted labels, or the error message
+        QTest::addColumn<QString>("expectedText"); // the formatted labels, or the error message
         QTest::newRow("lines") << "severity=\"page\"\nalertname=\"A b\"\n"
                                << "alertname=\"A b\"\nseverity=\"page\"";
         QTest::newRow("commas, without quotes") << "alertname=A, job=app,"
@@ -101,9 +101,9 @@ private Q_SLOTS:
     void parsesLabels()
     {
         QFETCH(QString, text);
-        QFETCH(QString, read);
+        QFETCH(QString, expectedText);
         const auto labels = readLabels(text.toStdString());
-        QCOMPARE(labels ? labelsText(*labels) : QString::fromStdString(labels.error().message), read);
+        QCOMPARE(labels ? labelsText(*labels) : QString::fromStdString(labels.error().message), expectedText);
     }
 
     void extractsAlertsFromJsonPayloads_data()
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("group");
         QTest::addColumn<QString>("receiver");
         QTest::addColumn<QString>("muted");
-        QTest::addColumn<QString>("when");
+        QTest::addColumn<QString>("expectedTiming");
         QTest::newRow("first of its group") << "alertname=A, job=app"
                                             << "{job=\"app\"}"
                                             << "team (webhook)"
@@ -178,15 +178,15 @@ private Q_SLOTS:
         QFETCH(QString, group);
         QFETCH(QString, receiver);
         QFETCH(QString, muted);
-        QFETCH(QString, when);
+        QFETCH(QString, expectedTiming);
         const auto forecast = forecastAlert(
             *readLabels(labels.toStdString()), {"am"}, makeSingleAlertmanagerSnapshot(), std::chrono::seconds{15});
         QVERIFY2(forecast.error.isEmpty() && forecast.notifications.size() == 1, qPrintable(forecast.error));
         QCOMPARE(forecast.notifications.front().group, group);
         QCOMPARE(forecast.notifications.front().receiver, receiver);
         QCOMPARE(forecast.mutedBy, muted);
-        if (!when.isEmpty())
-            QCOMPARE(forecast.notifications.front().when, when);
+        if (!expectedTiming.isEmpty())
+            QCOMPARE(forecast.notifications.front().when, expectedTiming);
     }
 
     void appliesChangeOnlyIfContextMatchesOnce_data()

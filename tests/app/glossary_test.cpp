@@ -79,7 +79,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("found");
+        QTest::addColumn<QString>("expectedTerms");
         const auto addRow = [](const char* language, const char* text, const char* found) {
             QTest::newRow(text) << QString::fromLatin1(language) << QString::fromUtf8(text) << QString::fromUtf8(found);
         };
@@ -97,12 +97,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, language);
         QFETCH(QString, text);
-        QFETCH(QString, found);
+        QFETCH(QString, expectedTerms);
         const Glossary glossary(language.toStdString());
         QStringList names;
         for (const auto& use : glossary.findOccurrences(text))
             names << glossary.terms()[use.termIndex].name;
-        QCOMPARE(names.join(QStringLiteral(", ")), found);
+        QCOMPARE(names.join(QStringLiteral(", ")), expectedTerms);
     }
 
     /// Button and node names are not treated as terms, and each term is linked only once.

@@ -60,7 +60,7 @@ private Q_SLOTS:
 
     void eachFaultHasTimelineMarkAndDescription_data()
     {
-        QTest::addColumn<QString>("word");
+        QTest::addColumn<QString>("keyword");
         for (const auto& fault : lab::faults())
             QTest::newRow(fault.keyword.data()) << QString::fromUtf8(fault.keyword.data());
     }
@@ -68,8 +68,8 @@ private Q_SLOTS:
     /// description, such as "You stopped alertmanager-1."
     void eachFaultHasTimelineMarkAndDescription()
     {
-        QFETCH(const QString, word);
-        const auto& fault = *lab::faultNamed(word.toStdString());
+        QFETCH(const QString, keyword);
+        const auto& fault = *lab::faultNamed(keyword.toStdString());
         std::vector<Event> events;
         const auto files = test::pair::labFiles(test::pair::labYaml() + "    kubernetes: {kind: kubernetes}\n");
         const auto session =

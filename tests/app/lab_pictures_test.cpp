@@ -45,7 +45,7 @@ private Q_SLOTS:
 
     void capturesLabSteps_data()
     {
-        QTest::addColumn<bool>("isEach");
+        QTest::addColumn<bool>("isOverviewOnly");
         auto names = qEnvironmentVariable("HALAB_PICTURES").split(u' ', Qt::SkipEmptyParts);
         const bool isOverviewOnly = names.isEmpty() || names.front() == u"all";
         if (names.isEmpty())
@@ -58,7 +58,7 @@ private Q_SLOTS:
 
     void capturesLabSteps()
     {
-        QFETCH(bool, isEach);
+        QFETCH(bool, isOverviewOnly);
         const auto name = QString::fromLatin1(QTest::currentDataTag());
         QSettings().clear();
         QSettings().setValue(QStringLiteral("details"), qEnvironmentVariableIsSet("HALAB_DETAILS"));
@@ -67,11 +67,11 @@ private Q_SLOTS:
         Student student(lab.window());
         const auto first = student.step(), main = mainStep(student.snapshot()->guide);
         for (auto step = first; step != u"finished"; step = student.step()) {
-            if (!isEach || step == first)
+            if (!isOverviewOnly || step == first)
                 saveScreenshots(lab, name + u'-' + step);
             QVERIFY2(student.getsStepSolved(), student.story());
             if (auto* next = student.find<QPushButton>(QStringLiteral("nextStep"))) {
-                if (!isEach || step == main)
+                if (!isOverviewOnly || step == main)
                     saveScreenshots(lab, name + u'-' + step + QStringLiteral("-done"));
                 student.click(next);
             }

@@ -384,9 +384,9 @@ private Q_SLOTS:
 
     void dragsNodeToMachineOrZone_data()
     {
-        QTest::addColumn<QString>("onto");
-        QTest::addColumn<QString>("how");
-        QTest::addColumn<bool>("moves");
+        QTest::addColumn<QString>("dropTarget");
+        QTest::addColumn<QString>("dragMode");
+        QTest::addColumn<bool>("expectsMove");
         QTest::newRow("another machine") << "machine-2"
                                          << "" << true;
         QTest::newRow("an empty machine") << "machine-5"
@@ -403,22 +403,22 @@ private Q_SLOTS:
 
     void dragsNodeToMachineOrZone()
     {
-        QFETCH(QString, onto);
-        QFETCH(QString, how);
-        QFETCH(bool, moves);
+        QFETCH(QString, dropTarget);
+        QFETCH(QString, dragMode);
+        QFETCH(bool, expectsMove);
         TopologyView view;
-        view.setMovable(how != u"fixed");
+        view.setMovable(dragMode != u"fixed");
         showCluster(view, test::makeClusterSnapshot({.machines = 5, .zones = 2}));
         const QSignalSpy dropped(&view, &TopologyView::nodeDropped);
-        const auto to = view.frameTitleRect(frameIndexOf(view, onto.toStdString())).center();
+        const auto to = view.frameTitleRect(frameIndexOf(view, dropTarget.toStdString())).center();
         dragTo(view, view.cardRect("prometheus-1").center(), to);
-        if (onto == u"machine-5")
+        if (dropTarget == u"machine-5")
             test::saveScreenshot(view, QStringLiteral("large-dragged"));
-        if (how == u"escape")
+        if (dragMode == u"escape")
             QTest::keyClick(&view, Qt::Key_Escape);
         QTest::mouseRelease(&view, Qt::LeftButton, {}, to.toPoint());
-        QCOMPARE(dropped.size(), moves ? 1 : 0);
-        QVERIFY(!moves || dropped.front() == (QVariantList{"prometheus-1", onto}));
+        QCOMPARE(dropped.size(), expectsMove ? 1 : 0);
+        QVERIFY(!expectsMove || dropped.front() == (QVariantList{"prometheus-1", dropTarget}));
     }
 
     void zoomsAndPans()

@@ -84,7 +84,7 @@ private Q_SLOTS:
     void unitsStayWithTheirNumbers_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("shown"); // _ stands for a non-breaking space
+        QTest::addColumn<QString>("expectedText"); // _ stands for a non-breaking space
         const auto addRow = [](const char* text, const char* shown) {
             QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(shown);
         };
@@ -100,8 +100,8 @@ private Q_SLOTS:
     void unitsStayWithTheirNumbers()
     {
         QFETCH(QString, text);
-        QFETCH(QString, shown);
-        QCOMPARE(keepUnitsWithNumbers(text).replace(QChar(QChar::Nbsp), u'_'), shown);
+        QFETCH(QString, expectedText);
+        QCOMPARE(keepUnitsWithNumbers(text).replace(QChar(QChar::Nbsp), u'_'), expectedText);
         WrapLabel label;
         label.setText(text);
         QCOMPARE(label.text(), text);

@@ -104,7 +104,7 @@ private Q_SLOTS:
 
     void validatesLabName_data()
     {
-        QTest::addColumn<QStringList>("words");
+        QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("code");
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("a path") << QStringList{"./My lab's/"} << 0 << "halab lint './My lab'\\''s/'";
@@ -121,15 +121,15 @@ private Q_SLOTS:
     }
     void validatesLabName()
     {
-        QFETCH(QStringList, words);
+        QFETCH(QStringList, arguments);
         QFETCH(int, code);
         QFETCH(QString, expectedText);
         write("file", "kept");
-        const auto created = runHalab(QStringList{"new"} + words);
+        const auto created = runHalab(QStringList{"new"} + arguments);
         QVERIFY2(created.exitCode == code && (code == 0 ? created.out : created.err).contains(expectedText),
             created.combinedOutput.constData());
         if (code == 0)
-            QCOMPARE(runHalab(QStringList{"lint"} + words).exitCode, 0);
+            QCOMPARE(runHalab(QStringList{"lint"} + arguments).exitCode, 0);
         else
             QCOMPARE(QDir(m_folder->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"file"});
     }
@@ -167,8 +167,8 @@ private Q_SLOTS:
 
     void lintReportsLocation_data()
     {
-        QTest::addColumn<QString>("what");
-        QTest::addColumn<QString>("with");
+        QTest::addColumn<QString>("oldText");
+        QTest::addColumn<QString>("newText");
         QTest::addColumn<int>("code");
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("no YAML") << "minutes: 5"
@@ -181,12 +181,12 @@ private Q_SLOTS:
     }
     void lintReportsLocation()
     {
-        QFETCH(QString, what);
-        QFETCH(QString, with);
+        QFETCH(QString, oldText);
+        QFETCH(QString, newText);
         QFETCH(int, code);
         QFETCH(QString, expectedText);
         QCOMPARE(runHalab({"new", "./a"}).exitCode, 0);
-        replaceInFile("a/lab.yaml", what, with);
+        replaceInFile("a/lab.yaml", oldText, newText);
         const auto linted = runHalab({"lint", "a"});
         QVERIFY2(linted.exitCode == code && linted.out.count('\n') == 1 &&
                 linted.out.contains(QRegularExpression(expectedText)),

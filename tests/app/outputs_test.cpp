@@ -117,7 +117,7 @@ steps:
 
     void handlesUnusualReportPaths_data()
     {
-        QTest::addColumn<QString>("place");
+        QTest::addColumn<QString>("reportPath");
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("a full device") << "/dev/full"
                                        << "/dev/full: No space left on device";
@@ -134,12 +134,12 @@ steps:
     }
     void handlesUnusualReportPaths()
     {
-        QFETCH(QString, place);
+        QFETCH(QString, reportPath);
         QFETCH(QString, expectedText);
-        auto result = runShell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ") + place);
+        auto result = runShell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ") + reportPath);
         QVERIFY2(result.exitCode == (expectedText.isEmpty() ? 0 : 2) && result.err.contains(expectedText),
             result.diagnostics());
-        if (place.endsWith(QStringLiteral("stdout")))
+        if (reportPath.endsWith(QStringLiteral("stdout")))
             QVERIFY2(
                 result.out.startsWith(QStringLiteral("pass")) && result.out.contains(QStringLiteral("</testsuites>")),
                 result.diagnostics());

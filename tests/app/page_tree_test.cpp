@@ -132,7 +132,7 @@ private Q_SLOTS:
     void widgetsBecomeElements_data()
     {
         using namespace page_tree_test;
-        QTest::addColumn<WidgetBuilder>("make");
+        QTest::addColumn<WidgetBuilder>("createWidgets");
         QTest::addColumn<QString>("expected");
         const auto addRow = [](const char* name, const WidgetBuilder& make, const char* expected) {
             QTest::newRow(name) << make << QString(expected);
@@ -207,10 +207,10 @@ private Q_SLOTS:
     }
     void widgetsBecomeElements()
     {
-        QFETCH(page_tree_test::WidgetBuilder, make);
+        QFETCH(page_tree_test::WidgetBuilder, createWidgets);
         QFETCH(QString, expected);
         QWidget window;
-        make(window);
+        createWidgets(window);
         window.show();
         QCOMPARE(page_tree_test::formatElements(readPageTree().windows), "main (" + expected + ")");
     }

@@ -22,8 +22,8 @@ private Q_SLOTS:
 
     void replacesReservedShortcutsInTexts_data()
     {
-        QTest::addColumn<QString>("usual");
-        QTest::addColumn<QString>("there");
+        QTest::addColumn<QString>("desktopText");
+        QTest::addColumn<QString>("browserText");
         const auto addRow = [](const char* desktopText, const char* browserText) {
             QTest::newRow(desktopText) << QString::fromUtf8(desktopText) << QString::fromUtf8(browserText);
         };
@@ -39,9 +39,9 @@ private Q_SLOTS:
 
     void replacesReservedShortcutsInTexts()
     {
-        QFETCH(QString, usual);
-        QFETCH(QString, there);
-        QCOMPARE(mapKeysForBrowser(usual), there);
+        QFETCH(QString, desktopText);
+        QFETCH(QString, browserText);
+        QCOMPARE(mapKeysForBrowser(desktopText), browserText);
     }
 
     void adaptsPathsAndCommandsForBrowser()

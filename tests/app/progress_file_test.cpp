@@ -49,9 +49,9 @@ private Q_SLOTS:
 
     void importKeepsBetterResult_data()
     {
-        QTest::addColumn<QString>("here");
-        QTest::addColumn<QString>("brought");
-        QTest::addColumn<QString>("after");
+        QTest::addColumn<QString>("localProgress");
+        QTest::addColumn<QString>("importedProgress");
+        QTest::addColumn<QString>("expectedProgress");
         const auto addRow = [](const char* local, const char* imported, const char* after) {
             QTest::addRow("%s, and %s", local, imported) << local << imported << after;
         };
@@ -66,23 +66,23 @@ private Q_SLOTS:
     }
     void importKeepsBetterResult()
     {
-        QFETCH(const QString, here);
-        QFETCH(const QString, brought);
-        QFETCH(const QString, after);
-        importCourseProgress({.labs = {{"own.first", parseLabProgress(here)}}});
+        QFETCH(const QString, localProgress);
+        QFETCH(const QString, importedProgress);
+        QFETCH(const QString, expectedProgress);
+        importCourseProgress({.labs = {{"own.first", parseLabProgress(localProgress)}}});
         const auto file =
-            parseCourseProgress(toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(brought)}}}));
+            parseCourseProgress(toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(importedProgress)}}}));
         QVERIFY(file);
-        QCOMPARE(importCourseProgress(*file).isEmpty(), after == here);
-        QCOMPARE(
-            toJson(loadCourseProgress()), toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(after)}}}));
+        QCOMPARE(importCourseProgress(*file).isEmpty(), expectedProgress == localProgress);
+        QCOMPARE(toJson(loadCourseProgress()),
+            toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(expectedProgress)}}}));
         QVERIFY(importCourseProgress(*file).isEmpty());
     }
 
     void rejectsInvalidFile_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("why");
+        QTest::addColumn<QString>("expectedError");
         const QString begin = "{\"halab_progress\":1,\"labs\":";
         QTest::newRow("empty") << ""
                                << "no file of progress";
@@ -105,10 +105,10 @@ private Q_SLOTS:
     void rejectsInvalidFile()
     {
         QFETCH(const QString, text);
-        QFETCH(const QString, why);
+        QFETCH(const QString, expectedError);
         const auto read = parseCourseProgress(text.toStdString());
         QVERIFY(!read);
-        QVERIFY2(QString::fromStdString(read.error().message).contains(why), read.error().message.c_str());
+        QVERIFY2(QString::fromStdString(read.error().message).contains(expectedError), read.error().message.c_str());
     }
 
     void exportsAndImportsProgress()

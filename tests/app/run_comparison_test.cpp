@@ -44,9 +44,9 @@ class RunComparisonTest : public QObject {
 private Q_SLOTS:
     void findsDivergenceAndDifferences_data()
     {
-        QTest::addColumn<QString>("one");
-        QTest::addColumn<QString>("other");
-        QTest::addColumn<double>("parts"); // time of divergence in seconds, or −1 if there is none
+        QTest::addColumn<QString>("firstMarks");
+        QTest::addColumn<QString>("secondMarks");
+        QTest::addColumn<double>("divergenceSeconds"); // time of divergence in seconds, or −1 if there is none
         QTest::addColumn<QString>("differences");
         QTest::newRow("the same") << "5 a stops, 8 b fires"
                                   << "5 a stops, 8 b fires" << -1.0 << "";
@@ -70,12 +70,13 @@ private Q_SLOTS:
 
     void findsDivergenceAndDifferences()
     {
-        QFETCH(QString, one);
-        QFETCH(QString, other);
-        QFETCH(double, parts);
+        QFETCH(QString, firstMarks);
+        QFETCH(QString, secondMarks);
+        QFETCH(double, divergenceSeconds);
         QFETCH(QString, differences);
-        const auto comparison = compareRuns(parseMarks(one), parseMarks(other), {runStart + 20s, runStart + 20s});
-        QCOMPARE(comparison.divergesAt ? seconds(*comparison.divergesAt - runStart) : -1.0, parts);
+        const auto comparison =
+            compareRuns(parseMarks(firstMarks), parseMarks(secondMarks), {runStart + 20s, runStart + 20s});
+        QCOMPARE(comparison.divergesAt ? seconds(*comparison.divergesAt - runStart) : -1.0, divergenceSeconds);
         QCOMPARE(formatDifferences(comparison), differences);
     }
 

@@ -62,7 +62,7 @@ private Q_SLOTS:
     void detectsTextThatNeedsShaping_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<bool>("needs");
+        QTest::addColumn<bool>("needsShaping");
         for (const char* text : {"12:30 -> Zoë", "Ольга", "Σοφία", ""})
             QTest::newRow(text) << QString::fromUtf8(text) << false;
         for (const char* text : {"محمد", "שרה", "प्रिया", "สมศักดิ์", "Zoe\u0308", "👩\u200d💻"})
@@ -71,7 +71,7 @@ private Q_SLOTS:
     void detectsTextThatNeedsShaping()
     {
         QFETCH(QString, text);
-        QTEST(needsShaping(text), "needs");
+        QTEST(needsShaping(text), "needsShaping");
     }
 
     void listsCharactersWithoutGlyphs()

@@ -233,7 +233,7 @@ private Q_SLOTS:
     void collapsesSimilarMessagesWithCount_data()
     {
         QTest::addColumn<int>("messages");
-        QTest::addColumn<int>("drawn");
+        QTest::addColumn<int>("drawnCount");
         QTest::addColumn<int>("number");
         QTest::newRow("five") << 5 << 5 << 1;
         QTest::newRow("six") << 6 << 1 << 6;
@@ -243,7 +243,7 @@ private Q_SLOTS:
     void collapsesSimilarMessagesWithCount()
     {
         QFETCH(int, messages);
-        QFETCH(int, drawn);
+        QFETCH(int, drawnCount);
         QFETCH(int, number);
         std::deque<SequenceItem> items;
         for (int i = 0; i < messages; ++i) {
@@ -259,7 +259,7 @@ private Q_SLOTS:
         const auto sizes = SequenceSizes::fromTheme(false);
         const auto lanes = layoutLanes(test::sampleSnapshot()->nodes, items, scale, sizes);
         const auto placed = layoutSequence(items, lanes, scale, sizes, scale.to);
-        QCOMPARE(int(placed.size()), drawn);
+        QCOMPARE(int(placed.size()), drawnCount);
         QCOMPARE(placed.front().count, number);
         QVERIFY(placed.front().line.dx() >= slantPerLaneMin); // otherwise the slant would be invisible
     }

@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("count");
         QTest::addColumn<int>("interval");
-        QTest::addColumn<bool>("isInTurn");
+        QTest::addColumn<bool>("isRoundRobin");
         QTest::newRow("a pair") << 2 << 200 << true;
         QTest::newRow("five, quick") << 5 << 50 << true;
         QTest::newRow("ten") << 10 << 200 << true;
@@ -156,9 +156,9 @@ private Q_SLOTS:
     {
         QFETCH(int, count);
         QFETCH(int, interval);
-        QFETCH(bool, isInTurn);
+        QFETCH(bool, isRoundRobin);
         const MemberGossipSettings settings{
-            .interval = std::chrono::milliseconds(interval), .fanOut = 3, .isRoundRobin = isInTurn};
+            .interval = std::chrono::milliseconds(interval), .fanOut = 3, .isRoundRobin = isRoundRobin};
         const auto theory = estimateSpread(std::vector<MemberGossipSettings>(std::size_t(count), settings));
         std::vector<std::vector<double>> times;
         times.resize(std::size_t(count));

@@ -267,7 +267,7 @@ private Q_SLOTS:
     void exerciseShowsExpectedState_data()
     {
         QTest::addColumn<QString>("name");
-        QTest::addColumn<QStringList>("shown");
+        QTest::addColumn<QStringList>("expectedTexts");
         const auto row = [](const char* name, const QStringList& shown) { QTest::newRow(name) << name << shown; };
         row("lose-one-prometheus",
             {"by prometheus-2", "its scrapes of prometheus-2", "its scrapes of itself", "from alertmanager-"});
@@ -287,7 +287,7 @@ private Q_SLOTS:
     void exerciseShowsExpectedState()
     {
         QFETCH(const QString, name);
-        QFETCH(const QStringList, shown);
+        QFETCH(const QStringList, expectedTexts);
         StateHistory history;
         QString allText;
         std::vector<std::pair<lab::Snapshot, TopologyState>> moments;
@@ -301,10 +301,10 @@ private Q_SLOTS:
             }
             moments.emplace_back(snapshot, state);
         });
-        for (const auto& expectedText : shown)
+        for (const auto& expectedText : expectedTexts)
             QVERIFY2(allText.contains(expectedText), qPrintable(expectedText));
         for (const QString mark : {"duplicate", "out of date", "false “resolved”", ": failed ", "no heartbeat"})
-            QVERIFY2(shown.contains(mark) || !allText.contains(mark), qPrintable(mark));
+            QVERIFY2(expectedTexts.contains(mark) || !allText.contains(mark), qPrintable(mark));
         for (const auto& [snapshot, liveState] : moments) {
             const auto past = history.at(snapshot, liveState.parts);
             QVERIFY(past.hasSameParts(liveState) && past.lostGossip == liveState.lostGossip);

@@ -41,8 +41,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("exercise");
         QTest::addColumn<QString>("step");
-        QTest::addColumn<double>("least");
-        QTest::addColumn<double>("most");
+        QTest::addColumn<double>("minPeak");
+        QTest::addColumn<double>("maxPeak");
         const auto row = [](const char* name, const char* exercise, const char* step, double least, double most) {
             QTest::newRow(name) << exercise << step << least << most;
         };
@@ -53,15 +53,15 @@ private Q_SLOTS:
     {
         QFETCH(QString, exercise);
         QFETCH(QString, step);
-        QFETCH(double, least);
-        QFETCH(double, most);
+        QFETCH(double, minPeak);
+        QFETCH(double, maxPeak);
         halab::test::LabWindow lab;
         halab::test::Student student(lab.window());
         lab.open(exercise);
         QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }), student.story());
         QVERIFY2(student.getsSolvedUpTo(step), student.story());
         const double highest = highestChartValue(lab, student);
-        QVERIFY2(highest >= least && highest <= most, qPrintable(QString::number(highest)));
+        QVERIFY2(highest >= minPeak && highest <= maxPeak, qPrintable(QString::number(highest)));
         lab.picture(QStringLiteral("step-chart-") + exercise);
     }
 

@@ -421,7 +421,7 @@ private Q_SLOTS:
     void showsDelayedNotificationInLaterStep_data()
     {
         QTest::addColumn<int>("seconds"); // until the receiver responds
-        QTest::addColumn<bool>("isTold");
+        QTest::addColumn<bool>("showsNotification");
         QTest::newRow("at once, in the step before") << 0 << false;
         QTest::newRow("after many attempts, in this step") << 4 << true;
     }
@@ -429,7 +429,7 @@ private Q_SLOTS:
     void showsDelayedNotificationInLaterStep()
     {
         QFETCH(int, seconds);
-        QFETCH(bool, isTold);
+        QFETCH(bool, showsNotification);
         SampleStoryTrace trace;
         trace.addEvent(
             22s, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Bring it back")}});
@@ -441,7 +441,7 @@ private Q_SLOTS:
         }
         const auto blocks = reader.blocks(reader.steps().back().from);
         const auto isNotification = [](const auto& block) { return block.kind == lab::StoryBlock::Kind::Notification; };
-        QCOMPARE(std::ranges::any_of(blocks, isNotification), isTold);
+        QCOMPARE(std::ranges::any_of(blocks, isNotification), showsNotification);
     }
 
     /// If the view is too short for all rows, nodes with events in the current step keep their rows.

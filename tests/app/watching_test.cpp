@@ -186,8 +186,8 @@ private Q_SLOTS:
 
     void validatesAddresses_data()
     {
-        QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("fault");
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("none") << QString() << QStringLiteral("Enter at least one address.");
         QTest::newRow("no scheme") << QStringLiteral("prometheus:9090")
                                    << QStringLiteral("prometheus:9090: an address starts with http:// or https://");
@@ -195,16 +195,16 @@ private Q_SLOTS:
     }
     void validatesAddresses()
     {
-        QFETCH(const QString, typed);
-        QFETCH(const QString, fault);
+        QFETCH(const QString, input);
+        QFETCH(const QString, expectedError);
         OpenRunningDialog dialog;
-        dialog.findChild<QPlainTextEdit*>(QStringLiteral("runningAddresses"))->setPlainText(typed);
+        dialog.findChild<QPlainTextEdit*>(QStringLiteral("runningAddresses"))->setPlainText(input);
         dialog.show();
         dialog.accept();
         const auto* errorLabel = dialog.findChild<WrapLabel*>(QStringLiteral("runningFault"));
-        QCOMPARE(errorLabel->text().remove(QChar(0x200B)), fault);
-        QCOMPARE(dialog.result() == QDialog::Accepted, fault.isEmpty());
-        if (!fault.isEmpty())
+        QCOMPARE(errorLabel->text().remove(QChar(0x200B)), expectedError);
+        QCOMPARE(dialog.result() == QDialog::Accepted, expectedError.isEmpty());
+        if (!expectedError.isEmpty())
             test::saveScreenshot(dialog, QStringLiteral("watching-dialog"));
     }
 

@@ -37,7 +37,7 @@ private Q_SLOTS:
 
     void fitsGeometryToAvailableScreens_data()
     {
-        QTest::addColumn<QRect>("wanted");
+        QTest::addColumn<QRect>("requested");
         QTest::addColumn<QRect>("expected");
         const QRect fitting(100, 100, 1200, 700);
         QTest::newRow("it fits") << fitting << fitting;
@@ -51,10 +51,10 @@ private Q_SLOTS:
 
     void fitsGeometryToAvailableScreens()
     {
-        QFETCH(QRect, wanted);
+        QFETCH(QRect, requested);
         QFETCH(QRect, expected);
         const QList<QRect> screens{{0, 0, 1440, 870}, {1440, 0, 1024, 640}};
-        QCOMPARE(fitToScreens(wanted, screens, 40), expected);
+        QCOMPARE(fitToScreens(requested, screens, 40), expected);
     }
 
     void restoresSavedGeometry()

@@ -100,7 +100,7 @@ private Q_SLOTS:
     void findsLabInZip_data()
     {
         QTest::addColumn<QStringList>("names");
-        QTest::addColumn<QString>("found");
+        QTest::addColumn<QString>("expectedSuffix");
         QTest::newRow("without a folder") << QStringList{"lab.yaml", "conf/a.yml"} << "/sent";
         QTest::newRow("in its folder") << QStringList{"first/lab.yaml"} << "/first";
         QTest::newRow("beside its files") << QStringList{"labs/first/lab.yaml", "conf/a.yml"} << "/sent/labs/first";
@@ -110,13 +110,13 @@ private Q_SLOTS:
     void findsLabInZip()
     {
         QFETCH(const QStringList, names);
-        QFETCH(const QString, found);
+        QFETCH(const QString, expectedSuffix);
         const UserConfigFolder folder, downloads;
         for (const auto& name : names)
             folder.write(name, "text");
         const auto lab = findLab(downloads.write("sent.zip", zipOfFolder(folder.path(), {})).toStdString());
         const auto text = QString::fromStdString(lab ? *lab : lab.error().message);
-        QVERIFY2(text.endsWith(found), qPrintable(text));
+        QVERIFY2(text.endsWith(expectedSuffix), qPrintable(text));
         QVERIFY(!lab || UserConfigFolder::read(text + "/lab.yaml") == "text");
     }
 

@@ -128,7 +128,7 @@ private Q_SLOTS:
     void recognizesEveryTranslationCall_data()
     {
         QTest::addColumn<QString>("source");
-        QTest::addColumn<QString>("found");
+        QTest::addColumn<QString>("expectedTexts");
         const auto row = [](const char* source, const char* found) {
             QTest::newRow(QByteArray(source).simplified().constData()) << source << found;
         };
@@ -144,11 +144,11 @@ private Q_SLOTS:
     void recognizesEveryTranslationCall()
     {
         QFETCH(QString, source);
-        QFETCH(QString, found);
+        QFETCH(QString, expectedTexts);
         QString texts;
         for (const auto& markedText : marked_texts::findMarkedTexts(source))
             texts += markedText.context + '|' + markedText.text;
-        QCOMPARE(texts, found);
+        QCOMPARE(texts, expectedTexts);
     }
 
 private:

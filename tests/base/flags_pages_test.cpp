@@ -30,8 +30,8 @@ class FlagsPagesTest : public QObject {
 private Q_SLOTS:
     void completesCommandLine_data()
     {
-        QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("offers");
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("expectedCompletions");
         const auto row = [](const char* typed, const char* offers) { QTest::newRow(typed) << typed << offers; };
         row("", "first\tA title\n");
         row("fi", "first\tA title\n");
@@ -51,16 +51,16 @@ private Q_SLOTS:
     }
     void completesCommandLine()
     {
-        QFETCH(QString, typed);
-        QFETCH(QString, offers);
+        QFETCH(QString, input);
+        QFETCH(QString, expectedCompletions);
         Options options;
         auto flags = makeFlags(options);
         std::vector<std::string> words{"--complete"};
-        for (const auto& word : typed.split(' '))
+        for (const auto& word : input.split(' '))
             words.push_back(word.toStdString());
         QVERIFY(flags.parse(words));
         QVERIFY(flags.helpWanted());
-        QCOMPARE(QString::fromStdString(flags.help()), offers);
+        QCOMPARE(QString::fromStdString(flags.help()), expectedCompletions);
     }
 
     void generatesManPage()

@@ -32,7 +32,7 @@ private Q_SLOTS:
     void extractsFilesAndStripsTopFolder_data()
     {
         QTest::addColumn<QByteArray>("zip");
-        QTest::addColumn<QString>("found");
+        QTest::addColumn<QString>("expectedFiles");
         QTest::newRow("empty") << zipWith({}) << ":";
         QTest::newRow("one file") << zipWith({"a.yml"}) << ": a.yml";
         QTest::newRow("one top folder") << zipWith({"top/", "top/a", "top/ä/b"}) << "top: a ä/b";
@@ -54,13 +54,13 @@ private Q_SLOTS:
             text += " " + path;
         for (const auto& path : extracted->symlinks)
             text += " @" + path;
-        QTEST(QString::fromStdString(text), "found");
+        QTEST(QString::fromStdString(text), "expectedFiles");
     }
 
     void rejectsInvalidArchive_data()
     {
         QTest::addColumn<QByteArray>("zip");
-        QTest::addColumn<QString>("why");
+        QTest::addColumn<QString>("expectedError");
         const auto good = zipWith({"compose.yaml"});
         QTest::newRow("nothing") << QByteArray() << "no zip";
         QTest::newRow("cut") << good.chopped(5) << "incomplete";
@@ -82,10 +82,11 @@ private Q_SLOTS:
     void rejectsInvalidArchive()
     {
         QFETCH(const QByteArray, zip);
-        QFETCH(const QString, why);
+        QFETCH(const QString, expectedError);
         const auto extracted = unzip(zip.toStdString());
         QVERIFY(!extracted);
-        QVERIFY2(QString::fromStdString(extracted.error().message).contains(why), extracted.error().message.c_str());
+        QVERIFY2(QString::fromStdString(extracted.error().message).contains(expectedError),
+            extracted.error().message.c_str());
     }
 
     void corruptionNeverYieldsWrongContent()

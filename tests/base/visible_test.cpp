@@ -13,7 +13,7 @@ private Q_SLOTS:
     void escapesControlCharactersInLine_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QByteArray>("shown");
+        QTest::addColumn<QByteArray>("expectedText");
         const auto row = [](const char* name, const QByteArray& text, const QByteArray& shown) {
             QTest::newRow(name) << text << shown;
         };
@@ -41,10 +41,10 @@ private Q_SLOTS:
     void escapesControlCharactersInLine()
     {
         QFETCH(QByteArray, text);
-        QFETCH(QByteArray, shown);
+        QFETCH(QByteArray, expectedText);
         const auto once = escapeLineForDisplay(text.toStdString());
-        QCOMPARE(QByteArray::fromStdString(once), shown);
-        QCOMPARE(QByteArray::fromStdString(escapeLineForDisplay(once)), shown);
+        QCOMPARE(QByteArray::fromStdString(once), expectedText);
+        QCOMPARE(QByteArray::fromStdString(escapeLineForDisplay(once)), expectedText);
     }
 
     void multilineTextKeepsNewlinesAndTabs()

@@ -341,9 +341,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<QByteArray>("body");
-        /// expected HTTP status if the class does not serve the web app; "full" is the status if it does
-        QTest::addColumn<int>("bare");
-        QTest::addColumn<int>("full");
+        /// expected HTTP status if the class does not serve the web app; "statusWithWebApp" is the status if it does
+        QTest::addColumn<int>("statusWithoutWebApp");
+        QTest::addColumn<int>("statusWithWebApp");
         const auto row = [](const char* method, const char* path, const QByteArray& body, int bare, int full) {
             QTest::addRow("%s %s %s", method, path, body.left(20).constData())
                 << QByteArray(method) << QByteArray(path) << body << bare << full;
@@ -372,13 +372,13 @@ private Q_SLOTS:
         QFETCH(QByteArray, method);
         QFETCH(QByteArray, path);
         QFETCH(QByteArray, body);
-        QFETCH(int, bare);
-        QFETCH(int, full);
+        QFETCH(int, statusWithoutWebApp);
+        QFETCH(int, statusWithWebApp);
         for (const bool servesWebApp : {false, true}) {
             ClassroomFixture lesson(0, 1, servesWebApp);
             const auto response = lesson.sendRawRequest(
                 method.toStdString(), path.toStdString(), "Host: teacher\r\n", body.toStdString());
-            QCOMPARE(statusOf(response), servesWebApp ? full : bare);
+            QCOMPARE(statusOf(response), servesWebApp ? statusWithWebApp : statusWithoutWebApp);
             QVERIFY(!response.contains("secret"));
         }
     }

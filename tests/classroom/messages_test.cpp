@@ -156,7 +156,7 @@ private Q_SLOTS:
     void joinCodeRoundTrips_data()
     {
         QTest::addColumn<QString>("address");
-        QTest::addColumn<int>("letters");
+        QTest::addColumn<int>("codeLength");
         QTest::newRow("usual port") << "192.168.178.23:7410" << 9;
         QTest::newRow("loopback") << "127.0.0.1:7410" << 9;
         QTest::newRow("other port") << "10.0.0.5:18080" << 14;
@@ -166,9 +166,9 @@ private Q_SLOTS:
     void joinCodeRoundTrips()
     {
         QFETCH(QString, address);
-        QFETCH(int, letters);
+        QFETCH(int, codeLength);
         const auto code = joinCodeOf(*SocketAddress::parse(address.toStdString()));
-        QCOMPARE(int(code.size()), letters);
+        QCOMPARE(int(code.size()), codeLength);
         auto typed = QString::fromStdString(code).toLower().replace(u'1', u'l').replace(u'0', u'o');
         for (const auto& text : {typed, typed.remove(u'-')}) {
             const auto endpoint = parseClassAddress(text.toStdString());
@@ -196,8 +196,8 @@ private Q_SLOTS:
 
     void parsesClassAddress_data()
     {
-        QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("place"); // empty if rejected
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("expectedAddress"); // empty if rejected
         const auto row = [](const char* typed, const char* place) { QTest::newRow(typed) << typed << place; };
         row("10.0.0.5", "10.0.0.5:7410");
         row(" http://10.0.0.5:8000/ ", "10.0.0.5:8000");
@@ -216,10 +216,10 @@ private Q_SLOTS:
 
     void parsesClassAddress()
     {
-        QFETCH(QString, typed);
-        QFETCH(QString, place);
-        const auto found = parseClassAddress(typed.toStdString());
-        QCOMPARE(found ? QString::fromStdString(found->toString()) : QString(), place);
+        QFETCH(QString, input);
+        QFETCH(QString, expectedAddress);
+        const auto found = parseClassAddress(input.toStdString());
+        QCOMPARE(found ? QString::fromStdString(found->toString()) : QString(), expectedAddress);
     }
 
     void escapesFormulasInCsvCells_data()

@@ -60,7 +60,7 @@ private Q_SLOTS:
     {
         using namespace alertmanager_configs_test;
         QTest::addColumn<std::string>("spec");
-        QTest::addColumn<std::string>("written");
+        QTest::addColumn<std::string>("expectedText");
         const auto row = [](const char* name, const std::string& spec, const char* written) {
             QTest::newRow(name) << spec << std::string(written);
         };
@@ -113,9 +113,9 @@ private Q_SLOTS:
     {
         using namespace alertmanager_configs_test;
         QFETCH(std::string, spec);
-        QFETCH(std::string, written);
+        QFETCH(std::string, expectedText);
         const auto text = mergedConfigOf(deploymentOf(alertmanagerConfigYaml("team", spec)));
-        QVERIFY2(text.find(written) != std::string::npos, text.c_str());
+        QVERIFY2(text.find(expectedText) != std::string::npos, text.c_str());
         const auto loaded = alertmanager::loadConfig(text, "merged", alertmanager::newestRelease());
         QVERIFY2(loaded, loaded ? "" : loaded.error().message.c_str());
     }

@@ -383,7 +383,7 @@ private Q_SLOTS:
     void redactsSecretsInExcerpts_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("shown");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("path") << "url: 'https://a.example:8/T0/B0'"
                               << "url: 'https://a.example:8/<secret>'";
         QTest::newRow("user") << "url: http://me:word@a.example?key=1"
@@ -398,8 +398,8 @@ private Q_SLOTS:
     void redactsSecretsInExcerpts()
     {
         QFETCH(const QString, line);
-        QFETCH(const QString, shown);
-        QCOMPARE(QString::fromStdString(redact::redactExcerpt(line.toStdString())), shown);
+        QFETCH(const QString, expectedText);
+        QCOMPARE(QString::fromStdString(redact::redactExcerpt(line.toStdString())), expectedText);
     }
 };
 

@@ -12,7 +12,7 @@ private Q_SLOTS:
     void readsServiceSettings_data()
     {
         QTest::addColumn<QString>("body"); ///< the YAML of the Prometheus service "p"
-        QTest::addColumn<QString>("asked");
+        QTest::addColumn<QString>("propertyName");
         QTest::addColumn<QString>("expected");
         const auto row = [](const char* name, const char* body, const char* asked, const char* expected) {
             QTest::newRow(name) << body << asked << expected;
@@ -67,7 +67,7 @@ private Q_SLOTS:
     void readsServiceSettings()
     {
         QFETCH(QString, body);
-        QFETCH(QString, asked);
+        QFETCH(QString, propertyName);
         QFETCH(QString, expected);
         const std::string file = "x-usual: &usual {environment: {FROM: anchor}}\n"
                                  "services:\n  p:\n    image: prom/prometheus:v3.5.0\n    " +
@@ -80,7 +80,7 @@ private Q_SLOTS:
             {"p.env", "# a comment\nA=1\nexport B='two words' # as here\n"}, {"conf/prometheus.yml", "global: {}\n"},
             {"conf/rules/a.yml", "groups: []\n"}});
         QCOMPARE(input.deployment.servers.size(), std::size_t{1});
-        QCOMPARE(describeServers(input.deployment.servers.front(), asked.toStdString()), expected.toStdString());
+        QCOMPARE(describeServers(input.deployment.servers.front(), propertyName.toStdString()), expected.toStdString());
     }
 
     void mergesRelatedComposeFiles_data()
@@ -198,7 +198,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("image");
         QTest::addColumn<QString>("file");
-        QTest::addColumn<QString>("behind");
+        QTest::addColumn<QString>("expectedBackends");
         QTest::newRow("nginx")
             << "nginx:1.29"
             << "upstream am {\n  server a1:9093;\n  server a2:9093;\n}\nserver { proxy_pass http://am; }\n"
@@ -221,7 +221,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, image);
         QFETCH(QString, file);
-        QFETCH(QString, behind);
+        QFETCH(QString, expectedBackends);
         const std::string compose =
             "services:\n  a1: {image: prom/alertmanager}\n  a2: {image: prom/alertmanager}\n  lb: "
             "{image: '" +
@@ -234,7 +234,7 @@ private Q_SLOTS:
             found += (found.empty() ? "" : ", ") + joined(frontend.servers, " ") + " " +
                 describeServers(frontend.hasSessionAffinity);
         }
-        QCOMPARE(found, behind.toStdString());
+        QCOMPARE(found, expectedBackends.toStdString());
     }
 };
 

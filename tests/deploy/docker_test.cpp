@@ -12,7 +12,7 @@ private Q_SLOTS:
     void readsContainersFromScript_data()
     {
         QTest::addColumn<QString>("script");
-        QTest::addColumn<QString>("asked");
+        QTest::addColumn<QString>("propertyNames");
         QTest::addColumn<QStringList>("expected");
         const auto row = [](const char* name, const char* script, const char* asked, const QStringList& expected) {
             QTest::newRow(name) << script << asked << expected;
@@ -101,12 +101,12 @@ private Q_SLOTS:
     void readsContainersFromScript()
     {
         QFETCH(QString, script);
-        QFETCH(QString, asked);
+        QFETCH(QString, propertyNames);
         QFETCH(QStringList, expected);
         const auto input = deploy::readDeployment({{"x/start.sh", "#!/bin/bash\n" + script.toStdString() + "\n"},
             {"x/conf/prometheus.yml", "global: {}\n"}, {"x/versions.env", "V=v3.4.5\n"}});
         std::vector<std::string> properties;
-        for (const auto& propertyName : asked.split(' '))
+        for (const auto& propertyName : propertyNames.split(' '))
             properties.push_back(propertyName.toStdString());
         QStringList found;
         for (const auto& line : describeServers(input.deployment, properties))

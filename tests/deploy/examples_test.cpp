@@ -12,7 +12,7 @@ class ExamplesTest : public QObject {
 private Q_SLOTS:
     void readsExpectedServers_data()
     {
-        QTest::addColumn<QStringList>("asked");
+        QTest::addColumn<QStringList>("propertyNames");
         QTest::addColumn<QStringList>("servers");
         const auto row = [](const char* name, const QStringList& asked, const QStringList& servers) {
             QTest::newRow(name) << asked << servers;
@@ -102,12 +102,12 @@ private Q_SLOTS:
     }
     void readsExpectedServers()
     {
-        QFETCH(QStringList, asked);
+        QFETCH(QStringList, propertyNames);
         QFETCH(QStringList, servers);
         const auto target = QString(QTest::currentDataTag()).trimmed().toStdString();
         const auto input = deploy::readDeployment(test::examples::filesForTarget(target));
         std::vector<std::string> properties;
-        for (const auto& propertyName : asked)
+        for (const auto& propertyName : propertyNames)
             properties.push_back(propertyName.toStdString());
         const auto found = describeServers(input.deployment, properties);
         for (qsizetype i = 0; i < servers.size() && std::size_t(i) < found.size(); ++i)

@@ -187,8 +187,8 @@ private Q_SLOTS:
 
     void keepsIntervalsUnlessBeyondRetention_data()
     {
-        QTest::addColumn<QString>("written");
-        QTest::addColumn<QString>("kept");
+        QTest::addColumn<QString>("setting");
+        QTest::addColumn<QString>("expectedSetting");
         QTest::newRow("an hour") << "repeat_interval: 1h"
                                  << "repeat_interval: 1h";
         QTest::newRow("ten minutes") << "repeat_interval: 10m"
@@ -200,15 +200,15 @@ private Q_SLOTS:
     }
     void keepsIntervalsUnlessBeyondRetention()
     {
-        QFETCH(QString, written);
-        QFETCH(QString, kept);
+        QFETCH(QString, setting);
+        QFETCH(QString, expectedSetting);
         const auto result = exportOrAbort(
-            deploymentWith("route:\n  receiver: crew\n  " + written.toStdString() + "\nreceivers:\n- name: crew\n",
+            deploymentWith("route:\n  receiver: crew\n  " + setting.toStdString() + "\nreceivers:\n- name: crew\n",
                 "scrape_configs: []\n"),
             "compose");
         const auto text = textsOf(result).at("conf/alertmanager.yml");
-        QVERIFY2(text.find("  " + kept.toStdString() + "\n") != std::string::npos, text.c_str());
-        QCOMPARE(text.find("Shorter than --data.retention") != std::string::npos, written != kept);
+        QVERIFY2(text.find("  " + expectedSetting.toStdString() + "\n") != std::string::npos, text.c_str());
+        QCOMPARE(text.find("Shorter than --data.retention") != std::string::npos, setting != expectedSetting);
     }
 
     void addsNoSecondHeartbeat()
@@ -232,7 +232,7 @@ private Q_SLOTS:
     void redactsSecretsInUrlsAndComments_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("kept"); ///< the text that the exported line must contain
+        QTest::addColumn<QString>("expectedText"); ///< the text that the exported line must contain
         const auto row = [](const char* name, const char* line, const char* kept) {
             QTest::newRow(name) << line << kept;
         };
@@ -255,7 +255,7 @@ private Q_SLOTS:
     void redactsSecretsInUrlsAndComments()
     {
         QFETCH(QString, line);
-        QFETCH(QString, kept);
+        QFETCH(QString, expectedText);
         const auto texts = deploymentWith(
             bridgeRouteYaml, "scrape_configs:\n- job_name: piers\n" + line.toStdString() + "\n  scheme: https\n");
         for (const auto& target : deploy::exportTargets()) {
@@ -263,7 +263,7 @@ private Q_SLOTS:
             QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
         }
         const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
-        QVERIFY2(text.find(kept.toStdString()) != std::string::npos, text.c_str());
+        QVERIFY2(text.find(expectedText.toStdString()) != std::string::npos, text.c_str());
     }
 
     void redactsSecretsInIncludedFiles()

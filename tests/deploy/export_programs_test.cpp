@@ -169,7 +169,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<bool>("isThere");
+        QTest::addColumn<bool>("isPresent");
         for (const auto& exportCase : exportCases())
             for (const auto& [target, text, isThere] : exportCase.expected)
                 QTest::addRow("%s, %s: %s%s", exportCase.name, target, isThere ? "" : "not ", text)
@@ -179,7 +179,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, target);
         QFETCH(QString, text);
-        QFETCH(bool, isThere);
+        QFETCH(bool, isPresent);
         const QString name = QString(QTest::currentDataTag()).section(',', 0, 0);
         std::string allText;
         QDirIterator files(m_folder.filePath(name + "/" + target), QDir::Files, QDirIterator::Subdirectories);
@@ -188,7 +188,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QIODevice::ReadOnly));
             allText += "== " + file.fileName().toStdString() + "\n" + file.readAll().toStdString();
         }
-        QVERIFY2((allText.find(text.toStdString()) != std::string::npos) == isThere, allText.c_str());
+        QVERIFY2((allText.find(text.toStdString()) != std::string::npos) == isPresent, allText.c_str());
     }
 
 private:

@@ -207,8 +207,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
-        QTest::addColumn<QString>("has");
-        QTest::addColumn<QString>("hasNot");
+        QTest::addColumn<QString>("expectedText");
+        QTest::addColumn<QString>("forbiddenText");
         const auto row = [](const char* name, const char* target, const char* before, const char* after,
                              const char* has,
                              const char* hasNot) { QTest::newRow(name) << target << before << after << has << hasNot; };
@@ -242,11 +242,11 @@ private Q_SLOTS:
         QFETCH(const QString, target);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
-        QFETCH(const QString, has);
-        QFETCH(const QString, hasNot);
+        QFETCH(const QString, expectedText);
+        QFETCH(const QString, forbiddenText);
         const auto allText = QString::fromStdString(export_trial::joinExportedFiles(
             export_trial::exportSamplePair(qPrintable(target), before.toStdString(), after.toStdString())));
-        QVERIFY2(allText.contains(has) && !allText.contains(hasNot), qPrintable(allText));
+        QVERIFY2(allText.contains(expectedText) && !allText.contains(forbiddenText), qPrintable(allText));
     }
 };
 

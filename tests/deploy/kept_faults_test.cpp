@@ -256,14 +256,14 @@ private Q_SLOTS:
     void resolvesSwarmServiceNames_data()
     {
         QTest::addColumn<QString>("name");
-        QTest::addColumn<bool>("isEachTold");
+        QTest::addColumn<bool>("reachesAll");
         QTest::newRow("the tasks of a service") << "tasks.horn" << true;
         QTest::newRow("its one address") << "horn" << false;
     }
     void resolvesSwarmServiceNames()
     {
         QFETCH(const QString, name);
-        QFETCH(const bool, isEachTold);
+        QFETCH(const bool, reachesAll);
         OpenedCluster cluster(kept_faults::clusterFrom(
             {{"stack.yml",
                  "services:\n  eye: {image: 'prom/prometheus:v3.5.0', volumes: ['./eye:/etc/prometheus']}\n"
@@ -276,7 +276,7 @@ private Q_SLOTS:
                         name.toStdString() + "], type: A, port: 9093}]}]}\n"},
                 {"eye/rules.yml", kept_faults::tideRulesYaml}, {"horn/alertmanager.yml", kept_faults::crewRouteYaml}}));
         cluster.runFor(40s);
-        QVERIFY2(cluster.count(kind::alertReceived) == (isEachTold ? 2 : 1), cluster.labYaml());
+        QVERIFY2(cluster.count(kind::alertReceived) == (reachesAll ? 2 : 1), cluster.labYaml());
     }
 
     void prometheusWithUnreadConfigScrapesAllServers()
@@ -409,8 +409,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
-        QTest::addColumn<QString>("has");
-        QTest::addColumn<QString>("hasNot");
+        QTest::addColumn<QString>("expectedText");
+        QTest::addColumn<QString>("forbiddenText");
         const auto row = [](const char* name, const char* file, const char* before, const char* after, const char* has,
                              const char* hasNot) { QTest::newRow(name) << file << before << after << has << hasNot; };
         row("a later Prometheus", "compose.yaml", "v3.5.0", "v3.21.0", "You run Prometheus 3.21. Here it runs as 3.13",
@@ -435,13 +435,13 @@ private Q_SLOTS:
         QFETCH(const QString, file);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
-        QFETCH(const QString, has);
-        QFETCH(const QString, hasNot);
+        QFETCH(const QString, expectedText);
+        QFETCH(const QString, forbiddenText);
         auto texts = DeploymentBuilder{}.connectAll().texts();
         replaceAll(texts.at(file.toStdString()), before.toStdString(), after.toStdString());
         const OpenedCluster cluster(kept_faults::clusterFrom(texts));
         const auto message = QString::fromUtf8(cluster.labYaml());
-        QVERIFY2(message.contains(has) && !message.contains(hasNot), cluster.labYaml());
+        QVERIFY2(message.contains(expectedText) && !message.contains(forbiddenText), cluster.labYaml());
     }
 };
 

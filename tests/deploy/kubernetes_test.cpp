@@ -112,7 +112,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("volume");
         QTest::addColumn<QString>("mount");
-        QTest::addColumn<int>("outlives");
+        QTest::addColumn<int>("outlivesServer");
         QTest::addColumn<int>("network");
         QTest::addColumn<bool>("shared");
         const auto row = [](const char* name, const char* volume, Tristate outlives, Tristate network, bool isShared,
@@ -139,7 +139,7 @@ private Q_SLOTS:
             "container", "volumeMounts: [{name: data, " + mount.toStdString() + "}]"));
         const ServerStorage& first = deployment.server("alertmanager-0")->storage;
         const ServerStorage& second = deployment.server("alertmanager-1")->storage;
-        QTEST(int(first.outlivesServer), "outlives");
+        QTEST(int(first.outlivesServer), "outlivesServer");
         QTEST(int(first.isNetworkFileSystem), "network");
         QTEST(!first.identity.empty() && first.identity == second.identity, "shared");
     }
@@ -159,7 +159,7 @@ private Q_SLOTS:
     void readsPodAntiAffinity_data()
     {
         QTest::addColumn<QString>("pod");
-        QTest::addColumn<int>("apart");
+        QTest::addColumn<int>("antiAffinity");
         const auto row = [](const char* name, const char* pod, WorkloadResource::AntiAffinity apart) {
             QTest::newRow(name) << pod << int(apart);
         };
@@ -188,13 +188,13 @@ private Q_SLOTS:
     {
         QFETCH(QString, pod);
         const auto deployment = readManifest(insertAtMarker(alertmanagerPairManifest, "pod", pod.toStdString()));
-        QTEST(int(deployment.resources.front().antiAffinity), "apart");
+        QTEST(int(deployment.resources.front().antiAffinity), "antiAffinity");
     }
 
     void readsDisruptionBudget_data()
     {
         QTest::addColumn<QString>("budget");
-        QTest::addColumn<int>("together");
+        QTest::addColumn<int>("mayBeDrainedTogether");
         const auto row = [](const char* budget, Tristate together) {
             QTest::newRow(budget) << budget << int(together);
         };
@@ -213,13 +213,13 @@ private Q_SLOTS:
             "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: x, namespace: "
             "monitoring}\nspec:\n  " +
             budget.toStdString() + "\n  selector: {matchLabels: {app: alertmanager}}\n");
-        QTEST(int(deployment.resources.front().mayBeDrainedTogether), "together");
+        QTEST(int(deployment.resources.front().mayBeDrainedTogether), "mayBeDrainedTogether");
     }
 
     void readsGossipProtocolsFromNetworkPolicy_data()
     {
         QTest::addColumn<QString>("rules");
-        QTest::addColumn<QString>("ways");
+        QTest::addColumn<QString>("expectedProtocols");
         const auto row = [](const char* name, const char* rules, const char* paths) {
             QTest::newRow(name) << rules << paths;
         };
@@ -244,7 +244,7 @@ private Q_SLOTS:
         const QString found = paths.empty() ? "nobody knows"
             : paths.front().tcp             ? (paths.front().udp ? "tcp udp" : "tcp")
                                             : (paths.front().udp ? "udp" : "none");
-        QTEST(found, "ways");
+        QTEST(found, "expectedProtocols");
     }
 
     void readsServicesAndIngressAsFrontends()

@@ -21,7 +21,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("stays");
+        QTest::addColumn<QString>("preservedText");
         const auto row = [](const char* rowName, const char* text, const char* stays, const char* name = "a.yml") {
             QTest::newRow(rowName) << name << text << stays;
         };
@@ -85,11 +85,11 @@ private Q_SLOTS:
     {
         QFETCH(const QString, name);
         QFETCH(const QString, text);
-        QFETCH(const QString, stays);
+        QFETCH(const QString, preservedText);
         Redactor redactor;
         const auto cleaned = redactor.redactFile(name.toStdString(), text.toStdString());
         const auto shown = QString::fromStdString(cleaned);
-        QVERIFY2(!shown.contains("hush", Qt::CaseInsensitive) && shown.contains(stays), cleaned.c_str());
+        QVERIFY2(!shown.contains("hush", Qt::CaseInsensitive) && shown.contains(preservedText), cleaned.c_str());
         QVERIFY(!redactor.removals().empty());
         for (const auto& line : redactor.removals())
             QVERIFY2(line.starts_with(name.toStdString()) && line.find("hush") == std::string::npos, line.c_str());

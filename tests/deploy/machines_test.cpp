@@ -12,7 +12,7 @@ private Q_SLOTS:
     void readsExpectedServers_data()
     {
         QTest::addColumn<QStringList>("files"); ///< name, text, name, text …
-        QTest::addColumn<QString>("asked");
+        QTest::addColumn<QString>("propertyNames");
         QTest::addColumn<QStringList>("expected");
         const auto row = [](const char* name, const QStringList& files, const char* asked,
                              const QStringList& expected) { QTest::newRow(name) << files << asked << expected; };
@@ -106,13 +106,13 @@ private Q_SLOTS:
     void readsExpectedServers()
     {
         QFETCH(QStringList, files);
-        QFETCH(QString, asked);
+        QFETCH(QString, propertyNames);
         QFETCH(QStringList, expected);
         std::map<std::string, std::string> texts;
         for (qsizetype i = 0; i + 1 < files.size(); i += 2)
             texts[files[i].toStdString()] = files[i + 1].toStdString();
         std::vector<std::string> properties;
-        for (const auto& propertyName : asked.split(' '))
+        for (const auto& propertyName : propertyNames.split(' '))
             properties.push_back(propertyName.toStdString());
         QStringList found;
         for (const auto& line : describeServers(deploy::readDeployment(texts).deployment, properties))

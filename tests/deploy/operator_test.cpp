@@ -75,8 +75,8 @@ private Q_SLOTS:
     void appliesOperatorDefaults_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("has");
-        QTest::addColumn<QString>("hasNot");
+        QTest::addColumn<QString>("expectedText");
+        QTest::addColumn<QString>("forbiddenText");
         const auto row = [](const char* kind, const char* spec, const char* has, const char* hasNot) {
             QTest::addRow("%s {%s}", kind, spec)
                 << QString("apiVersion: monitoring.coreos.com/v1\nkind: %1\nmetadata: {name: a}\nspec: {%2}\n")
@@ -102,8 +102,8 @@ private Q_SLOTS:
     void appliesOperatorDefaults()
     {
         QFETCH(const QString, text);
-        QFETCH(const QString, has);
-        QFETCH(const QString, hasNot);
+        QFETCH(const QString, expectedText);
+        QFETCH(const QString, forbiddenText);
         const auto deployment = readManifest(text.toStdString());
         std::string description;
         for (const DeployedServer& server : deployment.servers) {
@@ -114,7 +114,7 @@ private Q_SLOTS:
                 description += gap.text + "\n";
         }
         const auto allText = QString::fromStdString(description);
-        QVERIFY2(allText.contains(has) && !allText.contains(hasNot), description.c_str());
+        QVERIFY2(allText.contains(expectedText) && !allText.contains(forbiddenText), description.c_str());
     }
 
     void resolvesAlertmanagerEndpoints_data()
@@ -185,7 +185,7 @@ private Q_SLOTS:
     void reportsRouteBlockedByNamespaceMatcher_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("about");
+        QTest::addColumn<QString>("expectedSubjects");
         const auto row = [](const char* name, const std::string& text, const char* about) {
             QTest::newRow(name) << QString::fromStdString(text) << about;
         };
@@ -209,7 +209,7 @@ private Q_SLOTS:
         for (const IgnoredSetting& ignored : deployment.ignoredSettings)
             if (ignored.reason == IgnoredSetting::Reason::NamespaceMatcher)
                 found << QString::fromStdString(ignored.subject);
-        QTEST(found.join(' '), "about");
+        QTEST(found.join(' '), "expectedSubjects");
     }
 };
 

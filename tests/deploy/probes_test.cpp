@@ -11,7 +11,7 @@ private Q_SLOTS:
     void reportsProbesThatKillDuringWalReplay_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("found"); // "LINE PROBE TIME", or empty for no finding
+        QTest::addColumn<QString>("expectedFindings"); // "LINE PROBE TIME", or empty for no finding
         const auto manifestRow = [](const char* name, QString probes, const char* found,
                                      const char* image = "prometheus") {
             probes.replace("READY", "httpGet: {path: /p/-/ready, port: 9090}");
@@ -67,7 +67,7 @@ private Q_SLOTS:
     void reportsProbesThatKillDuringWalReplay()
     {
         QFETCH(const QString, text);
-        QFETCH(const QString, found);
+        QFETCH(const QString, expectedFindings);
         const auto input = halab::test::deployed::readManifestFiles({{"values.yaml", text.toStdString()}});
         QVERIFY(!input.deployment.servers.empty());
         QStringList reported;
@@ -77,7 +77,7 @@ private Q_SLOTS:
                 reported
                     << QString("%1 %2 %3").arg(finding.location.line).arg(words[1], words[words.indexOf("about") + 1]);
         }
-        QCOMPARE(reported.join(", "), found);
+        QCOMPARE(reported.join(", "), expectedFindings);
     }
 };
 

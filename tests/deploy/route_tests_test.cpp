@@ -60,7 +60,7 @@ class RouteTestsTest : public QObject {
     static void addColumns()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedOutput");
     }
     static void row(const char* name, const QString& text, const char* expected)
     {
@@ -184,8 +184,8 @@ private Q_SLOTS:
     static void evaluatesAlertExpectations()
     {
         QFETCH(QString, text);
-        QFETCH(QString, says);
-        verifyOutput(runRouteTests("rule_files: [rules.yml]\ntests:\n- {" + text + "}\n"), says);
+        QFETCH(QString, expectedOutput);
+        verifyOutput(runRouteTests("rule_files: [rules.yml]\ntests:\n- {" + text + "}\n"), expectedOutput);
     }
 
     static void validatesTestFile_data()
@@ -238,8 +238,8 @@ private Q_SLOTS:
     static void validatesTestFile()
     {
         QFETCH(QString, text);
-        QFETCH(QString, says);
-        verifyOutput(runRouteTests(text), says);
+        QFETCH(QString, expectedOutput);
+        verifyOutput(runRouteTests(text), expectedOutput);
     }
 
     static void rendersMessageOfEveryIntegration_data()
@@ -306,9 +306,10 @@ private Q_SLOTS:
     static void configErrorsDoNotLeakSecrets()
     {
         QFETCH(QString, text);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedOutput);
         for (const char* release : {"0.25", "0.33"})
-            verifyOutput(runRouteTests("verify: [{alerts: [[a=b]]}]", "route: {receiver: r}\n" + text, release), says);
+            verifyOutput(
+                runRouteTests("verify: [{alerts: [[a=b]]}]", "route: {receiver: r}\n" + text, release), expectedOutput);
     }
 
     static void explainsAlertMatchingBothSidesOfInhibitRule()
@@ -324,7 +325,7 @@ private Q_SLOTS:
 
     static void runsFromCommandLine_data()
     {
-        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("arguments");
         QTest::addColumn<int>("code");
         QTest::addColumn<QString>("expectedText");
         const auto add = [](const char* words, int code, const char* expected) {
@@ -340,10 +341,10 @@ private Q_SLOTS:
     }
     static void runsFromCommandLine()
     {
-        QFETCH(QString, words);
+        QFETCH(QString, arguments);
         QFETCH(QString, expectedText);
         const auto result = test::run(
-            test::ourProgram(), QStringList{"test"} + words.split(u' ').replaceInStrings("@", fixtureFolder()));
+            test::ourProgram(), QStringList{"test"} + arguments.split(u' ').replaceInStrings("@", fixtureFolder()));
         QVERIFY2(
             QString::fromUtf8(result.out + result.err).contains(expectedText), (result.out + result.err).constData());
         QTEST(result.code, "code");

@@ -66,7 +66,7 @@ private Q_SLOTS:
 
     void revertsTimingOverrides_data()
     {
-        QTest::addColumn<QString>("now");
+        QTest::addColumn<QString>("currentText");
         QTest::addColumn<QString>("expected");
         QTest::newRow("as it began") << "a:\n  n: 2s\n  i: 1s # a\n"
                                      << "a:\n  i: 30s # a\n";
@@ -81,10 +81,10 @@ private Q_SLOTS:
     }
     void revertsTimingOverrides()
     {
-        QFETCH(const QString, now);
+        QFETCH(const QString, currentText);
         QFETCH(const QString, expected);
         const auto text =
-            halab::deploy::revertTiming(now.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
+            halab::deploy::revertTiming(currentText.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
         QCOMPARE(QString::fromStdString(text), expected);
     }
 

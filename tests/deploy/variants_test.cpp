@@ -61,7 +61,7 @@ private Q_SLOTS:
         using namespace variants_test;
         QTest::addColumn<FileContents>("texts");
         QTest::addColumn<int>("servers");
-        QTest::addColumn<QString>("leftOut");
+        QTest::addColumn<QString>("skippedFiles");
         const std::string singleService = "services:\n" + alertmanagerServiceYaml("east", "west");
         QTest::newRow("compose") << FileContents{{"compose.yaml", singleService},
                                         {"large.yaml", singleService + alertmanagerServiceYaml("west", "east")}}
@@ -95,7 +95,7 @@ private Q_SLOTS:
         for (const Gap& gap : deployment->gaps)
             if (gap.text.find("another variant") != std::string::npos)
                 skippedFiles += QString::fromStdString(gap.location.file);
-        QTEST(skippedFiles, "leftOut");
+        QTEST(skippedFiles, "skippedFiles");
     }
 
     static void deployCommandDeterminesServerCount_data()

@@ -17,7 +17,7 @@ private Q_SLOTS:
     static void parsesLogLine_data()
     {
         QTest::addColumn<std::string>("line");
-        QTest::addColumn<std::string>("fact");
+        QTest::addColumn<std::string>("expectedSummary");
         const auto addRow = [](const char* name, const char* line, const char* fact) {
             QTest::newRow(name) << std::string(line) << std::string(fact);
         };
@@ -27,8 +27,8 @@ private Q_SLOTS:
     static void parsesLogLine()
     {
         QFETCH(std::string, line);
-        QFETCH(std::string, fact);
-        QCOMPARE(summarizeLine(line), fact);
+        QFETCH(std::string, expectedSummary);
+        QCOMPARE(summarizeLine(line), expectedSummary);
     }
 
     static void derivesMemberNameFromPath_data()

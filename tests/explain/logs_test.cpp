@@ -76,7 +76,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<LogsByFileName>("logs");
         QTest::addColumn<std::string>("causes"); // from all stories, those with a problem first
-        QTest::addColumn<std::string>("answer"); // a substring of one of the diagnoses
+        QTest::addColumn<std::string>("expectedAnswer"); // a substring of one of the diagnoses
         const auto addRow = [](const char* name, const LogsByFileName& logs, const char* causes, const char* answer) {
             QTest::newRow(name) << logs << std::string(causes) << std::string(answer);
         };
@@ -414,7 +414,7 @@ private Q_SLOTS:
     {
         QFETCH(LogsByFileName, logs);
         QFETCH(std::string, causes);
-        QFETCH(std::string, answer);
+        QFETCH(std::string, expectedAnswer);
         const auto report = diagnose(logs);
         std::string actualCauses, answers;
         for (const auto& story : report.stories)
@@ -426,7 +426,7 @@ private Q_SLOTS:
         for (const auto& line : history::writeText(report))
             reportText += line + "\n";
         QVERIFY2(actualCauses == causes, reportText.c_str());
-        QVERIFY2(answers.find(answer) != std::string::npos, reportText.c_str());
+        QVERIFY2(answers.find(expectedAnswer) != std::string::npos, reportText.c_str());
         QVERIFY(halab::json::parse(history::writeJson(report)).has_value());
     }
 

@@ -38,7 +38,7 @@ private Q_SLOTS:
 
     static void separatesThreeUnnamedMembers_data()
     {
-        QTest::addColumn<double>("answer");
+        QTest::addColumn<double>("responseSeconds");
         QTest::addColumn<bool>("isMixed");
         QTest::addColumn<std::size_t>("messages");
         QTest::newRow("a slow receiver, mixed") << 4.0 << true << std::size_t{3};
@@ -51,10 +51,10 @@ private Q_SLOTS:
     /// and `cat` of three files puts the logs one after another.
     static void separatesThreeUnnamedMembers()
     {
-        QFETCH(double, answer);
+        QFETCH(double, responseSeconds);
         QFETCH(bool, isMixed);
         QFETCH(std::size_t, messages);
-        auto lines = halab::test::threePodLog(answer);
+        auto lines = halab::test::threePodLog(responseSeconds);
         if (!isMixed)
             lines = halab::test::groupedByPod(std::move(lines));
         const auto report =

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::addColumn<LabScenario>("play");
         QTest::addColumn<std::string>("cause");
         QTest::addColumn<std::string>("expectedText"); // must appear in the summary, reason or advice
-        QTest::addColumn<std::string>("unsaid");
+        QTest::addColumn<std::string>("forbiddenText");
         const auto addRow = [](const char* name, const char* cause, const char* expectedText, const char* forbiddenText,
                                 LabScenario play) {
             QTest::newRow(name) << play << std::string(cause) << std::string(expectedText)
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QFETCH(LabScenario, play);
         QFETCH(std::string, cause);
         QFETCH(std::string, expectedText);
-        QFETCH(std::string, unsaid);
+        QFETCH(std::string, forbiddenText);
         TracedLab lab;
         play(lab);
         const auto report = lab.diagnose();
@@ -182,7 +182,7 @@ private Q_SLOTS:
             explanation.diagnosis.summary + " " + explanation.diagnosis.details + " " + explanation.diagnosis.advice;
         QVERIFY2(explanation.cause == cause, explanationText.c_str());
         QVERIFY2(diagnosisText.find(expectedText) != std::string::npos, explanationText.c_str());
-        QVERIFY2(diagnosisText.find(unsaid) == std::string::npos, explanationText.c_str());
+        QVERIFY2(diagnosisText.find(forbiddenText) == std::string::npos, explanationText.c_str());
     }
 
     /// The exercise "name-the-cause" plants one of nine hidden faults, chosen by the seed. The setup commands are

@@ -53,7 +53,7 @@ private Q_SLOTS:
     void negotiatesSchemeFromAcceptHeader_data()
     {
         QTest::addColumn<QString>("accept");
-        QTest::addColumn<QString>("word");
+        QTest::addColumn<QString>("expectedScheme");
         QTest::newRow("nothing") << ""
                                  << "underscores";
         QTest::newRow("text") << "text/plain"
@@ -74,9 +74,9 @@ private Q_SLOTS:
     void negotiatesSchemeFromAcceptHeader()
     {
         QFETCH(QString, accept);
-        QFETCH(QString, word);
+        QFETCH(QString, expectedScheme);
         const auto escaping = exposition::negotiateEscaping(accept.toStdString());
-        QCOMPARE(QString::fromUtf8(exposition::escapingSchemeName(escaping).data()), word);
+        QCOMPARE(QString::fromUtf8(exposition::escapingSchemeName(escaping).data()), expectedScheme);
     }
 };
 

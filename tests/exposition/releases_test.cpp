@@ -32,7 +32,7 @@ class ExpositionReleasesTest : public QObject {
     template <std::size_t count> static void addRows(const test::ScrapeBodyRow (&cases)[count])
     {
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expected");
         for (const auto& [body, expected] : cases)
             QTest::addRow("%s", goQuote(body).c_str()) << QByteArray(body) << QString::fromUtf8(expected);
     }
@@ -42,12 +42,12 @@ private Q_SLOTS:
     void parsesQuotedNames()
     {
         QFETCH(QByteArray, body);
-        QFETCH(QString, told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), told);
+        QFETCH(QString, expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), expected);
         // A repeated series must parse to the same labels.
         const std::string twice = body.toStdString() + body.toStdString();
-        QCOMPARE(parseSeries(twice, Format::Text, ParserVersion::V3), told + " " + told);
+        QCOMPARE(parseSeries(twice, Format::Text, ParserVersion::V3), expected + " " + expected);
         if (body.startsWith("{"))
             QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_42),
                 "\"INVALID\" is not a valid start token");
@@ -57,18 +57,18 @@ private Q_SLOTS:
     void reportsTextFormatErrors()
     {
         QFETCH(QByteArray, body);
-        QFETCH(QString, told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), told);
+        QFETCH(QString, expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), expected);
     }
 
     void parsesOpenMetrics_data() { addRows(test::openMetricsRows); }
     void parsesOpenMetrics()
     {
         QFETCH(QByteArray, body);
-        QFETCH(QString, told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V2_53), told);
-        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V3), told);
+        QFETCH(QString, expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V2_53), expected);
+        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V3), expected);
     }
 
     void acceptsQuotedExemplarLabelsSinceV3()

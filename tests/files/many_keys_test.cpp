@@ -56,9 +56,9 @@ private Q_SLOTS:
     void allocationsGrowLinearly_data()
     {
         QTest::addColumn<QString>("kind");
-        QTest::addColumn<bool>("isRight");
-        QTest::addColumn<QString>("before");
-        QTest::addColumn<QString>("piece"); ///< repeated, with # replaced by a counter
+        QTest::addColumn<bool>("isValid");
+        QTest::addColumn<QString>("prefix");
+        QTest::addColumn<QString>("repeatedText"); ///< repeated, with # replaced by a counter
         const auto addRow = [](const char* name, const char* kind, const char* prefix, const char* repeatedText,
                                 bool isValid = true) {
             QTest::newRow(name) << QString(kind) << isValid << QString(prefix) << QString(repeatedText);
@@ -92,17 +92,17 @@ private Q_SLOTS:
     void allocationsGrowLinearly()
     {
         QFETCH(QString, kind);
-        QFETCH(bool, isRight);
-        QFETCH(QString, before);
-        QFETCH(QString, piece);
+        QFETCH(bool, isValid);
+        QFETCH(QString, prefix);
+        QFETCH(QString, repeatedText);
         bool isAsExpected = true;
         const auto measureAllocations = [&](int count) {
-            QString text = before;
+            QString text = prefix;
             for (int i = 0; i < count; ++i)
-                text += QString(piece).replace('#', QString::number(100'000 + i));
+                text += QString(repeatedText).replace('#', QString::number(100'000 + i));
             const auto bytes = text.toStdString();
             const auto start = many_keys::allocatedBytes.load();
-            isAsExpected = parsesSuccessfully(kind, bytes) == isRight && isAsExpected;
+            isAsExpected = parsesSuccessfully(kind, bytes) == isValid && isAsExpected;
             return static_cast<double>(many_keys::allocatedBytes.load() - start);
         };
         measureAllocations(10); // warms up one-time allocations

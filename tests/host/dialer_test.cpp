@@ -109,8 +109,8 @@ class DialerTest : public QObject {
 private Q_SLOTS:
     void triesAddressesLikeGoDialer_data()
     {
-        QTest::addColumn<QStringList>("manners");
-        QTest::addColumn<QString>("dialled");
+        QTest::addColumn<QStringList>("script");
+        QTest::addColumn<QString>("expectedDialLog");
         QTest::addColumn<QString>("outcome");
         const auto addRow = [](const char* name, const QStringList& script, const char* dialled, const char* outcome) {
             QTest::newRow(name) << script << dialled << outcome;
@@ -136,11 +136,11 @@ private Q_SLOTS:
     }
     void triesAddressesLikeGoDialer()
     {
-        QFETCH(QStringList, manners);
-        QFETCH(QString, dialled);
+        QFETCH(QStringList, script);
+        QFETCH(QString, expectedDialLog);
         QFETCH(QString, outcome);
         const auto world = makeSimulatedWorld();
-        ScriptedDialHost host(world->addHost({.name = "a"}), manners);
+        ScriptedDialHost host(world->addHost({.name = "a"}), script);
         QString result;
         const auto call = dialEndpoint(host, {"name", 80}, 9s, [&](Result<std::unique_ptr<Stream>> stream) {
             result = QString::fromStdString(stream ? (*stream)->peer().toString() : stream.error().message);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY(world->runUntil([&] { return !result.isEmpty(); }, patience));
         QCOMPARE(result, outcome);
         letPass(*world, 10s); // no further attempt may follow
-        QCOMPARE(host.dialLog, dialled);
+        QCOMPARE(host.dialLog, expectedDialLog);
     }
 
     void cancelledDialDoesNotInvokeCallback()

@@ -14,7 +14,7 @@ class LocalhostTest : public QObject {
 private Q_SLOTS:
     void detectsWhetherEndpointIsCaller_data()
     {
-        QTest::addColumn<QString>("asking");
+        QTest::addColumn<QString>("caller");
         QTest::addColumn<QString>("host");
         QTest::addColumn<bool>("expected");
         const auto addRow = [](const char* name, const char* caller, const char* host, bool expected) {
@@ -29,7 +29,7 @@ private Q_SLOTS:
 
     void detectsWhetherEndpointIsCaller()
     {
-        QFETCH(const QString, asking);
+        QFETCH(const QString, caller);
         QFETCH(const QString, host);
         kernel::HostAliasTable aliases;
         aliases.add(
@@ -38,7 +38,7 @@ private Q_SLOTS:
             {.name = "second", .aliases = {{.name = "localhost", .port = 9091, .inside = 9090}}, .machine = "m"});
         aliases.add({.name = "container"});
         const Endpoint endpoint{.host = host.toStdString(), .port = 9090};
-        QTEST(aliases.refersToSelf(asking.toStdString(), "m", endpoint), "expected");
+        QTEST(aliases.refersToSelf(caller.toStdString(), "m", endpoint), "expected");
     }
 };
 

@@ -75,7 +75,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("method");
         QTest::addColumn<QString>("fields");
-        QTest::addColumn<bool>("answered");
+        QTest::addColumn<bool>("isAccepted");
         const auto addRow = [](const char* name, const char* method, const QString& headers, bool answered) {
             QTest::newRow(name) << method << headers << answered;
         };
@@ -123,11 +123,11 @@ private Q_SLOTS:
     {
         QFETCH(QString, method);
         QFETCH(QString, fields);
-        QFETCH(bool, answered);
+        QFETCH(bool, isAccepted);
         ServerFixture lab(false);
         const auto response = lab.sendRequest(method, fields);
-        QVERIFY2(response.startsWith(answered ? "HTTP/1.1 200 " : "HTTP/1.1 403 "), response.constData());
-        QCOMPARE(lab.handledCount, answered ? 1 : 0);
+        QVERIFY2(response.startsWith(isAccepted ? "HTTP/1.1 200 " : "HTTP/1.1 403 "), response.constData());
+        QCOMPARE(lab.handledCount, isAccepted ? 1 : 0);
         QVERIFY2(!response.contains("Access-Control-Allow-Origin: *"), response.constData());
         ServerFixture unguarded(true);
         const auto unguardedResponse = unguarded.sendRequest(method, fields);

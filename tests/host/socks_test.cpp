@@ -52,7 +52,7 @@ private Q_SLOTS:
     void performsSocksHandshake_data()
     {
         QTest::addColumn<QString>("proxy");
-        QTest::addColumn<QList<QByteArray>>("answers");
+        QTest::addColumn<QList<QByteArray>>("proxyReplies");
         QTest::addColumn<QString>("outcome");
         const auto successReply = bytesFromHex("0500 0001 7f000001 0438");
         const QString errorPrefix = "Get \"http://far.example:81/x\": socks connect tcp %1->far.example:81: ";
@@ -77,13 +77,13 @@ private Q_SLOTS:
     void performsSocksHandshake()
     {
         QFETCH(QString, proxy);
-        QFETCH(QList<QByteArray>, answers);
+        QFETCH(QList<QByteArray>, proxyReplies);
         QFETCH(QString, outcome);
         const auto world = makeSimulatedWorld();
         Host& client = world->addHost({.name = "client", .publishedPorts = {}, .mountedFiles = {}});
         Host& proxyHost = world->addHost({.name = "proxy", .publishedPorts = {}, .mountedFiles = {}});
         std::vector<std::string> replies;
-        for (const auto& answer : answers)
+        for (const auto& answer : proxyReplies)
             replies.push_back(answer.toStdString());
         const ScriptedSocksProxy socks(proxyHost, replies);
         http::Client http(client);

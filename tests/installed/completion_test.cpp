@@ -42,7 +42,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("shell");
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QStringList>("offers");
+        QTest::addColumn<QStringList>("expectedCompletions");
         const auto addRow = [](const char* shell, const char* line, const QStringList& expected) {
             QTest::newRow(qPrintable(QString("%1: %2").arg(shell, line))) << shell << line << expected;
         };
@@ -70,7 +70,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, shell);
         QFETCH(QString, line);
-        QFETCH(QStringList, offers);
+        QFETCH(QStringList, expectedCompletions);
         if (findInstalledProgram(shell).isEmpty())
             QSKIP(qPrintable(shell + " is not installed"));
         const auto share = m_installation.prefix() + "/share";
@@ -78,7 +78,7 @@ private Q_SLOTS:
             m_installation.runAsUser("env", {"LINE=" + line, "SHARE=" + share, shell, "-c", completionScript(shell)});
         auto candidates = QString::fromUtf8(result.out).split('\n', Qt::SkipEmptyParts);
         candidates.sort();
-        QVERIFY2(candidates == offers, qPrintable(combinedOutput(result)));
+        QVERIFY2(candidates == expectedCompletions, qPrintable(combinedOutput(result)));
     }
 };
 

@@ -127,7 +127,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("commands"); ///< run during the first step, which still passes
-        QTest::addColumn<bool>("isAsItWas");
+        QTest::addColumn<bool>("isExactReplay");
         QTest::addColumn<bool>("hasEdits");
         const auto addRow = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {
             QTest::newRow(name) << QString(lab) << QString(commands) << isAsItWas << hasEdits;
@@ -146,7 +146,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, lab);
         QFETCH(QString, commands);
-        QFETCH(bool, isAsItWas);
+        QFETCH(bool, isExactReplay);
         QFETCH(bool, hasEdits);
         auto scoredOptions = AgainTest::courseLabOptions(lab.toStdString());
         scoredOptions.solveCounts = true;
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(run.applySolution());
         const int score = run->runner().score();
         const auto position = run->position();
-        QCOMPARE(halab::lab::choosePassableStart(*run) == journal::StepRestartMode::ExactReplay, isAsItWas);
+        QCOMPARE(halab::lab::choosePassableStart(*run) == journal::StepRestartMode::ExactReplay, isExactReplay);
         QVERIFY2(run->position() == position, "the rehearsal has changed the student's run");
         QCOMPARE(halab::lab::hasEarlierEdits(*run), hasEdits);
 

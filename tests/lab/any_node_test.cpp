@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("status"); // the cluster status that am-2 reports
-        QTest::addColumn<int>("truth");
+        QTest::addColumn<int>("expected");
         QTest::newRow("it does") << "am-2"
                                  << "settling" << yes;
         QTest::newRow("any does") << "any"
@@ -117,12 +117,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, name);
         QFETCH(QString, status);
-        QFETCH(int, truth);
+        QFETCH(int, expected);
         FourNodeEvidence nodes;
         nodes.setResponse("am-1", "/api/v2/status", R"({"cluster": {"status": "ready", "peers": []}})");
         nodes.setResponse(
             "am-2", "/api/v2/status", R"({"cluster": {"status": ")" + status.toStdString() + R"(", "peers": []}})");
-        QCOMPARE(AnyNodeTest::evaluate("node: {name: " + name.toStdString() + ", state: settling}", nodes), truth);
+        QCOMPARE(AnyNodeTest::evaluate("node: {name: " + name.toStdString() + ", state: settling}", nodes), expected);
     }
 
     void anyMatchesMetricsOfEveryNode()
@@ -137,9 +137,9 @@ private Q_SLOTS:
 
     void anyMatchesEventNodeAndSender_data()
     {
-        QTest::addColumn<QString>("at");
+        QTest::addColumn<QString>("receiver");
         QTest::addColumn<QString>("from");
-        QTest::addColumn<int>("truth");
+        QTest::addColumn<int>("expected");
         QTest::newRow("any, from any") << "any"
                                        << "any" << yes;
         QTest::newRow("any, from the one") << "any"
@@ -154,14 +154,14 @@ private Q_SLOTS:
 
     void anyMatchesEventNodeAndSender()
     {
-        QFETCH(QString, at);
+        QFETCH(QString, receiver);
         QFETCH(QString, from);
-        QFETCH(int, truth);
+        QFETCH(int, expected);
         FourNodeEvidence nodes;
         nodes.addEvent("webhook", halab::kind::notificationReceived, {{"from", std::string("am-1")}});
-        const auto rest = at.toStdString() + ", from: " + from.toStdString() + "}";
-        QCOMPARE(AnyNodeTest::evaluate("event: {kind: notification.received, at: " + rest, nodes), truth);
-        QCOMPARE(AnyNodeTest::evaluate("notification: {receiver: " + rest, nodes), truth);
+        const auto rest = receiver.toStdString() + ", from: " + from.toStdString() + "}";
+        QCOMPARE(AnyNodeTest::evaluate("event: {kind: notification.received, at: " + rest, nodes), expected);
+        QCOMPARE(AnyNodeTest::evaluate("notification: {receiver: " + rest, nodes), expected);
     }
 };
 

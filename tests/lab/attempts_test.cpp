@@ -75,7 +75,7 @@ private Q_SLOTS:
     /// Running a step's `play` actions a second time starts a new attempt. Points from the first attempt are retained.
     void secondPlayStartsNewAttempt_data()
     {
-        QTest::addColumn<QString>("again");
+        QTest::addColumn<QString>("nextCommand");
         QTest::addColumn<ExerciseVerdict>("verdict");
         QTest::newRow("played once") << "" << ExerciseVerdict::Fail;
         QTest::newRow("played again") << "play" << ExerciseVerdict::Pass;
@@ -83,7 +83,7 @@ private Q_SLOTS:
     }
     void secondPlayStartsNewAttempt()
     {
-        QFETCH(QString, again);
+        QFETCH(QString, nextCommand);
         QFETCH(ExerciseVerdict, verdict);
         openLab(lt::with(
             lt::with(lt::smallLab(), "node_kind: receiver}\n",
@@ -95,9 +95,9 @@ private Q_SLOTS:
         QVERIFY(m_session->play());
         runFor(6s);
         QCOMPARE(m_session->runner().score(), 20);
-        if (again == u"play")
+        if (nextCommand == u"play")
             QVERIFY(m_session->play());
-        if (again == u"stop")
+        if (nextCommand == u"stop")
             QVERIFY(lt::act(*m_session, "stop", "spare"));
         QCOMPARE(m_session->runner().score(), 20);
         runFor(6s);

@@ -174,7 +174,7 @@ class BuiltPairsTest : public QObject {
 private Q_SLOTS:
     void acceptsEveryCorrectSolution_data()
     {
-        QTest::addColumn<int>("answer");
+        QTest::addColumn<int>("solutionIndex");
         QTest::newRow("the lab's own") << 0;
         QTest::newRow("no label at all, and a list of all members") << 1;
         QTest::newRow("the same in other words") << 2;
@@ -182,12 +182,12 @@ private Q_SLOTS:
     }
     void acceptsEveryCorrectSolution()
     {
-        QFETCH(int, answer);
+        QFETCH(int, solutionIndex);
         openAtBuildStep();
-        applySolution(answer == 0 ? referenceSolution()
-                : answer == 1     ? solutionWithoutExternalLabels()
-                : answer == 2     ? alternativeSolution()
-                                  : solutionWithHostnameLabel());
+        applySolution(solutionIndex == 0 ? referenceSolution()
+                : solutionIndex == 1     ? solutionWithoutExternalLabels()
+                : solutionIndex == 2     ? alternativeSolution()
+                                         : solutionWithHostnameLabel());
         QVERIFY2(currentStepId() == "trial", lt::describe(*m_session).constData());
         QVERIFY(m_session->play());
         m_session->world().runUntil([this] { return currentStepId() != "trial"; }, 10min);

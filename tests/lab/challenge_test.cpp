@@ -117,7 +117,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("rules");
         QTest::addColumn<QString>("commands");
         QTest::addColumn<int>("moves");
-        QTest::addColumn<QString>("lost"); // why the challenge is lost; empty if it is won
+        QTest::addColumn<QString>("lossReason"); // why the challenge is lost; empty if it is won
         const auto addRow = [](const char* name, const char* rules, const char* commands, int moves, const char* lost) {
             QTest::newRow(name) << QString(rules) << QString(commands) << moves << QString(lost);
         };
@@ -148,18 +148,19 @@ private Q_SLOTS:
         QFETCH(QString, rules);
         QFETCH(QString, commands);
         QFETCH(int, moves);
-        QFETCH(QString, lost);
+        QFETCH(QString, lossReason);
         const lt::LabFolder folder(challengeLabYaml(rules.toStdString()));
         const lt::StudentRun run(challengeSessionOptions(folder.path()));
         performMoves(run, commands);
         const auto guide = run->runner().view();
         const auto& step = guide.steps.front();
         QCOMPARE(step.moves->count, moves);
-        QCOMPARE(guide.finished, lost.isEmpty());
-        QCOMPARE(guide.score, lost.isEmpty() ? 100 : 0);
-        QCOMPARE(step.retryInstructions.empty(), lost.isEmpty());
-        QVERIFY2(QString::fromStdString(step.checks.front().text).contains(lost), step.checks.front().text.c_str());
-        QCOMPARE(guide.finishText.starts_with("**" + step.moves->text), lost.isEmpty());
+        QCOMPARE(guide.finished, lossReason.isEmpty());
+        QCOMPARE(guide.score, lossReason.isEmpty() ? 100 : 0);
+        QCOMPARE(step.retryInstructions.empty(), lossReason.isEmpty());
+        QVERIFY2(
+            QString::fromStdString(step.checks.front().text).contains(lossReason), step.checks.front().text.c_str());
+        QCOMPARE(guide.finishText.starts_with("**" + step.moves->text), lossReason.isEmpty());
         QVERIFY(guide.obstacles.empty());
 
         const auto recording = halab::lab::readRecording(run->recording({}).value());
@@ -207,8 +208,8 @@ private Q_SLOTS:
 
     void rejectsInvalidChallengeDefinition_data()
     {
-        QTest::addColumn<QString>("piece");
-        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("oldText");
+        QTest::addColumn<QString>("newText");
         QTest::addColumn<QString>("error");
         const auto addRow = [](const char* oldText, const char* newText, const char* error) {
             QTest::newRow(error) << QString(oldText) << QString(newText) << QString(error);
@@ -230,11 +231,11 @@ private Q_SLOTS:
 
     void rejectsInvalidChallengeDefinition()
     {
-        QFETCH(QString, piece);
-        QFETCH(QString, other);
+        QFETCH(QString, oldText);
+        QFETCH(QString, newText);
         QFETCH(QString, error);
         const auto text = challengeLabYaml("{fewest: 2}");
-        const auto loaded = lt::load(lt::with(text, piece.toStdString(), other.toStdString()));
+        const auto loaded = lt::load(lt::with(text, oldText.toStdString(), newText.toStdString()));
         QVERIFY(!loaded);
         QVERIFY2(QString::fromStdString(loaded.error().toString()).contains(error), loaded.error().toString().c_str());
     }

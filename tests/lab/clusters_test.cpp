@@ -186,7 +186,7 @@ private Q_SLOTS:
 
     void validatesLabFileWithoutSteps_data()
     {
-        QTest::addColumn<QString>("more");
+        QTest::addColumn<QString>("extraYaml");
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("nothing else") << ""
                                       << "";
@@ -199,12 +199,12 @@ private Q_SLOTS:
     }
     void validatesLabFileWithoutSteps()
     {
-        QFETCH(const QString, more);
+        QFETCH(const QString, extraYaml);
         QFETCH(const QString, expectedText);
         std::string text = "halab: 1\nid: mine\ntitle: Mine\ntopology:\n";
-        text += more.startsWith(u' ')
-            ? more.toStdString()
-            : "  nodes: {hook: {kind: receiver, names: [hooks.slack.com, 'mail:587']}}\n" + more.toStdString();
+        text += extraYaml.startsWith(u' ')
+            ? extraYaml.toStdString()
+            : "  nodes: {hook: {kind: receiver, names: [hooks.slack.com, 'mail:587']}}\n" + extraYaml.toStdString();
         const auto loaded = test::lab::load(text);
         QCOMPARE(loaded.has_value(), expectedText.isEmpty());
         QVERIFY2(loaded || QString::fromStdString(loaded.error().toString()).contains(expectedText),

@@ -67,7 +67,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("flags");
         QTest::addColumn<QString>("runtime");
-        QTest::addColumn<bool>("starts");
+        QTest::addColumn<bool>("canStart");
         for (const char* runtime : {"simulated", "loopback"}) {
             const auto addRow = [&](const char* name, const char* flags, bool starts) {
                 QTest::newRow((std::string(name) + ", " + runtime).c_str()) << flags << runtime << starts;
@@ -82,12 +82,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, flags);
         QFETCH(QString, runtime);
-        QFETCH(bool, starts);
+        QFETCH(bool, canStart);
         openLab(flags.toStdString(), runtime.toStdString());
         QVERIFY(m_session);
-        QCOMPARE(perform("start", "prom-2").has_value(), starts);
+        QCOMPARE(perform("start", "prom-2").has_value(), canStart);
         runFor(5s);
-        QCOMPARE(stateOf("prom-2") == NodeState::Failed, !starts);
+        QCOMPARE(stateOf("prom-2") == NodeState::Failed, !canStart);
         QCOMPARE(stateOf("prom-1"), NodeState::Running);
     }
 

@@ -177,7 +177,7 @@ private Q_SLOTS:
     void reportsCourseFileErrorWithLocation_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("complaint");
+        QTest::addColumn<QString>("expectedError");
         const auto addRow = [](const char* name, const char* text, const char* expectedError) {
             QTest::newRow(name) << text << expectedError;
         };
@@ -215,13 +215,13 @@ private Q_SLOTS:
     void reportsCourseFileErrorWithLocation()
     {
         QFETCH(QString, text);
-        QFETCH(QString, complaint);
+        QFETCH(QString, expectedError);
         const TempCourseFolder labs({"a", "b"});
         labs.write("course.yaml", text.toStdString());
         const auto course = labs.course();
         QVERIFY(course.error);
         const auto message = QString::fromStdString(course.error->toString());
-        QVERIFY2(message.contains(complaint), qPrintable(message));
+        QVERIFY2(message.contains(expectedError), qPrintable(message));
         QCOMPARE(describeChapters(course), std::string("(others): a b"));
     }
 

@@ -130,8 +130,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("check");
-        QTest::addColumn<QString>("named");
-        QTest::addColumn<QString>("notNamed");
+        QTest::addColumn<QString>("expectedStage");
+        QTest::addColumn<QString>("forbiddenStage");
         QTest::newRow("a new group") << "lose-one-prometheus"
                                      << "c5"
                                      << "group wait"
@@ -154,8 +154,8 @@ private Q_SLOTS:
     {
         QFETCH(QString, lab);
         QFETCH(QString, check);
-        QFETCH(QString, named);
-        QFETCH(QString, notNamed);
+        QFETCH(QString, expectedStage);
+        QFETCH(QString, forbiddenStage);
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/" + lab.toStdString(),
             .runtime = "simulated",
             .timing = "classroom",
@@ -168,8 +168,8 @@ private Q_SLOTS:
                 if (check.isEmpty() || checkView.id == check.toStdString())
                     for (const auto& part : checkView.latencyParts)
                         names << QString::fromStdString(part.text);
-        QVERIFY2(named.isEmpty() || names.contains(named), qPrintable(names.join(u'\n')));
-        QVERIFY2(!names.contains(notNamed), qPrintable(names.join(u'\n')));
+        QVERIFY2(expectedStage.isEmpty() || names.contains(expectedStage), qPrintable(names.join(u'\n')));
+        QVERIFY2(!names.contains(forbiddenStage), qPrintable(names.join(u'\n')));
     }
 
     void retainsMistakesWithTheirFeedback()

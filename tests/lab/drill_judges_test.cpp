@@ -148,7 +148,7 @@ class DrillJudgesTest : public QObject {
 private Q_SLOTS:
     void judgesPromise_data()
     {
-        for (const char* column : {"promise", "failures", "seen", "verdict", "changes"})
+        for (const char* column : {"promise", "failures", "observations", "verdict", "changes"})
             QTest::addColumn<QString>(column);
         addNotifiedAndInTimeRows();
         addOnceRows();
@@ -163,7 +163,7 @@ private Q_SLOTS:
         using Part = drill::DrillTestAlert::Role;
         QFETCH(QString, promise);
         QFETCH(QString, failures);
-        QFETCH(QString, seen);
+        QFETCH(QString, observations);
         QFETCH(QString, verdict);
         QFETCH(QString, changes);
         drill::Scenario scenario{.cluster = halab::test::drilled::pairWithChanges(changes), .heartbeats = {"Watchdog"}};
@@ -178,8 +178,9 @@ private Q_SLOTS:
             .end = 1450s};
         const auto judgement =
             judges
-                .evaluate(
-                    run, drill::parseRunResult(drill::serializeRunResult(parseRunResult(beforeFailure + seen))).value())
+                .evaluate(run,
+                    drill::parseRunResult(drill::serializeRunResult(parseRunResult(beforeFailure + observations)))
+                        .value())
                 .at(drill::indexOf(drill::parsePromise(promise.toStdString()).value()));
         QVERIFY(judgement.violations.size() <= 1);
         std::string actualVerdict = judgement.isEvaluated ? "kept" : "not judged";

@@ -41,7 +41,7 @@ class DrillTest : public QObject {
 private Q_SLOTS:
     void detectsFlaw_data()
     {
-        for (const char* column : {"changes", "failures", "found"})
+        for (const char* column : {"changes", "failures", "expectedFindings"})
             QTest::addColumn<QString>(column);
         const auto row = [](const char* name, const QString& changes, const char* failures, const char* found) {
             QTest::newRow(name) << changes << QString(failures) << QString(found);
@@ -102,13 +102,14 @@ private Q_SLOTS:
     {
         QFETCH(QString, changes);
         QFETCH(QString, failures);
-        QFETCH(QString, found);
+        QFETCH(QString, expectedFindings);
         const DrillReport report =
             runDrill(changes, {.explicitFailures = {halab::test::drilled::parseFailures(failures)}, .isBrief = true});
-        if (avoidableFindingIds(report) != found)
+        if (avoidableFindingIds(report) != expectedFindings)
             qWarning().noquote() << reportText(report);
-        QCOMPARE(avoidableFindingIds(report), found);
-        QCOMPARE(report.outcome, found.isEmpty() ? DrillReport::Outcome::NothingFound : DrillReport::Outcome::Broken);
+        QCOMPARE(avoidableFindingIds(report), expectedFindings);
+        QCOMPARE(report.outcome,
+            expectedFindings.isEmpty() ? DrillReport::Outcome::NothingFound : DrillReport::Outcome::Broken);
         QVERIFY(report.isComplete);
     }
 
@@ -193,7 +194,7 @@ private Q_SLOTS:
     void explainsWhyClusterCannotBeJudged_data()
     {
         QTest::addColumn<QString>("changes");
-        QTest::addColumn<QString>("why");
+        QTest::addColumn<QString>("expectedReason");
         QTest::newRow("no rules") << "prom | [rules.yml] | []"
                                   << "No Prometheus has an alerting rule";
         QTest::newRow("no Alertmanager") << "lab | kind: alertmanager, | kind: alertmanager, start: false,"
@@ -209,10 +210,10 @@ private Q_SLOTS:
     void explainsWhyClusterCannotBeJudged()
     {
         QFETCH(QString, changes);
-        QFETCH(QString, why);
+        QFETCH(QString, expectedReason);
         const DrillReport report = runDrill(changes, {});
         QCOMPARE(report.outcome, DrillReport::Outcome::NotEvaluated);
-        QVERIFY2(QString::fromStdString(report.headline).contains(why), report.headline.c_str());
+        QVERIFY2(QString::fromStdString(report.headline).contains(expectedReason), report.headline.c_str());
     }
 
     void cancelledDrillReportsPartialResult()

@@ -17,7 +17,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("kind");
         QTest::addColumn<int>("bodyBytes");
-        QTest::addColumn<int>("keptAtMost");
+        QTest::addColumn<int>("maxRetained");
         QTest::newRow("a frequent kind, small") << QByteArray(halab::kind::scrapeOk) << 10 << 2'000;
         QTest::newRow("another kind, small") << QByteArray(halab::kind::decision) << 10 << 20'000;
         QTest::newRow("another kind, large") << QByteArray(halab::kind::notificationRequest) << 60'000 << 560;
@@ -27,7 +27,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, kind);
         QFETCH(int, bodyBytes);
-        QFETCH(int, keptAtMost);
+        QFETCH(int, maxRetained);
         EventLog log;
         halab::EventId id = 0;
         const auto addEvent = [&](const std::string& eventKind, int bytes) {
@@ -43,8 +43,8 @@ private Q_SLOTS:
             addEvent(kind.toStdString(), bodyBytes);
 
         const auto& retained = log.of(kind.toStdString());
-        QCOMPARE_LE(int(retained.size()), keptAtMost);
-        QCOMPARE_GE(int(retained.size()), keptAtMost * 9 / 10);
+        QCOMPARE_LE(int(retained.size()), maxRetained);
+        QCOMPARE_GE(int(retained.size()), maxRetained * 9 / 10);
         QCOMPARE(retained.back().id, id);
         QCOMPARE(log.dropped(), 21'000 - retained.size());
         QCOMPARE_LE(log.bytes(), EventLog::bytesMax);

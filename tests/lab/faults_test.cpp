@@ -242,7 +242,7 @@ private Q_SLOTS:
     void rejectsInvalidFault_data()
     {
         QTest::addColumn<QString>("commands");
-        QTest::addColumn<QString>("refusal");
+        QTest::addColumn<QString>("expectedError");
         const auto addRow = [](const char* commands, const char* refusal) {
             QTest::newRow(commands) << commands << refusal;
         };
@@ -261,13 +261,13 @@ private Q_SLOTS:
     void rejectsInvalidFault()
     {
         QFETCH(const QString, commands);
-        QTEST(Fixture().runCommands(commands), "refusal");
+        QTEST(Fixture().runCommands(commands), "expectedError");
     }
 
     void faultAppearsInSnapshotAndRecording_data()
     {
         QTest::addColumn<QString>("commands");
-        QTest::addColumn<QString>("shown");
+        QTest::addColumn<QString>("expectedFaults");
         const auto addRow = [](const char* commands, const char* shown) {
             QTest::newRow(commands) << commands << shown;
         };
@@ -287,14 +287,14 @@ private Q_SLOTS:
         const Fixture run;
         QCOMPARE(run.runCommands(commands + "; wait 3s"), QString());
         const auto live = run.session->snapshot();
-        QTEST(describeActiveFaults(live), "shown");
+        QTEST(describeActiveFaults(live), "expectedFaults");
         const auto recording = halab::lab::readRecording(run.session->recording({}).value_or(""));
         QVERIFY2(recording, recording ? "" : recording.error().message.c_str());
         halab::lab::RecordedSnapshotBuilder recordedView(recording->lab);
         for (const auto& entry : recording->entries)
             if (const auto* change = std::get_if<halab::lab::ViewChange>(&entry))
                 recordedView.apply(*change);
-        QTEST(describeActiveFaults(recordedView.snapshot()), "shown");
+        QTEST(describeActiveFaults(recordedView.snapshot()), "expectedFaults");
         QVERIFY(recordedView.snapshot().site == live.site);
         QVERIFY(!recordedView.snapshot().nodes[1].hasVolume && recordedView.snapshot().nodes[2].mayShareMachine);
     }
@@ -312,7 +312,7 @@ private Q_SLOTS:
 
     void onlyProgramsOfOneMachineShareLocalhost_data()
     {
-        QTest::addColumn<QString>("place");
+        QTest::addColumn<QString>("placement");
         QTest::addColumn<QString>("received");
         QTest::newRow("beside a container") << "machine: b"
                                             << "";
@@ -324,9 +324,9 @@ private Q_SLOTS:
 
     void onlyProgramsOfOneMachineShareLocalhost()
     {
-        QFETCH(const QString, place);
+        QFETCH(const QString, placement);
         const auto text = lt::with(
-            lt::with(placed::labYaml(), "machine: c", place.toStdString()), "pager.example", "'localhost:8080'");
+            lt::with(placed::labYaml(), "machine: c", placement.toStdString()), "pager.example", "'localhost:8080'");
         const Fixture run(placed::labFiles(text, "localhost"));
         QCOMPARE(run.runCommands("fire X; wait 20s"), QString());
         QTEST(placed::receivedNotifications(run.events), "received");
@@ -334,8 +334,8 @@ private Q_SLOTS:
 
     void rejectsInvalidLabFile_data()
     {
-        QTest::addColumn<QString>("piece");
-        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("oldText");
+        QTest::addColumn<QString>("newText");
         QTest::addColumn<QString>("error");
         const auto addRow = [](const char* oldText, const char* newText, const char* error) {
             QTest::newRow(newText) << oldText << newText << error;
@@ -356,10 +356,10 @@ private Q_SLOTS:
 
     void rejectsInvalidLabFile()
     {
-        QFETCH(const QString, piece);
-        QFETCH(const QString, other);
+        QFETCH(const QString, oldText);
+        QFETCH(const QString, newText);
         QFETCH(const QString, error);
-        const auto text = lt::with(exerciseSolvedBy("{kill: am-1}"), piece.toStdString(), other.toStdString());
+        const auto text = lt::with(exerciseSolvedBy("{kill: am-1}"), oldText.toStdString(), newText.toStdString());
         QVERIFY(placed::loadFromFiles(placed::labFiles(exerciseSolvedBy("{kill: am-1}"))));
         const auto loaded = placed::loadFromFiles(placed::labFiles(text));
         QVERIFY(!loaded);
@@ -422,7 +422,7 @@ private Q_SLOTS:
 
     void guideOffersPowerOnOnlyForWhatIsOff_data()
     {
-        QTest::addColumn<QStringList>("cures");
+        QTest::addColumn<QStringList>("expectedRepairs");
         QTest::newRow("zone.off east; machine.on a") << QStringList{"zone.on"};
         QTest::newRow("zone.off east; machine.on a; machine.on c") << QStringList();
         QTest::newRow("machine.off a; machine.off b; zone.on east") << QStringList{"machine.on"};
@@ -431,13 +431,13 @@ private Q_SLOTS:
 
     void guideOffersPowerOnOnlyForWhatIsOff()
     {
-        QFETCH(const QStringList, cures);
+        QFETCH(const QStringList, expectedRepairs);
         const Fixture run(placed::labFiles(exerciseSolvedBy("{wait: 1s}")));
         QCOMPARE(run.runCommands(QLatin1String(QTest::currentDataTag()) + QLatin1String("; wait 1s")), QString());
         QStringList offeredRepairs;
         for (const auto& obstacle : run.session->snapshot().guide.obstacles)
             offeredRepairs << QString::fromStdString(obstacle.repairAction);
-        QCOMPARE(offeredRepairs, cures);
+        QCOMPARE(offeredRepairs, expectedRepairs);
     }
 };
 

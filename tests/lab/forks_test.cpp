@@ -32,7 +32,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("lab");
         QTest::addColumn<int>("fork");
         QTest::addColumn<int>("messages"); // firing notifications in the original run
-        QTest::addColumn<int>("otherwise");
+        QTest::addColumn<int>("forkMessages");
         QTest::addColumn<int>("seconds"); // extra run time for the fork
         QTest::newRow("the Alertmanagers cannot hear each other") << "lose-one-prometheus" << 0 << 1 << 2 << 0;
         QTest::newRow("the first in line dies")
@@ -47,7 +47,7 @@ private Q_SLOTS:
         QFETCH(QString, lab);
         QFETCH(int, fork);
         QFETCH(int, messages);
-        QFETCH(int, otherwise);
+        QFETCH(int, forkMessages);
         QFETCH(int, seconds);
         const auto extraTime = std::chrono::seconds{seconds};
         for (const auto* timing : {"classroom", "workshop"}) {
@@ -75,7 +75,7 @@ private Q_SLOTS:
             QVERIFY(journal::continueReplay(
                 **forked, journal::Journal((*forked)->journal()), journal::JournalPosition::endOf(end)));
             QCOMPARE(firingNotificationsSince(events, from), messages);
-            QCOMPARE(firingNotificationsSince(forkEvents, from), otherwise);
+            QCOMPARE(firingNotificationsSince(forkEvents, from), forkMessages);
         }
     }
 

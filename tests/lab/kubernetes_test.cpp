@@ -191,7 +191,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("manifest");
         QTest::addColumn<QString>("commands");
         QTest::addColumn<QString>("kinds");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedEvents");
         const auto addRow = [](const char* name, const QString& manifest, const char* commands, const char* kinds,
                                 const char* expectedEvents) {
             QTest::newRow(name) << manifest << commands << kinds << expectedEvents;
@@ -285,7 +285,7 @@ private Q_SLOTS:
         }
         QVERIFY(test::pair::runCommands(session, commands));
         session.world().trace().unsubscribe(subscription);
-        QTEST(found.join(", "), "told");
+        QTEST(found.join(", "), "expectedEvents");
     }
 
     void pendingPodCannotBeStarted()

@@ -67,7 +67,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("text"); ///< the file's content, or the error if it is rejected
-        QTest::addColumn<bool>("isRead");
+        QTest::addColumn<bool>("isReadable");
         const auto addRow = [](const char* source, const char* text, bool isRead = false) {
             QTest::newRow(source) << source << text << isRead;
         };
@@ -93,10 +93,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, source);
         QFETCH(QString, text);
-        QFETCH(bool, isRead);
+        QFETCH(bool, isReadable);
         const LabDirectoryFixture tree;
         const auto exercise = tree.load(source.toStdString());
-        if (isRead) {
+        if (isReadable) {
             QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
             QCOMPARE(exercise->nodes.at(0).files.at("/f"), text.toStdString());
             return;
@@ -150,8 +150,8 @@ private Q_SLOTS:
     void summarizesAccessBeforeOpening_data()
     {
         QTest::addColumn<QString>("address");
-        QTest::addColumn<QString>("outside");
-        QTest::addColumn<int>("wanted");
+        QTest::addColumn<QString>("externalAddress");
+        QTest::addColumn<int>("requiredReach");
         const auto addRow = [](const char* address, const char* outside, Reach requiredReach) {
             QTest::newRow(address) << address << outside << int(requiredReach);
         };
@@ -165,8 +165,8 @@ private Q_SLOTS:
     void summarizesAccessBeforeOpening()
     {
         QFETCH(QString, address);
-        QFETCH(QString, outside);
-        QFETCH(int, wanted);
+        QFETCH(QString, externalAddress);
+        QFETCH(int, requiredReach);
         const LabDirectoryFixture tree;
         tree.write("labs/mine/am.yml",
             "route: {receiver: w}\nreceivers: [{name: w, webhook_configs: [{url: '" + address.toStdString() +
@@ -186,8 +186,8 @@ private Q_SLOTS:
         QCOMPARE(opening.ports, std::vector<std::string>{"127.0.0.1:8099 (hook)"});
         QCOMPARE(opening.files, std::vector<std::string>{"am.yml"});
         QCOMPARE(opening.externalAddresses,
-            outside.isEmpty() ? std::vector<std::string>() : std::vector{outside.toStdString()});
-        QCOMPARE(int(opening.requiredReach), wanted);
+            externalAddress.isEmpty() ? std::vector<std::string>() : std::vector{externalAddress.toStdString()});
+        QCOMPARE(int(opening.requiredReach), requiredReach);
     }
 
     void bundledLabsNeedNoExternalAccess()

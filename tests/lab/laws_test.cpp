@@ -291,15 +291,15 @@ private Q_SLOTS:
 
     void pairSurvivesLossOfAnyServer_data()
     {
-        QTest::addColumn<QString>("lost");
+        QTest::addColumn<QString>("stoppedNode");
         for (const char* lost : {"alertmanager-1", "alertmanager-2", "prometheus-1", "prometheus-2"})
             QTest::newRow(lost) << lost;
     }
     void pairSurvivesLossOfAnyServer()
     {
-        QFETCH(QString, lost);
+        QFETCH(QString, stoppedNode);
         TimingLab lab({.prometheusCount = 2});
-        lab.performFault("stop", qPrintable(lost));
+        lab.performFault("stop", qPrintable(stoppedNode));
         lab.runFor(5s);
         lab.startMeasuring();
         lab.performFault("stop", "app");

@@ -141,7 +141,7 @@ private Q_SLOTS:
     void textDiffRoundTrips_data()
     {
         QTest::addColumn<QString>("before");
-        QTest::addColumn<QString>("now");
+        QTest::addColumn<QString>("after");
         QTest::newRow("the same") << "a\nb\nc\n"
                                   << "a\nb\nc\n";
         QTest::newRow("a value") << "a 1\nb 2\nc 3\n"
@@ -160,11 +160,11 @@ private Q_SLOTS:
     void textDiffRoundTrips()
     {
         QFETCH(QString, before);
-        QFETCH(QString, now);
-        const auto change = halab::lab::computeTextDelta(before.toStdString(), now.toStdString());
+        QFETCH(QString, after);
+        const auto change = halab::lab::computeTextDelta(before.toStdString(), after.toStdString());
         std::string out;
         QVERIFY(halab::lab::applyTextDelta(before.toStdString(), change, out));
-        QCOMPARE(out, now.toStdString());
+        QCOMPARE(out, after.toStdString());
         QVERIFY(!halab::lab::applyTextDelta("a", {std::pair<std::size_t, std::size_t>{1, 5}}, out));
     }
 };

@@ -145,8 +145,8 @@ private Q_SLOTS:
 
     void rejectsInvalidRoundsDefinition_data()
     {
-        QTest::addColumn<QString>("piece");
-        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("oldText");
+        QTest::addColumn<QString>("newText");
         QTest::addColumn<QString>("message");
         const auto addRow = [](const char* name, const char* oldText, const char* newText, const char* message) {
             QTest::newRow(name) << QString::fromUtf8(oldText) << QString::fromUtf8(newText)
@@ -167,10 +167,10 @@ private Q_SLOTS:
     }
     void rejectsInvalidRoundsDefinition()
     {
-        QFETCH(QString, piece);
-        QFETCH(QString, other);
+        QFETCH(QString, oldText);
+        QFETCH(QString, newText);
         QFETCH(QString, message);
-        const auto exercise = lt::load(lt::with(labYaml(), piece.toStdString(), other.toStdString()));
+        const auto exercise = lt::load(lt::with(labYaml(), oldText.toStdString(), newText.toStdString()));
         QVERIFY(!exercise.has_value());
         const auto error = QString::fromStdString(exercise.error().toString());
         QVERIFY2(error.contains(message), qPrintable(error));

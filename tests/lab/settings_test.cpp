@@ -15,8 +15,8 @@ private Q_SLOTS:
     void comparesDurationFlagWithMinimum_data()
     {
         QTest::addColumn<QString>("value");
-        QTest::addColumn<QString>("asked");
-        QTest::addColumn<bool>("holds");
+        QTest::addColumn<QString>("condition");
+        QTest::addColumn<bool>("shouldPass");
         QTest::newRow("longer") << "1m30s"
                                 << "at_least: 1m" << true;
         QTest::newRow("as long") << "60s"
@@ -34,10 +34,10 @@ private Q_SLOTS:
     void comparesDurationFlagWithMinimum()
     {
         QFETCH(QString, value);
-        QFETCH(QString, asked);
-        QFETCH(bool, holds);
+        QFETCH(QString, condition);
+        QFETCH(bool, shouldPass);
         const auto text = lt::with(lt::smallLab(), "node: {name: hook, state: stopped}",
-            "config: {at: hook, flag: answer.delay, " + asked.toStdString() + "}");
+            "config: {at: hook, flag: answer.delay, " + condition.toStdString() + "}");
         const lt::LabFolder lab(lt::with(text, "hook: {kind: receiver}",
             "hook: {kind: receiver, args: {answer.delay: " + value.toStdString() + "}}"));
         const auto session =
@@ -47,7 +47,7 @@ private Q_SLOTS:
         (*session)->world().runUntil([&] { return runner.isReady(); }, 1min);
         QVERIFY((*session)->perform({.fault = "stop", .node = "hook", .otherNode = {}}, Actor::Student));
         (*session)->world().runUntil([] { return false; }, 1s);
-        QCOMPARE(runner.judge("stopped")->verdict() == halab::lab::ExerciseVerdict::Pass, holds);
+        QCOMPARE(runner.judge("stopped")->verdict() == halab::lab::ExerciseVerdict::Pass, shouldPass);
     }
 
     void changedFlagIsInUseOnlyAfterRestart()

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("cause");
         QTest::addColumn<QString>("phase");
         QTest::addColumn<int>("anchor");
-        QTest::addColumn<QString>("kept");
+        QTest::addColumn<QString>("retainedState");
         const auto addRow = [](const char* name, Cause cause, const char* phase, int anchor, const char* kept) {
             QTest::newRow(name) << int(cause) << phase << anchor << kept;
         };
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QFETCH(int, cause);
         QFETCH(QString, phase);
         QFETCH(int, anchor);
-        QFETCH(QString, kept);
+        QFETCH(QString, retainedState);
         const std::array checks{makeCheck("answered", "answer: {id: q, ask: How many, range: [0, 5]}", Kind::Once),
             makeCheck("seen", "event: {kind: node.killed}", Kind::Never),
             makeCheck("missed", "event: {kind: node.stopped}", Kind::Eventually)};
@@ -164,7 +164,7 @@ private Q_SLOTS:
             found << QStringLiteral("sums");
         if (attempt.failureCount() > 0)
             found << QStringLiteral("failures");
-        QCOMPARE(found.join(u' '), kept);
+        QCOMPARE(found.join(u' '), retainedState);
         QCOMPARE(phaseNameOf(attempt), phase);
         QCOMPARE(int(attempt.anchor().event), anchor);
 

@@ -222,7 +222,7 @@ private Q_SLOTS:
     void describesScenario_data()
     {
         QTest::addColumn<StoryScenario>("play");
-        QTest::addColumn<QString>("story");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* name, const StoryScenario& play, const char* story) {
             QTest::newRow(name) << play << QString::fromUtf8(story);
         };
@@ -384,11 +384,11 @@ private Q_SLOTS:
     void describesScenario()
     {
         QFETCH(StoryScenario, play);
-        QFETCH(QString, story);
+        QFETCH(QString, expectedText);
         StoryFixture fixture;
         play(fixture);
         const auto text = fixture.storyText();
-        QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would truncate the text
+        QVERIFY2(text == expectedText, qPrintable(text)); // QCOMPARE would truncate the text
     }
 
     /// am-1 is at cluster position 0 and has no peer wait. The gap between its failed and successful notification must

@@ -50,8 +50,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("check");
         QTest::addColumn<bool>("hasPauses");
-        QTest::addColumn<bool>("isRead");
-        QTest::addColumn<bool>("waits");
+        QTest::addColumn<bool>("waitsForReader");
+        QTest::addColumn<bool>("expectsPause");
         const QString timed = QStringLiteral("node: {name: spare, state: running}, always: {for: 3s}");
         QTest::newRow("its clock runs") << timed << true << true << true;
         QTest::newRow("it has no clock") << "node: {name: spare, state: stopped}" << true << true << false;
@@ -63,16 +63,16 @@ private Q_SLOTS:
     {
         QFETCH(const QString, check);
         QFETCH(const bool, hasPauses);
-        QFETCH(const bool, isRead);
-        QFETCH(const bool, waits);
+        QFETCH(const bool, waitsForReader);
+        QFETCH(const bool, expectsPause);
         const lt::LabFolder folder(smallLabWithCheck(check.toStdString()));
         const auto session = openAndWaitUntilReady(folder, hasPauses);
-        session->setWaitsForReader(isRead);
+        session->setWaitsForReader(waitsForReader);
         performAndRun(*session, "stop", "hook", 20s);
         const auto snapshot = session->snapshot();
-        QCOMPARE(snapshot.speed <= 0, waits);
-        QCOMPARE(snapshot.pause.beforeStep, waits ? 1 : -1);
-        if (!waits)
+        QCOMPARE(snapshot.speed <= 0, expectsPause);
+        QCOMPARE(snapshot.pause.beforeStep, expectsPause ? 1 : -1);
+        if (!expectsPause)
             return;
         QCOMPARE(snapshot.guide.steps.at(1).checks.front().remaining, halab::Duration{3s});
         session->run(1, halab::lab::RunUntil::Nothing);

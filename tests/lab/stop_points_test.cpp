@@ -106,7 +106,7 @@ private Q_SLOTS:
     void pausesAtAwaitedEvent_data()
     {
         QTest::addColumn<QString>("runtime");
-        QTest::addColumn<int>("what");
+        QTest::addColumn<int>("stopCondition");
         QTest::addColumn<QString>("kind");
         for (const char* runtime : {"simulated", "loopback"}) {
             const auto row = [&](const char* name, RunUntil stopCondition, const char* kind) {
@@ -122,7 +122,7 @@ private Q_SLOTS:
     void pausesAtAwaitedEvent()
     {
         QFETCH(QString, runtime);
-        QFETCH(int, what);
+        QFETCH(int, stopCondition);
         QFETCH(QString, kind);
         auto options = halab::lab::SessionOptions{.labFolder = labFolder("lose-one-prometheus"),
             .runtime = runtime.toStdString(),
@@ -139,7 +139,7 @@ private Q_SLOTS:
         });
         QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 60s));
         QVERIFY(lt::act(lab, "stop", "prometheus-2"));
-        lab.run(fastSpeed, RunUntil(what));
+        lab.run(fastSpeed, RunUntil(stopCondition));
         (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
         QCOMPARE(QString::fromStdString(pauseEventKind), kind);
         QCOMPARE(lab.snapshot().pause.number, std::uint64_t{1});

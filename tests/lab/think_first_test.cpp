@@ -47,7 +47,7 @@ private Q_SLOTS:
     void detectsTitleThatRevealsResult_data()
     {
         QTest::addColumn<QString>("title");
-        QTest::addColumn<bool>("tells");
+        QTest::addColumn<bool>("isRevealing");
         const auto row = [](const char* title, bool reveals) { QTest::newRow(title) << title << reveals; };
         row("Two halves, two notifications", true);
         row("Why only one notification", true);
@@ -60,8 +60,8 @@ private Q_SLOTS:
     void detectsTitleThatRevealsResult()
     {
         QFETCH(QString, title);
-        QFETCH(bool, tells);
-        QCOMPARE(revealsResult(title.toStdString()), tells);
+        QFETCH(bool, isRevealing);
+        QCOMPARE(revealsResult(title.toStdString()), isRevealing);
     }
 
     void noTitleRevealsResult_data()

@@ -95,7 +95,7 @@ private Q_SLOTS:
     void fallsBackToOriginalIfTranslationIsInvalid_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("complaint");
+        QTest::addColumn<QString>("expectedError");
         const auto row = [](const char* name, const std::string& text, const char* complaint) {
             QTest::newRow(name) << QString::fromStdString(text) << QString::fromUtf8(complaint);
         };
@@ -111,13 +111,13 @@ private Q_SLOTS:
     void fallsBackToOriginalIfTranslationIsInvalid()
     {
         QFETCH(QString, text);
-        QFETCH(QString, complaint);
+        QFETCH(QString, expectedError);
         const TempLabFolder folder(lt::smallLab());
         folder.write("lab.de.yaml", text.toStdString());
         auto exercise = halab::lab::loadExercise(folder.disk, folder.path());
         QVERIFY(exercise.has_value());
         halab::lab::translate(folder.disk, "de", *exercise);
-        QVERIFY2(exercise->translationFault.find(complaint.toStdString()) != std::string::npos,
+        QVERIFY2(exercise->translationFault.find(expectedError.toStdString()) != std::string::npos,
             exercise->translationFault.c_str());
         QCOMPARE(exercise->shown("Stop it"), std::string("Stop it"));
     }

@@ -113,8 +113,8 @@ private Q_SLOTS:
 
     static void rejectsInvalidSlider_data()
     {
-        QTest::addColumn<QString>("piece");
-        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("oldText");
+        QTest::addColumn<QString>("newText");
         QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* original, const char* replacement, const char* expectedError) {
             QTest::addRow("%s: %s", original, replacement) << original << replacement << expectedError;
@@ -137,13 +137,14 @@ private Q_SLOTS:
 
     static void rejectsInvalidSlider()
     {
-        QFETCH(const QString, piece);
-        QFETCH(const QString, other);
+        QFETCH(const QString, oldText);
+        QFETCH(const QString, newText);
         QFETCH(const QString, expectedText);
         const std::string slider =
             "{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{stop: spare}], for: 5s}";
         QVERIFY(lt::load(smallLabWithSlider(slider)));
-        const auto loaded = lt::load(smallLabWithSlider(lt::with(slider, piece.toStdString(), other.toStdString())));
+        const auto loaded =
+            lt::load(smallLabWithSlider(lt::with(slider, oldText.toStdString(), newText.toStdString())));
         QVERIFY(!loaded);
         QVERIFY(loaded.error().line > 0);
         QVERIFY2(loaded.error().message.find(expectedText.toStdString()) != std::string::npos,

@@ -55,9 +55,9 @@ private Q_SLOTS:
 
     void silenceCommandsWorkDespiteClockOffset_data()
     {
-        QTest::addColumn<double>("before"); // speed while the clock offset builds up
-        QTest::addColumn<double>("then"); // speed while the commands run
-        QTest::addColumn<int>("behind"); // seconds by which the lab's clock lags at that point
+        QTest::addColumn<double>("initialSpeed"); // speed while the clock offset builds up
+        QTest::addColumn<double>("finalSpeed"); // speed while the commands run
+        QTest::addColumn<int>("minLagSeconds"); // seconds by which the lab's clock lags at that point
         QTest::newRow("as it starts") << 1.0 << 1.0 << 0;
         QTest::newRow("after a pause") << 0.0 << 1.0 << 2;
         QTest::newRow("slow") << 0.2 << 0.2 << 2;
@@ -68,9 +68,9 @@ private Q_SLOTS:
 
     void silenceCommandsWorkDespiteClockOffset()
     {
-        QFETCH(double, before);
-        QFETCH(double, then);
-        QFETCH(int, behind);
+        QFETCH(double, initialSpeed);
+        QFETCH(double, finalSpeed);
+        QFETCH(int, minLagSeconds);
         auto session =
             Session::open({.labFolder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/silence-sync",
                 .timing = "classroom",
@@ -79,11 +79,12 @@ private Q_SLOTS:
         m_session = std::move(*session);
         QVERIFY(runLab(1min, [&] { return m_session->runner().isReady(); }));
         const auto initialLag = m_session->world().pace().behind;
-        m_session->world().setSpeed(before);
+        m_session->world().setSpeed(initialSpeed);
         QVERIFY(eventually([&] {
-            return behind == 0 || halab::seconds(m_session->world().pace().behind - initialLag) / behind >= 1;
+            return minLagSeconds == 0 ||
+                halab::seconds(m_session->world().pace().behind - initialLag) / minLagSeconds >= 1;
         }));
-        m_session->world().setSpeed(then);
+        m_session->world().setSpeed(finalSpeed);
         const auto snapshot = m_session->snapshot();
         m_url = "http://" + QString::fromStdString(snapshot.nodes[1].address);
         const auto lagSeconds = halab::seconds(snapshot.clockBehind);

@@ -85,15 +85,15 @@ private Q_SLOTS:
 
     void triesEachSmarthostAddress_data()
     {
-        QTest::addColumn<QString>("listens");
+        QTest::addColumn<QString>("listenAddress");
         QTest::newRow("the first is down") << "127.0.0.22";
         QTest::newRow("the second is down") << "127.0.0.21";
     }
     void triesEachSmarthostAddress()
     {
-        QFETCH(QString, listens);
+        QFETCH(QString, listenAddress);
         for (const bool isReal : {true, false}) {
-            const MailSink sink({}, {}, {}, QHostAddress(listens));
+            const MailSink sink({}, {}, {}, QHostAddress(listenAddress));
             QTemporaryDir folder;
             writeFile(folder.filePath("hosts"), "127.0.0.21 mail.test\n127.0.0.22 mail.test\n");
             writeFile(folder.filePath("am.yml"),

@@ -25,7 +25,7 @@ class PrometheusAgentTest : public QObject {
     }
     static void addImplementationRows()
     {
-        QTest::addColumn<QString>("who");
+        QTest::addColumn<QString>("implementation");
         QTest::newRow("ours") << "ours";
         QTest::newRow("real") << "real";
     }
@@ -61,17 +61,17 @@ private Q_SLOTS:
     void rejectsQueriesAndResumesWritingAfterRestart_data() { addImplementationRows(); }
     void rejectsQueriesAndResumesWritingAfterRestart()
     {
-        QFETCH(QString, who);
-        if (executableFor(who).isEmpty())
+        QFETCH(QString, implementation);
+        if (executableFor(implementation).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
         writeFile(m_folder.filePath("agent.yml"),
             QStringLiteral("global: {scrape_interval: 1s, external_labels: {agent: %1}}\n"
                            "scrape_configs: [{job_name: store, static_configs: [{targets: ['%2']}]}]\n"
                            "remote_write: [{url: 'http://%2/api/v1/write', queue_config: {batch_send_deadline: 1s}}]\n")
-                .arg(who, local(m_storePort))
+                .arg(implementation, local(m_storePort))
                 .toUtf8());
         const int port = freePort();
-        auto process = startAgent(who, port);
+        auto process = startAgent(implementation, port);
         QVERIFY2(process->isReady(port), process->why());
 
         const auto get = [port](const char* path) { return http(port, "GET", path); };
@@ -85,19 +85,19 @@ private Q_SLOTS:
         QCOMPARE(get("/federate?match[]=up").status, 500);
         QCOMPARE(get("/api/v1/targets").status, 200);
         QCOMPARE(get("/metrics").status, 200);
-        QVERIFY2(eventually([&] { return storedSampleCount(who) >= 2; }), process->why());
+        QVERIFY2(eventually([&] { return storedSampleCount(implementation) >= 2; }), process->why());
 
         // Remote write resumes after a restart with the same data directory.
         QVERIFY2(process->stop(), process->why());
-        const double before = storedSampleCount(who);
-        process = startAgent(who, port);
+        const double before = storedSampleCount(implementation);
+        process = startAgent(implementation, port);
         QVERIFY2(process->isReady(port), process->why());
-        QVERIFY2(eventually([&] { return storedSampleCount(who) >= before + 2; }), process->why());
+        QVERIFY2(eventually([&] { return storedSampleCount(implementation) >= before + 2; }), process->why());
     }
 
     void rejectsServerOnlySettings_data()
     {
-        QTest::addColumn<QString>("who");
+        QTest::addColumn<QString>("implementation");
         QTest::addColumn<QByteArray>("config");
         QTest::addColumn<QString>("flag");
         QTest::addColumn<int>("code");
@@ -118,18 +118,18 @@ private Q_SLOTS:
     }
     void rejectsServerOnlySettings()
     {
-        QFETCH(QString, who);
+        QFETCH(QString, implementation);
         QFETCH(QByteArray, config);
         QFETCH(QString, flag);
-        if (executableFor(who).isEmpty())
+        if (executableFor(implementation).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
         writeFile(m_folder.filePath("refused.yml"), config);
-        auto arguments = agentArguments(who) +
+        auto arguments = agentArguments(implementation) +
             QStringList{
                 "--config.file=" + m_folder.filePath("refused.yml"), "--web.listen-address=" + local(freePort())};
         if (!flag.isEmpty())
             arguments << flag;
-        const auto result = run(executableFor(who), arguments);
+        const auto result = run(executableFor(implementation), arguments);
         QTEST(result.code, "code");
         QFETCH(QByteArray, text);
         QVERIFY2(result.err.contains(text), result.err.constData());
@@ -138,12 +138,12 @@ private Q_SLOTS:
     void serverModeRejectsAgentFlags_data() { addImplementationRows(); }
     void serverModeRejectsAgentFlags()
     {
-        QFETCH(QString, who);
-        if (executableFor(who).isEmpty())
+        QFETCH(QString, implementation);
+        if (executableFor(implementation).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
-        auto arguments = agentArguments(who);
+        auto arguments = agentArguments(implementation);
         arguments.removeLast();
-        const auto result = run(executableFor(who), arguments + QStringList{"--storage.agent.path=x"});
+        const auto result = run(executableFor(implementation), arguments + QStringList{"--storage.agent.path=x"});
         QCOMPARE(result.code, 3);
     }
 };

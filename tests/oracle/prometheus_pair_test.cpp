@@ -212,14 +212,14 @@ private Q_SLOTS:
     void handlesQueuedAlertsOnShutdownLikeUpstream_data()
     {
         QTest::addColumn<QString>("release");
-        QTest::addColumn<qsizetype>("arrive");
+        QTest::addColumn<qsizetype>("expectedAlertCount");
         QTest::newRow("2.42") << "2.42" << qsizetype(64);
         QTest::newRow("3.5") << "3.5" << qsizetype(firingAlertCount);
     }
     void handlesQueuedAlertsOnShutdownLikeUpstream()
     {
         QFETCH(QString, release);
-        QFETCH(qsizetype, arrive);
+        QFETCH(qsizetype, expectedAlertCount);
         QByteArray body;
         for (int i = 0; i < firingAlertCount; ++i)
             body += "s{n=\"" + QByteArray::number(i) + "\"} 1\n";
@@ -240,8 +240,8 @@ private Q_SLOTS:
             QVERIFY2(eventually([&] { return !slow.alertsPerRequest().isEmpty(); }), replica->program->why());
             replica->program->terminate();
             QVERIFY(eventually([&] { return !replica->program->isRunning(); }));
-            QVERIFY2(slow.totalAlerts() == arrive,
-                qPrintable(QString("%1 of %2 arrived").arg(slow.totalAlerts()).arg(arrive)));
+            QVERIFY2(slow.totalAlerts() == expectedAlertCount,
+                qPrintable(QString("%1 of %2 arrived").arg(slow.totalAlerts()).arg(expectedAlertCount)));
             const auto head = [&] { // without Host and Content-Length
                 QByteArrayList lines = slow.firstRequestHead().split('\n');
                 lines.removeIf([](const QByteArray& line) {

@@ -106,7 +106,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("value");
         QTest::addColumn<bool>("isExpanded"); ///< Expanded by the feature flag, or by default in 3.5.
-        QTest::addColumn<bool>("isTold");
+        QTest::addColumn<bool>("expectsWarning");
         QTest::newRow("a variable") << "${HOSTNAME}" << false << true;
         QTest::newRow("with the feature") << "${HOSTNAME}" << true << false;
         QTest::newRow("no variable") << "a$$b 5$" << false << false;
@@ -115,7 +115,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, value);
         QFETCH(bool, isExpanded);
-        QFETCH(bool, isTold);
+        QFETCH(bool, expectsWarning);
         Bench bench;
         prometheus::Options options{prometheus::defaultRelease()};
         options.environment["HOSTNAME"] = "p";
@@ -134,7 +134,7 @@ private Q_SLOTS:
             QVERIFY(modern.data("p", "/api/v1/status/config")["yaml"].text().find("replica: p") != std::string::npos);
         }
         const auto* logEvent = bench.find(kind::log, "label", "replica");
-        QCOMPARE(logEvent != nullptr && logEvent->fieldText("level") == "warn", isTold);
+        QCOMPARE(logEvent != nullptr && logEvent->fieldText("level") == "warn", expectsWarning);
     }
 };
 

@@ -125,7 +125,7 @@ private Q_SLOTS:
     /// again.
     void relistsAfterExpiredOrMalformedWatch_data()
     {
-        QTest::addColumn<QByteArray>("answer");
+        QTest::addColumn<QByteArray>("responseBody");
         QTest::addColumn<int>("status");
         QTest::newRow("in a watch") << QByteArray(R"({"type": "ERROR", "object": {"kind": "Status", "code": 410}})"
                                                   "\n")
@@ -135,7 +135,7 @@ private Q_SLOTS:
     }
     void relistsAfterExpiredOrMalformedWatch()
     {
-        QFETCH(QByteArray, answer);
+        QFETCH(QByteArray, responseBody);
         QFETCH(int, status);
         DiscoveryBench bench;
         FakeApiServer api(bench.bench);
@@ -143,7 +143,7 @@ private Q_SLOTS:
         bench.configureJob(podSdConfig());
         bench.bench.pass(6s);
         api.pods = podJson("cart-3", "10.0.0.3");
-        api.finishWatch(answer.toStdString(), status);
+        api.finishWatch(responseBody.toStdString(), status);
         bench.bench.pass(6s);
         QCOMPARE(bench.targets().size(), 1);
         QVERIFY(bench.targets().front().startsWith("10.0.0.3:9102"));

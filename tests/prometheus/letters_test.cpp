@@ -54,9 +54,9 @@ private Q_SLOTS:
     void expandsTemplatesLikeEachRelease_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("early");
-        QTest::addColumn<QString>("later");
-        QTest::addColumn<QString>("newest");
+        QTest::addColumn<QString>("expectedV2_42");
+        QTest::addColumn<QString>("expectedV2_53");
+        QTest::addColumn<QString>("expectedV3");
         const auto row = [](const char* text, const QString& early, const QString& later, const QString& newest) {
             QTest::addRow("%s", text) << text << early << later << newest;
         };
@@ -97,9 +97,9 @@ private Q_SLOTS:
             data.release = findRelease(release);
             return QString::fromStdString(expandOrError("a", text.toStdString(), data));
         };
-        QTEST(expanded("2.42"), "early");
-        QTEST(expanded("2.53"), "later");
-        QTEST(expanded("3.5"), "newest");
+        QTEST(expanded("2.42"), "expectedV2_42");
+        QTEST(expanded("2.53"), "expectedV2_53");
+        QTEST(expanded("3.5"), "expectedV3");
     }
 };
 

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<bool>("drains");
         QTest::addColumn<int>("batch");
-        QTest::addColumn<int>("arrived");
+        QTest::addColumn<int>("expectedAlertCount");
         QTest::newRow("2.42") << QByteArray("2.42") << true << 64 << 64;
         QTest::newRow("2.53") << QByteArray("2.53") << true << 64 << 64;
         QTest::newRow("3.5") << QByteArray("3.5") << true << 256 << firingAlertCount;
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, release);
         QFETCH(bool, drains);
         QFETCH(int, batch);
-        QFETCH(int, arrived);
+        QFETCH(int, expectedAlertCount);
         Bench bench;
         bench.page("page", 80, alertingSeriesPage());
         Page& slow = bench.page("alertmanager-1", 9093, "");
@@ -106,11 +106,11 @@ private Q_SLOTS:
         QVERIFY(isDone);
         const auto counts = alertsPerRequest(slow);
         QCOMPARE(counts.front(), static_cast<std::size_t>(batch));
-        QCOMPARE(sum(counts), static_cast<std::size_t>(arrived));
+        QCOMPARE(sum(counts), static_cast<std::size_t>(expectedAlertCount));
         const Event* lost = bench.find(kind::alertLost);
-        QCOMPARE(lost != nullptr, arrived < firingAlertCount);
+        QCOMPARE(lost != nullptr, expectedAlertCount < firingAlertCount);
         if (lost)
-            QCOMPARE(lost->fieldNumber("alerts"), double(firingAlertCount - arrived));
+            QCOMPARE(lost->fieldNumber("alerts"), double(firingAlertCount - expectedAlertCount));
     }
 
     void honorsCustomBatchSize()
@@ -196,14 +196,14 @@ private Q_SLOTS:
     void reloadRetainsAlertmanagersOnlyIn3x_data()
     {
         QTest::addColumn<QByteArray>("release");
-        QTest::addColumn<int>("known");
+        QTest::addColumn<int>("expectedActiveCount");
         QTest::newRow("2.53") << QByteArray("2.53") << 0;
         QTest::newRow("3.5") << QByteArray("3.5") << 1;
     }
     void reloadRetainsAlertmanagersOnlyIn3x()
     {
         QFETCH(QByteArray, release);
-        QFETCH(int, known);
+        QFETCH(int, expectedActiveCount);
         Bench bench;
         bench.page("page", 80, "s 1\n");
         bench.page("alertmanager-1", 9093, "");
@@ -212,7 +212,7 @@ private Q_SLOTS:
         const auto active = [&] { return bench.data("p", "/api/v1/alertmanagers")["activeAlertmanagers"].size(); };
         QCOMPARE(active(), std::size_t(1));
         QVERIFY(bench.nodes["p"]->reload());
-        QCOMPARE(active(), static_cast<std::size_t>(known));
+        QCOMPARE(active(), static_cast<std::size_t>(expectedActiveCount));
         bench.pass(6s);
         QCOMPARE(active(), std::size_t(1));
     }

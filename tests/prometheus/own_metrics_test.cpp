@@ -116,7 +116,7 @@ private Q_SLOTS:
     void removesObsoleteSeriesAfterReload_data()
     {
         QTest::addColumn<QString>("series");
-        QTest::addColumn<int>("staysSince");
+        QTest::addColumn<int>("retainedSinceRelease");
         const auto row = [](const char* series, int staysSince = 10'000) {
             QTest::newRow(series) << series << staysSince;
         };
@@ -131,7 +131,7 @@ private Q_SLOTS:
     void removesObsoleteSeriesAfterReload()
     {
         QFETCH(QString, series);
-        QFETCH(int, staysSince);
+        QFETCH(int, retainedSinceRelease);
         const std::string extraConfig = "- {job_name: listed, file_sd_configs: [{files: [list.json]}]}\n"
                                         "remote_write: [{url: 'http://page/', name: far}]\n";
         Bench bench;
@@ -152,7 +152,7 @@ private Q_SLOTS:
             QVERIFY(disk.replace("rules.yml", "groups: []\n"));
             QVERIFY(bench.nodes[release]->reload());
             bench.pass(2min); // a remote-write queue first flushes its pending samples
-            QCOMPARE(isExposed(), number >= staysSince);
+            QCOMPARE(isExposed(), number >= retainedSinceRelease);
         }
     }
 

@@ -35,8 +35,8 @@ class QueryLogTest : public QObject {
 private Q_SLOTS:
     void writesALineForEachQuery_data()
     {
-        QTest::addColumn<QString>("like");
-        QTest::addColumn<QString>("begin"); ///< Expected prefix of the log line for an HTTP query.
+        QTest::addColumn<QString>("release");
+        QTest::addColumn<QString>("expectedPrefix"); ///< Expected prefix of the log line for an HTTP query.
         QTest::newRow("2.42") << "2.42"
                               << "{\"httpRequest\":{";
         QTest::newRow("3.5") << "3.5"
@@ -44,17 +44,17 @@ private Q_SLOTS:
     }
     void writesALineForEachQuery()
     {
-        QFETCH(QString, like);
-        QFETCH(QString, begin);
+        QFETCH(QString, release);
+        QFETCH(QString, expectedPrefix);
         Bench bench;
         prometheus::Options options{prometheus::defaultRelease()};
-        options.like = like.toStdString();
+        options.like = release.toStdString();
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", configWithQueryLog}, {"rules.yml", queryLogRules}}, options));
         Host& host = *bench.world->host("p");
         bench.ask("p", "/api/v1/query?query=" + queryEscape("up{a=\"<b>\"}") + "&time=10.25");
         QStringList lines = readLines(host, "query.log");
         QCOMPARE(lines.size(), 1);
-        QVERIFY2(lines[0].startsWith(begin), qPrintable(lines[0]));
+        QVERIFY2(lines[0].startsWith(expectedPrefix), qPrintable(lines[0]));
         const auto line = json::parse(lines[0].toStdString());
         QVERIFY(line);
         QCOMPARE((*line)["params"]["query"].text(), std::string("up{a=\"<b>\"}"));

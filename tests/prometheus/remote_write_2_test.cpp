@@ -253,7 +253,7 @@ private Q_SLOTS:
     void electionSurvivesRestartWithStateFile_data()
     {
         QTest::addColumn<QString>("file");
-        QTest::addColumn<QString>("answer");
+        QTest::addColumn<QString>("expectedStatus");
         QTest::newRow("remembered") << "replicas.json"
                                     << "202";
         QTest::newRow("forgotten") << ""
@@ -272,9 +272,9 @@ private Q_SLOTS:
         m_bench->kill("p");
         QVERIFY(m_bench->start("p"));
         m_bench->pass(std::chrono::seconds{5});
-        QTEST(send("b"), "answer");
+        QTEST(send("b"), "expectedStatus");
         m_bench->pass(std::chrono::seconds{35});
-        QTEST(send("b"), "answer");
+        QTEST(send("b"), "expectedStatus");
         m_bench->pass(std::chrono::seconds{6});
         QCOMPARE(send("b"), QString("204"));
     }

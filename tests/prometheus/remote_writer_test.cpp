@@ -269,7 +269,7 @@ private Q_SLOTS:
 
     void retriesOrDropsByStatusCode_data()
     {
-        QTest::addColumn<QString>("like");
+        QTest::addColumn<QString>("release");
         QTest::addColumn<int>("status");
         QTest::addColumn<bool>("retriesWhenBusy");
         QTest::addColumn<bool>("isLost");
@@ -283,12 +283,12 @@ private Q_SLOTS:
     }
     void retriesOrDropsByStatusCode()
     {
-        QFETCH(QString, like);
+        QFETCH(QString, release);
         QFETCH(int, status);
         QFETCH(bool, retriesWhenBusy);
         QFETCH(bool, isLost);
         QFETCH(double, pause);
-        RemoteWriterFixture sender(like.toStdString());
+        RemoteWriterFixture sender(release.toStdString());
         sender.writeConfig().queue.retryOnRateLimit = retriesWhenBusy;
         sender.store.errorResponses = {{.status = status, .headers = {{"Retry-After", "7"}}, .body = "no room\nmore"}};
         sender.applyConfig();
@@ -298,11 +298,12 @@ private Q_SLOTS:
         const auto event = std::ranges::find(sender.events, std::string_view(kind), &Event::kind);
         QVERIFY(event != sender.events.end());
         QCOMPARE(event->fieldNumber("again"), pause);
-        QVERIFY(event->fieldText("error").ends_with(like == "3.5" ? "no room\nmore" : ": no room"));
+        QVERIFY(event->fieldText("error").ends_with(release == "3.5" ? "no room\nmore" : ": no room"));
         QCOMPARE(sender.storeHasAllSamples(), !isLost);
         QCOMPARE(sender.metric("samples_failed_total") > 0, isLost);
         if (!isLost)
-            QCOMPARE(sender.store.requests.at(1).headers.value("Retry-Attempt"), std::string(like == "3.5" ? "1" : ""));
+            QCOMPARE(
+                sender.store.requests.at(1).headers.value("Retry-Attempt"), std::string(release == "3.5" ? "1" : ""));
     }
 
     /// 2.42 responds to a 2.0 message with 204 and stores nothing. The sender must detect that.

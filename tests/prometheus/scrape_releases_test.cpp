@@ -70,7 +70,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("fallback");
-        QTest::addColumn<QString>("read"); ///< The format that 3.5 selects, or its error.
+        QTest::addColumn<QString>("expectedFormat"); ///< The format that 3.5 selects, or its error.
         QTest::newRow("text") << "text/plain"
                               << ""
                               << "text";
@@ -113,7 +113,7 @@ private Q_SLOTS:
                 return QString::fromStdString(format.error().message);
             return QString(*format == exposition::Format::Text ? "text" : "OpenMetrics");
         };
-        QTEST(selectedFormat("3.5"), "read");
+        QTEST(selectedFormat("3.5"), "expectedFormat");
         QCOMPARE(selectedFormat("2.53"), QString(type.contains("openmetrics") ? "OpenMetrics" : "text"));
     }
 
@@ -291,8 +291,8 @@ private Q_SLOTS:
     void handlesDuplicateAndEmptyLabelNames_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("before"); // the expected scrape error in 2.53; the column "now" has the error in 3.5
-        QTest::addColumn<QString>("now");
+        QTest::addColumn<QString>("errorInV2"); // the expected scrape error in 2.53; "errorInV3" has the error in 3.5
+        QTest::addColumn<QString>("errorInV3");
         QTest::newRow("twice, and of the target") << "a{job=\"x\",job=\"y\"} 1"
                                                   << ""
                                                   << "label name \"job\" is not unique: invalid sample";
@@ -314,8 +314,8 @@ private Q_SLOTS:
             return QString::fromStdString(
                 bench.data(node, "/api/v1/targets")["activeTargets"].at(0)["lastError"].text());
         };
-        QTEST(lastError("2.53"), "before");
-        QTEST(lastError("3.5"), "now");
+        QTEST(lastError("2.53"), "errorInV2");
+        QTEST(lastError("3.5"), "errorInV3");
     }
 
     void declaresEscapingSchemeInContentType()

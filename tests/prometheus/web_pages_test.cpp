@@ -167,7 +167,7 @@ private Q_SLOTS:
     void rendersEachPageWithoutInjection_data()
     {
         QTest::addColumn<QString>("path");
-        QTest::addColumn<QString>("shows");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* path, const char* shows) { QTest::newRow(path) << path << shows; };
         row("graph?g0.expr=up&g0.tab=0&g0.stacked=1&g0.range_input=10s&g1.expr=up&g1.tab=1", "evil=\"<img src=x");
         row("alerts", "<script>window.attacked=1</script>");
@@ -183,10 +183,10 @@ private Q_SLOTS:
     void rendersEachPageWithoutInjection()
     {
         QFETCH(QString, path);
-        QFETCH(QString, shows);
+        QFETCH(QString, expectedText);
         openPage(path);
-        QVERIFY2(
-            m_browser->becomes("document.querySelector('#main').textContent.includes(" + Browser::quoted(shows) + ")"),
+        QVERIFY2(m_browser->becomes(
+                     "document.querySelector('#main').textContent.includes(" + Browser::quoted(expectedText) + ")"),
             qPrintable(elementText("#main").left(500)));
         QCOMPARE(elementText("#problem"), QString());
         QVERIFY(elementText("#node").endsWith("replica=a"));

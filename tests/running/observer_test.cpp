@@ -27,7 +27,7 @@ class ObserverTest : public QObject {
 private Q_SLOTS:
     void parsesServerAddresses_data()
     {
-        QTest::addColumn<QString>("written");
+        QTest::addColumn<QString>("input");
         QTest::addColumn<QString>("expected");
         const auto row = [](const char* written, const char* expected) {
             QTest::newRow(written) << written << expected;
@@ -46,8 +46,8 @@ private Q_SLOTS:
     }
     void parsesServerAddresses()
     {
-        QFETCH(const QString, written);
-        const auto address = parseServerAddress(written.toStdString());
+        QFETCH(const QString, input);
+        const auto address = parseServerAddress(input.toStdString());
         const auto actual = address ? address->text() : address.error().message;
         QTEST(QString::fromStdString(actual), "expected");
     }

@@ -22,9 +22,9 @@ class WatcherTest : public QObject {
 private Q_SLOTS:
     static void reportsChangesBetweenPolls_data()
     {
-        QTest::addColumn<ClusterMutation>("before");
-        QTest::addColumn<ClusterMutation>("then");
-        QTest::addColumn<std::vector<std::string>>("told");
+        QTest::addColumn<ClusterMutation>("setUp");
+        QTest::addColumn<ClusterMutation>("applyChange");
+        QTest::addColumn<std::vector<std::string>>("expectedEvents");
         using EventTexts = std::vector<std::string>;
         const ClusterMutation noChange = [](CannedCluster&) {};
         const auto row = [](const char* name, ClusterMutation before, ClusterMutation then,
@@ -85,17 +85,17 @@ private Q_SLOTS:
 
     static void reportsChangesBetweenPolls()
     {
-        QFETCH(ClusterMutation, before);
-        QFETCH(ClusterMutation, then);
-        QFETCH(std::vector<std::string>, told);
+        QFETCH(ClusterMutation, setUp);
+        QFETCH(ClusterMutation, applyChange);
+        QFETCH(std::vector<std::string>, expectedEvents);
         CannedCluster cluster;
-        before(cluster);
+        setUp(cluster);
         ClusterWatcher watcher;
         cluster.feedPoll(watcher, 0);
         QVERIFY(watcher.takeEvents().empty()); // the initial state produces no events
-        then(cluster);
+        applyChange(cluster);
         cluster.feedPoll(watcher, 5);
-        QCOMPARE(WatcherTest::formatEvents(watcher.takeEvents()), told);
+        QCOMPARE(WatcherTest::formatEvents(watcher.takeEvents()), expectedEvents);
     }
 
     /// The notification counter does not say which group was notified. If only one group has changed, the watcher
@@ -234,15 +234,15 @@ private Q_SLOTS:
     /// addresses are matched by the process start time, unless two servers have the same start time.
     static void identifiesForwardedServerByStartTime_data()
     {
-        QTest::addColumn<double>("other");
-        QTest::addColumn<std::string>("found");
+        QTest::addColumn<double>("secondStartSeconds");
+        QTest::addColumn<std::string>("expectedServer");
         QTest::newRow("by the start of its process") << 8.25 << std::string("127.0.0.1:19093");
         QTest::newRow("two started at once") << 7.5 << std::string();
     }
     static void identifiesForwardedServerByStartTime()
     {
-        QFETCH(double, other);
-        QFETCH(std::string, found);
+        QFETCH(double, secondStartSeconds);
+        QFETCH(std::string, expectedServer);
         ServerNameResolver resolver;
         const auto learn = [&resolver](const char* name, const WatchedServer& facts) {
             ObservedServer server;
@@ -252,12 +252,12 @@ private Q_SLOTS:
         };
         WatchedServer first, second, prometheus;
         first.processStartSeconds = 7.5;
-        second.processStartSeconds = other;
+        second.processStartSeconds = secondStartSeconds;
         prometheus.prometheus.scrapedStartTimes = {{"alertmanager-1:9093", 7.5}};
         learn("127.0.0.1:19093", first);
         learn("127.0.0.1:29093", second);
         learn("127.0.0.1:9090", prometheus);
-        QCOMPARE(resolver.serverAtUrl("http://alertmanager-1:9093/api/v2/alerts"), found);
+        QCOMPARE(resolver.serverAtUrl("http://alertmanager-1:9093/api/v2/alerts"), expectedServer);
     }
 
 private:

@@ -11,8 +11,8 @@ class ScriptsCommitTest : public QObject {
 private Q_SLOTS:
     void embedsCommitId_data()
     {
-        QTest::addColumn<QString>("made"); // shell commands that create `sources` from `clone`
-        QTest::addColumn<QString>("named");
+        QTest::addColumn<QString>("setupCommand"); // shell commands that create `sources` from `clone`
+        QTest::addColumn<QString>("expectedCommit");
         QTest::newRow("a clone") << "cp -a clone sources"
                                  << "$commit";
         QTest::newRow("a clone with a tag") << "cp -a clone sources; git -C sources tag -m v1 v1"
@@ -27,8 +27,8 @@ private Q_SLOTS:
     }
     void embedsCommitId()
     {
-        QFETCH(QString, made);
-        QFETCH(QString, named);
+        QFETCH(QString, setupCommand);
+        QFETCH(QString, expectedCommit);
         if (findInstalledProgram("git").isEmpty())
             QSKIP("git is not installed");
         const auto result = runBash("export HOME=$PWD XDG_CONFIG_HOME=$PWD\n"
@@ -37,10 +37,10 @@ private Q_SLOTS:
                                     "printf '$%s$\\n' Format:%H >clone/cmake/commit.txt\n"
                                     "git -C clone init -q; git -C clone add .; git -C clone commit -qm first\n"
                                     "commit=$(git -C clone rev-parse --short=8 @)\n" +
-            made +
+            setupCommand +
             "\ncmake -DSOURCES=$PWD/sources -DHEADER=$PWD/commit.h -P \"$SOURCES/cmake/name_commit.cmake\"\n"
             "cat commit.h; grep -qx \"#define HALAB_COMMIT \\\"" +
-            named + "\\\"\" commit.h");
+            expectedCommit + "\\\"\" commit.h");
         QVERIFY2(result.code == 0, result.out.constData());
     }
 };

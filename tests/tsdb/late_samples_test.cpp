@@ -19,7 +19,7 @@ private Q_SLOTS:
         QTest::addColumn<qint64>("window");
         /// The timestamp of the appended sample. Its series ends at 90 minutes, and the head's newest sample is at 100
         /// minutes.
-        QTest::addColumn<qint64>("t");
+        QTest::addColumn<qint64>("timestamp");
         QTest::addColumn<int>("outcome");
         QTest::newRow("no window") << qint64{0} << 80 * minute << int(AppendOutcome::OutOfOrder);
         QTest::newRow("no window, older than half a block")
@@ -33,12 +33,12 @@ private Q_SLOTS:
     void acceptsSamplesWithinWindow()
     {
         QFETCH(qint64, window);
-        QFETCH(qint64, t);
+        QFETCH(qint64, timestamp);
         tsdb::Head head;
         head.setOutOfOrderWindow(window);
         put(head, {{"__name__", "a"}}, 90 * minute, 1);
         put(head, {{"__name__", "b"}}, 100 * minute, 1);
-        QTEST(int(put(head, {{"__name__", "a"}}, t, 2).outcome), "outcome");
+        QTEST(int(put(head, {{"__name__", "a"}}, timestamp, 2).outcome), "outcome");
     }
 
     void returnsSamplesInTimeOrder()
