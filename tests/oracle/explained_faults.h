@@ -14,28 +14,26 @@ struct DuplicateScenario {
     void (*setUp)(PairScenario& scenario);
 };
 
-namespace faults_detail {
-
 inline QByteArray appAlertJson() { return "[" + jobAlertJson("app") + "]"; }
 
-inline void startAndAlert(PairScenario& scenario)
+inline void startClusterAndPostAppAlert(PairScenario& scenario)
 {
     scenario.startCluster([&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
 }
 /// Adds a step that waits for `count` notifications at the receiver and then runs `action`.
-inline void whenReceived(PairScenario& scenario, int count, std::function<void()> action = {})
+inline void whenAppNotificationsReceived(PairScenario& scenario, int count, std::function<void()> action = {})
 {
     scenario.when(
         count == 1 ? "a notification has come" : "two notifications have come",
         [&scenario, count] { return scenario.receiver.receivedCount("app") >= count; }, std::move(action));
 }
-inline void whenBothNotified(PairScenario& scenario)
+inline void whenBothMembersNotified(PairScenario& scenario)
 {
     scenario.when("both have notified", [&scenario] {
         return scenario.pair[0].logContains("Notify success") && scenario.pair[1].logContains("Notify success");
     });
 }
-inline void whenNotified(PairScenario& scenario, std::function<const RelayedAlertmanagerPair::Member&()> member)
+inline void whenMemberNotified(PairScenario& scenario, std::function<const RelayedAlertmanagerPair::Member&()> member)
 {
     scenario.when(
         "a notification is accepted", [member = std::move(member)] { return member().logContains("Notify success"); });
@@ -63,11 +61,8 @@ inline void notifyBeforeAndAfterRestart(PairScenario& scenario, int signal, bool
     scenario.when("it has notified again", [&scenario] { return scenario.pair[0].count({"Notify success"}) == 2; });
 }
 
-} // namespace faults_detail
-
 inline std::vector<DuplicateScenario> duplicateScenarios()
 {
-    using namespace faults_detail;
     return {
         {"a cut", "gossip-lost", 0,
             [](PairScenario& scenario) {
@@ -76,7 +71,7 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
                     scenario.pair[1].relay->blockAll();
                     scenario.pair.postAlertsToBoth(appAlertJson());
                 });
-                whenBothNotified(scenario);
+                whenBothMembersNotified(scenario);
             }},
         {"blocked UDP", "udp-blocked", 0,
             [](PairScenario& scenario) {
@@ -91,49 +86,50 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
                 scenario.when(
                     "UDP fails", [&scenario] { return scenario.pair.count({"probes failed"}) > 0; },
                     [&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
-                whenBothNotified(scenario);
+                whenBothMembersNotified(scenario);
             }},
         {"killed while the receiver works", "interrupted", 2,
             [](PairScenario& scenario) {
                 // Use the default probe timing, so that the second member detects the first member's failure.
                 scenario.pair.second().probeFlags.clear();
-                startAndAlert(scenario);
-                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().end(); });
-                whenReceived(scenario, 2);
-                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
+                startClusterAndPostAppAlert(scenario);
+                whenAppNotificationsReceived(scenario, 1, [&scenario] { scenario.pair.first().end(); });
+                whenAppNotificationsReceived(scenario, 2);
+                whenMemberNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
             }},
         {"stopped while the receiver works", "interrupted", 2,
             [](PairScenario& scenario) {
-                startAndAlert(scenario);
-                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGTERM); });
-                whenReceived(scenario, 2);
-                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
+                startClusterAndPostAppAlert(scenario);
+                whenAppNotificationsReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGTERM); });
+                whenAppNotificationsReceived(scenario, 2);
+                whenMemberNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
                 scenario.when("the first one has ended", [&scenario] { return !scenario.pair.first().isRunning(); });
             }},
         {"a reload while the receiver works", "interrupted", 2,
             [](PairScenario& scenario) {
-                startAndAlert(scenario);
-                whenReceived(scenario, 1, [&scenario] { post(scenario.pair.first().webPort, "/-/reload", {}); });
-                whenReceived(scenario, 2);
-                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.first(); });
+                startClusterAndPostAppAlert(scenario);
+                whenAppNotificationsReceived(
+                    scenario, 1, [&scenario] { post(scenario.pair.first().webPort, "/-/reload", {}); });
+                whenAppNotificationsReceived(scenario, 2);
+                whenMemberNotified(scenario, [&scenario]() -> auto& { return scenario.pair.first(); });
             }},
         {"a pause", "slept", 2,
             [](PairScenario& scenario) {
                 // Use the default probe timing, so that the second member detects the first member's failure.
                 scenario.pair.second().probeFlags.clear();
-                startAndAlert(scenario);
-                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGSTOP); });
-                whenReceived(scenario, 2);
+                startClusterAndPostAppAlert(scenario);
+                whenAppNotificationsReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGSTOP); });
+                whenAppNotificationsReceived(scenario, 2);
                 scenario.when(
                     "the second one misses the first one",
                     [&scenario] { return scenario.pair.second().count({"memberlist: Suspect "}) >= 2; },
                     [&scenario] { scenario.pair.first().sendSignal(SIGCONT); });
-                whenBothNotified(scenario);
+                whenBothMembersNotified(scenario);
             }},
         {"two configurations", "two-configurations", 0,
             [](PairScenario& scenario) {
-                startAndAlert(scenario);
-                whenBothNotified(scenario);
+                startClusterAndPostAppAlert(scenario);
+                whenBothMembersNotified(scenario);
                 // Up to 0.27, only the "gossiping new entry" log lines name the group of a notification.
                 scenario.when("each has the entry of the other one", [&scenario] {
                     return scenario.pair[0].logContains("gossiping new entry") &&
@@ -151,7 +147,7 @@ inline std::vector<DuplicateScenario> duplicateScenarios()
                             RelayedAlertmanagerPair::isUp(scenario.pair[1]);
                     },
                     [&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
-                whenBothNotified(scenario);
+                whenBothMembersNotified(scenario);
             }},
         {"a crash", "forgotten", 0,
             [](PairScenario& scenario) { notifyBeforeAndAfterRestart(scenario, SIGKILL, false); }},

@@ -40,9 +40,7 @@ inline std::vector<JobExpectation> jobExpectations()
         {"inhibited", causeIfGroupIsLogged("muted"), 0, 0}};
 }
 
-namespace matters_detail {
-
-inline ScriptedWebhook::Response receiverResponseFor(const QByteArray& job, int attempt)
+inline ScriptedWebhook::Response receiverResponseForJob(const QByteArray& job, int attempt)
 {
     if (job == "never")
         return {.status = 0};
@@ -82,14 +80,14 @@ inline QByteArray allJobAlertsJson()
     return "[" + out.join(',') + "," + jobAlertJson("pair", R"(,"replica":"b")") + "]";
 }
 
-inline qsizetype countAcceptedNotifications(const PairScenario& scenario, const QByteArray& job)
+inline qsizetype countAcceptedJobNotifications(const PairScenario& scenario, const QByteArray& job)
 {
     return scenario.pair.count({"Notify success", "receiver=" + job + " "});
 }
 
 /// Updates three groups after their first notification. "balanced" is resolved on the first member only, "resolved" is
 /// resolved on both members, and "grown" gets a second alert.
-inline void sendAlertUpdates(PairScenario& scenario)
+inline void sendJobAlertUpdates(PairScenario& scenario)
 {
     RelayedAlertmanagerPair::postAlerts(scenario.pair.first(), "[" + resolvedJobAlertJson("balanced") + "]");
     scenario.pair.postAlertsToBoth(
@@ -104,12 +102,9 @@ inline bool haveFailingJobsGivenUp(const PairScenario& scenario)
     });
 }
 
-} // namespace matters_detail
-
 inline std::unique_ptr<PairScenario> makeManyJobsScenario()
 {
-    using namespace matters_detail;
-    auto out = std::make_unique<PairScenario>("all at once", receiverResponseFor, manyJobsConfig);
+    auto out = std::make_unique<PairScenario>("all at once", receiverResponseForJob, manyJobsConfig);
     auto& scenario = *out;
     scenario.startCluster([&scenario] { silenceJob(scenario.pair[0], "silenced"); });
     scenario.when(
@@ -121,14 +116,14 @@ inline std::unique_ptr<PairScenario> makeManyJobsScenario()
         [&scenario] {
             const QByteArrayList jobs{"balanced", "resolved", "grown"};
             return std::all_of(jobs.begin(), jobs.end(),
-                [&](const auto& job) { return countAcceptedNotifications(scenario, job) == 1; });
+                [&](const auto& job) { return countAcceptedJobNotifications(scenario, job) == 1; });
         },
-        [&scenario] { sendAlertUpdates(scenario); });
+        [&scenario] { sendJobAlertUpdates(scenario); });
     scenario.when("all notifications have come", [&scenario] {
         const auto expectations = jobExpectations();
         return haveFailingJobsGivenUp(scenario) &&
             std::all_of(expectations.begin(), expectations.end(), [&](const JobExpectation& expectation) {
-                return countAcceptedNotifications(scenario, expectation.job) >= expectation.acceptedCount;
+                return countAcceptedJobNotifications(scenario, expectation.job) >= expectation.acceptedCount;
             });
     });
     // The notification log entry shows what the last notification contained.

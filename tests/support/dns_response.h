@@ -16,14 +16,12 @@ struct NamedDnsRecord {
     dns::DnsRecord record;
 };
 
-namespace dns_detail {
-
-inline std::string encodeUint16(unsigned value)
+inline std::string encodeDnsUint16(unsigned value)
 {
     return {static_cast<char>(value >> 8U & 0xFFU), static_cast<char>(value & 0xFFU)};
 }
 
-inline std::string encodeName(std::string_view name)
+inline std::string encodeDnsName(std::string_view name)
 {
     std::string out;
     while (!name.empty()) {
@@ -35,30 +33,27 @@ inline std::string encodeName(std::string_view name)
     return out + '\0';
 }
 
-inline std::string encodeRecordData(const dns::DnsRecord& record)
+inline std::string encodeDnsRecordData(const dns::DnsRecord& record)
 {
     switch (record.type) {
     case dns::DnsRecordType::A:
     case dns::DnsRecordType::AAAA:
         return IpAddress::parse(record.target)->bytes();
     case dns::DnsRecordType::SRV:
-        return encodeUint16(10) + encodeUint16(5) + encodeUint16(record.port) + encodeName(record.target);
+        return encodeDnsUint16(10) + encodeDnsUint16(5) + encodeDnsUint16(record.port) + encodeDnsName(record.target);
     case dns::DnsRecordType::MX:
-        return encodeUint16(10) + encodeName(record.target);
+        return encodeDnsUint16(10) + encodeDnsName(record.target);
     case dns::DnsRecordType::NS:
     case dns::DnsRecordType::CNAME:
-        return encodeName(record.target);
+        return encodeDnsName(record.target);
     }
     return {};
 }
-
-} // namespace dns_detail
 
 /// Returns the response to `query` from `records`, or NXDOMAIN if no name matches. Record names are compression
 /// pointers to the question, as real servers send them.
 inline std::string makeDnsResponse(std::string_view query, const std::vector<NamedDnsRecord>& records)
 {
-    using dns_detail::encodeUint16;
     std::string name;
     std::size_t offset = 12;
     while (offset < query.size() && query[offset] != '\0') {
@@ -77,13 +72,14 @@ inline std::string makeDnsResponse(std::string_view query, const std::vector<Nam
         const auto kind = static_cast<unsigned>(entry.record.type);
         if (kind != type && entry.record.type != dns::DnsRecordType::CNAME)
             continue;
-        const std::string data = dns_detail::encodeRecordData(entry.record);
-        body += "\xC0\x0C" + encodeUint16(kind) + encodeUint16(1) + encodeUint16(0) + encodeUint16(60) +
-            encodeUint16(static_cast<unsigned>(data.size())) + data;
+        const std::string data = encodeDnsRecordData(entry.record);
+        body += "\xC0\x0C" + encodeDnsUint16(kind) + encodeDnsUint16(1) + encodeDnsUint16(0) + encodeDnsUint16(60) +
+            encodeDnsUint16(static_cast<unsigned>(data.size())) + data;
         ++count;
     }
-    return std::string(query.substr(0, 2)) + encodeUint16(isKnown ? 0x8180 : 0x8183) + encodeUint16(1) +
-        encodeUint16(count) + encodeUint16(0) + encodeUint16(0) + std::string(query.substr(12, offset + 5 - 12)) + body;
+    return std::string(query.substr(0, 2)) + encodeDnsUint16(isKnown ? 0x8180 : 0x8183) + encodeDnsUint16(1) +
+        encodeDnsUint16(count) + encodeDnsUint16(0) + encodeDnsUint16(0) +
+        std::string(query.substr(12, offset + 5 - 12)) + body;
 }
 
 } // namespace halab::test
