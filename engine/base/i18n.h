@@ -27,7 +27,7 @@ public:
     static std::string tr(const char* text, const char* note = nullptr, int count = -1);
     /// Marks a text in a table for translation and returns it unchanged. Pass it to tr() with the same note when it is
     /// displayed.
-    static constexpr const char* trNoop(const char* text, const char* /*note*/ = nullptr, int /*number*/ = -1)
+    static constexpr const char* trNoop(const char* text, const char* /*note*/ = nullptr, int /*count*/ = -1)
     {
         return text;
     }

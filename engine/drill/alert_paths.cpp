@@ -145,7 +145,7 @@ void computeSentLabels(AlertSource& source, const AlertCondition& condition, con
     data.externalLabels = config.global.externalLabels;
     data.value = 1;
     data.release = source.server->release;
-    data.query = [](std::string_view /*text*/, std::int64_t /*at*/) -> Result<promql::Vector> { return {}; };
+    data.query = [](std::string_view /*query*/, std::int64_t /*t*/) -> Result<promql::Vector> { return {}; };
     model::Labels labels = source.series;
     Error failure;
     for (const auto& [name, text] : source.rule->labelTexts)

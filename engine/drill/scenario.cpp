@@ -92,7 +92,7 @@ void selectPaths(std::vector<AlertPath>& paths, Scenario& scenario)
         I18n::tr("Alerts that your configuration sends to nobody: %1."), scenario);
     count = 0;
     excludePaths(
-        paths, [&](const AlertPath& /*way*/) { return ++count > alertPathsMax; },
+        paths, [&](const AlertPath& /*path*/) { return ++count > alertPathsMax; },
         I18n::tr("Alerts that take further ways, beyond the first 12: %1."), scenario);
 }
 

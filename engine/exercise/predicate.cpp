@@ -3,7 +3,7 @@
 namespace halab::lab {
 
 std::optional<ExpectedWindow> Predicate::expectedWindow(
-    AnchorKind /*moment*/, const AlertingIntervals& /*intervals*/) const
+    AnchorKind /*anchor*/, const AlertingIntervals& /*intervals*/) const
 {
     return std::nullopt;
 }

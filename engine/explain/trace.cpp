@@ -230,19 +230,19 @@ private:
         return event.fieldBool("ok");
     }
 
-    bool onNodePaused(const Event& event, HistoryEvent& /*fact*/)
+    bool onNodePaused(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         m_pauses[event.node] = &event;
         return false;
     }
 
-    bool onNodeResumed(const Event& event, HistoryEvent& /*fact*/)
+    bool onNodeResumed(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         endPause(event.node);
         return false;
     }
 
-    bool onLinkChanged(const Event& event, HistoryEvent& /*fact*/)
+    bool onLinkChanged(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         m_clusterHistory.links.push_back({.at = event.at,
             .from = event.fieldText("from"),
@@ -261,13 +261,13 @@ private:
         return true;
     }
 
-    bool onAlertFiring(const Event& event, HistoryEvent& /*fact*/)
+    bool onAlertFiring(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         m_firingPeriods[serverAlertKey(event.node, event)] = {.since = event.at};
         return false;
     }
 
-    bool onAlertResolved(const Event& event, HistoryEvent& /*fact*/)
+    bool onAlertResolved(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         auto& firing = m_firingPeriods[serverAlertKey(event.node, event)];
         firing.until = event.at;
@@ -276,7 +276,7 @@ private:
         return false;
     }
 
-    bool onAlertPosted(const Event& event, HistoryEvent& /*fact*/)
+    bool onAlertPosted(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         m_alertSenders.insert(event.node);
         return false;

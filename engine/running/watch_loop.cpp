@@ -42,7 +42,7 @@ void WatchLoop::runInitialPolls()
         if (withoutDuplicateServers(m_observation).servers.size() == m_observation.servers.size())
             return onObservation(m_observation);
         // Two servers may have the same start time. A full poll distinguishes them by flags and configuration.
-        m_observer.poll([this](const ClusterObservation& /*all*/) {
+        m_observer.poll([this](const ClusterObservation& /*observation*/) {
             m_observer.removeDuplicateServers();
             poll();
         });

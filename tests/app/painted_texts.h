@@ -48,7 +48,7 @@ public:
     {
     }
     void drawPath(const QPainterPath& /*path*/) override { }
-    void drawPolygon(const QPointF* /*points*/, int /*count*/, PolygonDrawMode /*mode*/) override { }
+    void drawPolygon(const QPointF* /*points*/, int /*pointCount*/, PolygonDrawMode /*mode*/) override { }
 
     void drawTextItem(const QPointF& at, const QTextItem& item) override
     {

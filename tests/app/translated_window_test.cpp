@@ -49,7 +49,7 @@ QString pseudoTranslate(const QString& text)
 class PseudoTranslator : public QTranslator {
 public:
     bool isEmpty() const override { return false; }
-    QString translate(const char* context, const char* text, const char* /*note*/, int number) const override
+    QString translate(const char* context, const char* text, const char* /*disambiguation*/, int number) const override
     {
         const auto contextName = QByteArrayView(context);
         if (contextName.startsWith('Q') && contextName != QByteArrayView("QObject"))

@@ -149,8 +149,8 @@ private Q_SLOTS:
         const auto outcome = deploy::runExportTrial(invalid).outcomes.at(0);
         QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
             outcome.detail.c_str());
-        const auto cancelled = deploy::runExportTrial(
-            export_trial::exportSamplePair("compose"), [](Promise current, std::size_t /*done*/, std::size_t /*all*/) {
+        const auto cancelled = deploy::runExportTrial(export_trial::exportSamplePair("compose"),
+            [](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
                 return current < Promise::AllServersScraped;
             });
         QVERIFY(cancelled.outcomes.at(1).verdict == Verdict::Held &&
@@ -181,7 +181,7 @@ private Q_SLOTS:
         exported.trialPlan.promises = {Promise::ServersStart, Promise::ClusterForms, Promise::AllServersScraped};
         Promise next = Promise::ServersStart;
         const auto step =
-            deploy::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*all*/) {
+            deploy::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
                 next = current;
                 return true;
             });

@@ -68,7 +68,7 @@ void performMoves(const lt::StudentRun& run, const QString& commands)
         if (words[0] == u"play")
             (void)run->play();
         else if (words[0] == u"post")
-            run->request(labCommand.node, manualNotificationRequest(), 1s, [](const auto& /*answer*/) {});
+            run->request(labCommand.node, manualNotificationRequest(), 1s, [](const auto& /*response*/) {});
         else
             (void)run->perform(labCommand, halab::lab::Actor::Student);
         run.runFor(1s);

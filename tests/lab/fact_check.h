@@ -314,7 +314,7 @@ private:
         if (check.verdict == halab::lab::ExerciseVerdict::Fail && !check.mustHoldThroughout)
             verifyClaims(text, "guide: count",
                 R"(^(?:No [^.]*(?:arrived|came)|[^.]* (?:received|sent) no )(?![^.]*in time))",
-                [&](const auto& /*said*/) { return arrivals.empty(); });
+                [&](const auto& /*captures*/) { return arrivals.empty(); });
         Duration total{};
         for (const auto& part : check.latencyParts)
             total += part.duration;

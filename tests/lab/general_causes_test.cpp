@@ -58,7 +58,7 @@ finish: {text: The end.}
                 halab::lab::Actor::Student);
         };
         const auto sendRequest = [&](halab::http::Request request) {
-            session.request("am", std::move(request), 5s, [](const auto& /*answer*/) {});
+            session.request("am", std::move(request), 5s, [](const auto& /*response*/) {});
         };
         if (action == u"break" || action == u"mend") {
             write("route.receiver", action == u"break" ? "nobody" : "webhook");
@@ -69,7 +69,8 @@ finish: {text: The end.}
         } else if (action == u"silence") {
             sendRequest(lt::makeSilenceRequest("App.*"));
         } else if (action == u"fire") {
-            QVERIFY(session.fire({.nodes = {"am"}, .labels = {{"alertname", "AppDown"}}}, [](const auto& /*done*/) {}));
+            QVERIFY(
+                session.fire({.nodes = {"am"}, .labels = {{"alertname", "AppDown"}}}, [](const auto& /*status*/) {}));
             session.world().runUntil([] { return false; }, 20s);
         } else {
             (void)lt::act(session, action.toStdString(), "am");

@@ -67,7 +67,7 @@ private:
     }
     void onStepRestarting() override { appendToLog("again"); }
     void onRunFailed(const halab::Error& /*error*/) override { appendToLog("failed"); }
-    void onRequestRejected(const std::string& /*why*/) override { appendToLog("declined"); }
+    void onRequestRejected(const std::string& /*reason*/) override { appendToLog("declined"); }
     void onNotice(const std::string& /*text*/) override { appendToLog("notice"); }
 
     lt::LabFolder m_folder;

@@ -149,7 +149,7 @@ private:
             perform(broken, {original, makeCommand("reload"), makeCommand("start")});
             perform(makeCommand(m_random.below(2) == 0 ? "reload" : "restart"));
         } else if (mistakeKind == 3 && isAlertmanager) {
-            m_session->request(node.name, lt::makeSilenceRequest(".+"), seconds{5}, [](const auto& /*answer*/) {});
+            m_session->request(node.name, lt::makeSilenceRequest(".+"), seconds{5}, [](const auto& /*response*/) {});
             m_actionLog += " silence all;";
         } else if (mistakeKind == 4 && isAlertmanager) {
             auto flag = makeCommand("args.set");

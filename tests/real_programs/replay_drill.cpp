@@ -219,7 +219,7 @@ private:
         request.url = *parseUrl("http://" + action.command.node + ":9093" + drill::silencesPath);
         request.headers.add("Content-Type", "application/json");
         request.body = replaceCaptures(action.silenceJson, R"re("endsAt":"([^"]*))re",
-            [&](const std::string& /*simulated*/) { return formatRfc3339Milli(m_timeScale.origin + 24h); });
+            [&](const std::string& /*simulatedTime*/) { return formatRfc3339Milli(m_timeScale.origin + 24h); });
         std::string comment;
         replaceCaptures(
             action.silenceJson, R"re("comment":"([^"]*))re", [&](const std::string& text) { return comment = text; });

@@ -140,7 +140,7 @@ void Teaching::present()
         return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
     m_stage = new PresentationWindows(m_controller, *m_pages.window());
     m_stage->projector().setHistory(&m_pages.lab()->rewind()->stateHistory());
-    m_stage->presenter().setVoteProvider([this](const QString& /*id*/, const QString& question) {
+    m_stage->presenter().setVoteProvider([this](const QString& /*lab*/, const QString& question) {
         if (!m_classHost || !m_classHost->isOpen())
             return QMap<QString, int>();
         const auto lab = labInFolder(m_labs.list(), QString::fromStdString(m_controller.options().labFolder));

@@ -32,22 +32,22 @@ bool inAnyState(NodeState /*state*/) { return true; }
 
 /// Adapts a Fleet method that takes only a node name to FaultDefinition::apply.
 template <Status (Fleet::*operation)(const std::string&, Actor)>
-Status applyToNode(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status applyToNode(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return (fleet.*operation)(command.node, by);
 }
 
-Status applySkew(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status applySkew(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.skew(command.node, command.duration, by);
 }
 
-Status applyConfigChange(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status applyConfigChange(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.configure(command.node, command.file, command.path, command.text, by);
 }
 
-Status applyFlagChange(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status applyFlagChange(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.setFlags(command.node, command.flags, by);
 }
@@ -77,34 +77,34 @@ Status blockPort(Fleet& /*fleet*/, LinkFaultController& linkController, const La
     return linkController.block(command.node, command.otherNode, static_cast<std::uint16_t>(command.number), by);
 }
 
-Status restartSlowly(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status restartSlowly(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.restartSlowly(command.node, command.duration, by);
 }
 
-Status delayResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status delayResponses(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.setReceiverResponse(command.node, command.duration, std::nullopt, by);
 }
 
-Status failResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status failResponses(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.setReceiverResponse(command.node, std::nullopt, command.number, by);
 }
 
-Status restoreResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status restoreResponses(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.setReceiverResponse(command.node, Duration::zero(), 0, by);
 }
 
 template <Target target, bool isOn>
-Status applyPower(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
+Status applyPower(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor by)
 {
     return fleet.setPower(target == Target::Zone, command.machineOrZone, isOn, by);
 }
 
 template <Target target, bool isCut>
-Status applyCutOff(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor /*by*/)
+Status applyCutOff(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor /*by*/)
 {
     return fleet.setCutOff(target == Target::Zone, command.machineOrZone, isCut);
 }
@@ -130,7 +130,7 @@ template <Target target, bool isCut> bool changesCutOff(const Snapshot& lab, con
 enum class MaintenanceAction { Drain, Uncordon, Upgrade };
 
 template <MaintenanceAction action>
-Status applyMaintenance(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor /*by*/)
+Status applyMaintenance(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor /*by*/)
 {
     auto* controller = fleet.controller();
     if (controller == nullptr)

@@ -89,7 +89,7 @@ Result<http::ClientRequest> HeadlessCluster::buildRequest(
 void HeadlessCluster::post(const std::string& node, const std::string& path, const std::string& body)
 {
     if (auto request = buildRequest(node, path, body))
-        m_postRequests.push_back(m_client.send(std::move(*request), [](const Result<http::Response>& /*answer*/) {}));
+        m_postRequests.push_back(m_client.send(std::move(*request), [](const Result<http::Response>& /*response*/) {}));
 }
 
 Result<std::string> HeadlessCluster::fetch(const std::string& node, const std::string& path, const std::string& body)

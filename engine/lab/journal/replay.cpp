@@ -68,7 +68,7 @@ public:
     void operator()(const CommandInput& input) const { (void)m_session.perform(input.command, input.by); }
     void operator()(const HttpRequestInput& input) const
     {
-        m_session.request(input.node, input.request, input.timeout, [](const auto& /*answer*/) {});
+        m_session.request(input.node, input.request, input.timeout, [](const auto& /*response*/) {});
     }
     void operator()(const CancelRequestInput& input) const { m_session.cancelRequest(input.requestId); }
     void operator()(const FireAlertInput& input) const

@@ -69,7 +69,7 @@ private:
         request.headers.add("Content-Type", "application/json");
         request.body = action.silenceJson;
         m_session->request(action.command.node, std::move(request), simulatedTimePerStep,
-            [](const Result<http::Response>& /*answer*/) {});
+            [](const Result<http::Response>& /*response*/) {});
     }
 
     std::vector<ScheduledAction> m_actions;

@@ -38,7 +38,7 @@ public:
         /// Called if the run could not be opened or replayed. There is no run afterwards.
         virtual void onRunFailed(const Error& /*error*/) { }
         /// Called if a request could not be carried out.
-        virtual void onRequestRejected(const std::string& /*why*/) { }
+        virtual void onRequestRejected(const std::string& /*reason*/) { }
         /// Called if a request was carried out differently than the student would expect.
         virtual void onNotice(const std::string& /*text*/) { }
     };

@@ -125,7 +125,7 @@ public:
     /// Visits a label set. `type` is its Go type name.
     virtual void labels(const ConfigKey&, model::Labels&, const char* /*type*/) { }
     /// Visits a list of relabelling rules. The last argument is the error message for a null item.
-    virtual void relabelConfigs(const ConfigKey&, RelabelConfigs&, const char* /*complaintOfNull*/) { }
+    virtual void relabelConfigs(const ConfigKey&, RelabelConfigs&, const char* /*nullItemError*/) { }
     virtual void headers(const ConfigKey&, std::map<std::string, outbound::HeaderValues>&) { }
     /// Visits a key whose value is accepted without being parsed or stored.
     virtual void opaque(const ConfigKey&) { }

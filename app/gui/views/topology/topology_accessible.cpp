@@ -70,7 +70,7 @@ public:
     }
 
     QStringList actionNames() const override { return {pressAction(), showMenuAction()}; }
-    QStringList keyBindingsForAction(const QString& /*action*/) const override { return {}; }
+    QStringList keyBindingsForAction(const QString& /*actionName*/) const override { return {}; }
     void doAction(const QString& action) override
     {
         if (card())

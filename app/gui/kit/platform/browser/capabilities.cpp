@@ -2,6 +2,6 @@
 
 namespace halab::app {
 
-bool hasCapability(Capability /*ability*/) { return false; }
+bool hasCapability(Capability /*capability*/) { return false; }
 
 } // namespace halab::app

@@ -2,6 +2,6 @@
 
 namespace halab::app {
 
-bool hasCapability(Capability /*ability*/) { return true; }
+bool hasCapability(Capability /*capability*/) { return true; }
 
 } // namespace halab::app

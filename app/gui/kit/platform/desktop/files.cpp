@@ -67,7 +67,7 @@ void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const Path
     openFileDialog(parent, dialog, forwardFirstPath(onChosen));
 }
 
-void setDropHandler(QWidget* /*window*/, const PathListCallback& /*dropped*/) { }
+void setDropHandler(QWidget* /*window*/, const PathListCallback& /*onDropped*/) { }
 
 /// On the desktop, the user creates the folder in the dialog or picks an empty one. The suggested name is ignored
 /// because it only applies to browser downloads.

@@ -4,10 +4,10 @@ namespace halab::app {
 
 void syncStorage() { }
 
-void watchOtherTabs(const std::function<void()>& /*changed*/) { }
+void watchOtherTabs(const std::function<void()>& /*onChanged*/) { }
 
 void requestPersistentStorage() { }
 
-void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& /*told*/) { }
+void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& /*handler*/) { }
 
 } // namespace halab::app
