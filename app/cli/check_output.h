@@ -20,8 +20,9 @@ struct CheckOutputOptions {
 
 /// The rules whose findings were removed, as comma-separated IDs.
 struct SuppressedRules {
-    std::string accepted{}; ///< Accepted in .halab.yaml.
-    std::string intentional{}; ///< Broken on purpose by a lab.
+    /// Comma-separated IDs of the rules whose findings are hidden because .halab.yaml accepts them.
+    std::string accepted{};
+    std::string intentional{}; ///< Comma-separated IDs of the lint rules that the lab violates on purpose.
 };
 
 /// A parsed .halab.yaml, which lists the findings that a team has accepted.

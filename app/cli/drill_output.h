@@ -15,7 +15,7 @@ struct DrillOutput {
     deploy::DeploymentDrillResult result;
     lab::drill::DrillOptions options = {};
     SourceLocation defaultLocation = {}; ///< Used for findings without a source location.
-    /// Reasons from .halab.yaml, by index in DrillReport::findings.
+    /// For each accepted finding, the reason given in .halab.yaml. Keyed by index in DrillReport::findings.
     std::map<std::size_t, std::string> acceptanceReasons = {};
     std::map<std::size_t, std::string> recordingPaths = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;

@@ -13,7 +13,8 @@ namespace halab::app {
 
 class LabConsole {
 public:
-    /// `controller` must have an active run whenever the console is used.
+    /// Creates a console that reads lab commands from `lines`. `controller` must have an active run whenever the
+    /// console is used.
     LabConsole(lab::LessonController& controller, CommandReader lines)
         : m_controller(controller)
         , m_lines(std::move(lines))

@@ -12,7 +12,7 @@ namespace halab::app {
 /// which can draw, writes the reports.
 struct ReportOptions {
     std::vector<std::string> recordings;
-    std::string format = "both"; ///< pdf | html | both
+    std::string format = "both"; ///< The report's file format: "pdf", "html" or "both".
     std::string language = "en";
     std::string output; ///< The output path. If empty, each report is written next to its recording and named after it.
 };

@@ -24,7 +24,8 @@ constexpr char serveDescription[] =
     "address, only this machine can open the page. ADDRESS is an address of this machine, a port, or both: "
     "192.168.178.23, 8080, 192.168.178.23:8080. With :8080, every address of this machine is used. The folder holds "
     "static files, so any other web server can serve it as well.";
-constexpr std::uint16_t defaultServePort = 7411; ///< Adjacent to the port of the classroom server.
+/// The default port of `halab serve`. It is adjacent to the port of the classroom server.
+constexpr std::uint16_t defaultServePort = 7411;
 
 int reportServeError(const std::string& message, int code)
 {

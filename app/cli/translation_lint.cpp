@@ -11,7 +11,7 @@ namespace {
 
 /// An English source file and its translatable texts.
 struct TranslationSource {
-    std::string file; ///< lab.yaml or course.yaml
+    std::string file; ///< The path of the source file, which is a lab.yaml or course.yaml.
     Result<lab::TranslatableTexts> texts;
 };
 

@@ -15,7 +15,8 @@ inline constexpr std::string_view courseArgument = "course";
 /// Prints warnings for the translation files next to lab.yaml. Returns false if the lab or a translation cannot be
 /// read.
 bool lintLabTranslations(const Disk& disk, const std::string& folder);
-/// Like lintLabTranslations(), for course.yaml.
+/// Prints warnings for the translation files of course.yaml. Returns false if the course or a translation cannot be
+/// read.
 bool lintCourseTranslations(const Disk& disk);
 
 /// Prints the texts that have no translation into `language`, in the format of a translation file. `name` is a lab

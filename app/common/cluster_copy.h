@@ -10,8 +10,9 @@
 
 namespace halab::app {
 
-/// Writes a copy of the observed cluster into clustersFolder() and returns its lab folder. The same servers give the
-/// same folder. Fails if no server responded. `notes` receives what was filled in or replaced by stand-ins.
+/// Generates a lab that copies the observed cluster, and returns the lab's folder under clustersFolder(). The same
+/// server addresses always give the same folder. Fails if no server responded. `notes` receives messages about the
+/// parts that were filled in or simulated.
 Result<std::string> writeClusterCopy(
     const running::ClusterObservation& observation, std::vector<std::string>* notes = nullptr);
 

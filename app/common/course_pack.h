@@ -24,10 +24,11 @@ struct CoursePack {
     /// The maximum number of labs in a pack. A learning platform stores only limited progress data, and the scores of
     /// all labs must fit into that data.
     static constexpr std::size_t labsMax = 100;
-    static constexpr std::size_t titleLengthMax = 200; ///< In characters; the limit of a SCORM manifest.
+    /// The maximum length of the course title, in characters. This is the limit of a SCORM manifest.
+    static constexpr std::size_t titleLengthMax = 200;
     static constexpr std::size_t bytesMax = 8UL * 1024 * 1024; ///< The maximum size of the pack as JSON.
 
-    std::string title; ///< may be empty
+    std::string title; ///< The title of the course. May be empty.
     bool isScorm = false;
     std::vector<Lab> labs;
 };
@@ -35,7 +36,8 @@ struct CoursePack {
 std::string toJson(const CoursePack& pack);
 Result<CoursePack> parseCoursePack(std::string_view text);
 
-/// The name of a pack's first file. It lists the other files, and marks the folder or zip as safe to replace.
+/// The name of the index file, which comes first in a course pack and lists the other files. A folder or zip that
+/// contains this file is safe to replace.
 inline constexpr std::string_view packListName = "halab-pack.txt";
 
 /// Returns the files of the web build in `pageFolder` with `pack` embedded, plus a manifest for SCORM. index.html comes

@@ -15,11 +15,12 @@ std::string programFolder();
 /// tree), or else in the system's data folders. Empty if not found.
 std::string labsFolder();
 
-/// Returns the folder of the web build, which web/build.sh creates. Searches like labsFolder(); empty if not found.
+/// Returns the folder of the web build, which web/build.sh creates. Searches relative to the executable, then in the
+/// system's data folders. Returns an empty string if the folder is not found.
 std::string webFolder();
 
-/// Returns the folder of the bundled fonts, which are meant for systems that lack these fonts. Searches like
-/// labsFolder(). Most installations bundle no fonts, and the result is then empty.
+/// Returns the folder of the fonts that are bundled for systems that lack them. Looks in ../share/halab relative to the
+/// executable, then in the system's data folders. Most installations bundle no fonts, and the result is then empty.
 std::string fontsFolder();
 
 /// Returns the folder of a lab given by ID, folder, lab.yaml path or zip file. For an unknown name, the error lists the

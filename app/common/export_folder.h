@@ -11,7 +11,7 @@
 namespace halab::app {
 
 enum class ExportFolderState {
-    Free, ///< Missing or empty.
+    Free, ///< The export's target folder does not exist or is empty.
     HoldsExport, ///< Contains an earlier HA Lab export.
     Occupied, ///< Contains other files, or is not a folder.
 };

@@ -15,7 +15,7 @@ namespace halab::app {
 struct GlossaryTerm {
     /// The term and its definition.
     QString name, text;
-    QString englishName; ///< Empty unless it differs from `name`.
+    QString englishName; ///< The term's English name. Empty if it is the same as `name`.
     QStringList forms; ///< The word forms to recognize in texts: "peer", "peers".
 };
 
@@ -26,7 +26,7 @@ public:
     /// Loads the glossary in `language`, falling back to English for untranslated terms.
     explicit Glossary(const std::string& language);
 
-    const QList<GlossaryTerm>& terms() const { return m_terms; } ///< Sorted alphabetically.
+    const QList<GlossaryTerm>& terms() const { return m_terms; } ///< Returns all glossary terms, sorted alphabetically.
     /// Returns the terms whose name contains `query`, followed by those whose definition does. An empty query matches
     /// all terms.
     QList<GlossaryTerm> search(const QString& query) const;

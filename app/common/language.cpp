@@ -19,7 +19,7 @@ QString translationsFolder() { return QStringLiteral(":/translations"); }
 
 QString languageSettingsKey() { return QStringLiteral("language"); }
 
-/// Returns a capitalized name such as "Deutsch" or "Français".
+/// Returns the name of the language `code` in that language, capitalized: "Deutsch", "Français".
 QString nativeLanguageName(const QString& code)
 {
     auto name = QLocale(code).nativeLanguageName();

@@ -11,7 +11,7 @@ namespace halab::app {
 /// Reads the recording at `path`. An error message starts with the file name.
 Result<lab::Recording> openRecording(const std::string& path);
 
-/// Returns a text such as "2 min 3 s of lab time, timing classroom, simulated, seed 7".
+/// Describes a recorded run's length and settings: "2 min 3 s of lab time, timing classroom, simulated, seed 7".
 std::string describeRecordedRun(const lab::RecordedLab& lab, Duration length);
 
 } // namespace halab::app

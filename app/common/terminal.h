@@ -24,7 +24,8 @@ void lines(std::string_view indent, std::string_view text);
 void page(std::string_view text);
 /// Shows a temporary status line, which the next output replaces. Call it only if standard output is a terminal.
 void status(std::string_view text);
-/// Like status(), but on standard error, which must be a terminal. Useful when standard output is redirected.
+/// Shows a temporary status line on standard error, which must be a terminal. The next output replaces the line. Useful
+/// when standard output is redirected.
 void statusOnStderr(std::string_view text);
 
 /// Prints `halab run: error: message` to standard error, with secrets redacted and continuation lines indented.
@@ -32,7 +33,8 @@ void error(std::string_view program, std::string_view message);
 /// Prints preformatted multi-line text, such as test failures or a node's log, to standard error. The caller must
 /// escape newlines within values.
 void errorPage(std::string_view text);
-/// Like errorPage(), but lets the colour codes of alert_texts.h through. Other control sequences are still escaped.
+/// Prints preformatted multi-line text to standard error. Keeps the ANSI colour codes of alert_texts.h (red, green,
+/// yellow and reset), and escapes all other control sequences.
 void colouredErrorPage(std::string_view text);
 
 /// Returns true if a write to standard output has failed, for example on a closed pipe or a full disk.

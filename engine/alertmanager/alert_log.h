@@ -13,8 +13,8 @@ namespace halab::alertmanager::alertlog {
 
 void logReceived(Tracer& trace, const Alert& alert, Time now);
 void logFlushing(Tracer& trace, const Traits& traits, const std::string& groupKey, const Alerts& alerts, Time now);
-/// Logs the `alerts` that are not in `unmuted`. `reason` is "silence" or "inhibition". The oldest release does not log
-/// this.
+/// Logs the muted alerts, which are those in `alerts` but not in `unmuted`. `reason` is "silence" or "inhibition". Logs
+/// nothing when emulating Alertmanager 0.25.
 void logMutedAlerts(Tracer& trace, const Traits& traits, const Alerts& alerts, const Alerts& unmuted,
     const std::string& reason, Time now);
 /// Logs that a time interval mutes a route. `condition` is "within mute" or "not within active".

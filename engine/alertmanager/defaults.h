@@ -9,7 +9,9 @@ namespace halab::alertmanager {
 inline constexpr Duration defaultGroupWait = std::chrono::seconds{30};
 inline constexpr Duration defaultGroupInterval = std::chrono::minutes{5};
 inline constexpr Duration defaultRepeatInterval = std::chrono::hours{4};
-inline constexpr Duration defaultPeerTimeout = std::chrono::seconds{15}; ///< --cluster.peer-timeout
-inline constexpr Duration defaultRetention = std::chrono::hours{120}; ///< --data.retention
+/// The default value of --cluster.peer-timeout.
+inline constexpr Duration defaultPeerTimeout = std::chrono::seconds{15};
+/// The default value of Alertmanager's --data.retention flag.
+inline constexpr Duration defaultRetention = std::chrono::hours{120};
 
 } // namespace halab::alertmanager

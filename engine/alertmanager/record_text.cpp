@@ -12,8 +12,8 @@ namespace {
 /// Writes the fields of one protobuf message as text. Zero numbers and empty strings are omitted.
 class ProtoTextWriter {
 public:
-    /// The legacy format is `timestamp:<seconds:1 > `, with a space after each field. The current one is
-    /// `timestamp:{seconds:1}`, with spaces between fields.
+    /// If `isLegacyFormat`, the output looks like `timestamp:<seconds:1 > `, with a space after each field. Otherwise
+    /// it looks like `timestamp:{seconds:1}`, with spaces only between fields.
     explicit ProtoTextWriter(bool isLegacyFormat)
         : m_isLegacyFormat(isLegacyFormat)
     {

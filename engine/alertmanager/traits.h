@@ -103,7 +103,9 @@ struct Traits {
 
     // Cluster and program
     bool forgetsLeftMembers; ///< Since Debian's 0.28: members that left the cluster are forgotten after 30 s.
-    bool readsConfigFirst; ///< Since 0.33: with an invalid configuration, a node joins no cluster and writes no files.
+    /// Since 0.33: the configuration is read first at startup. If it is invalid, Alertmanager joins no cluster and
+    /// writes no files.
+    bool readsConfigFirst;
     /// Since 0.26: loading the configuration warns if repeat_interval is below group_interval.
     bool warnsOfShortRepeats;
     bool hasReasonMetrics; ///< Since 0.28: /metrics counts maintenance runs, muted alerts, and failures by reason.
@@ -136,7 +138,8 @@ const Traits* findRelease(std::string_view name);
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
 
-/// Returns the newest release that was compared with the real program. The course and the workshop run it.
+/// Returns the newest Alertmanager release whose emulation was verified against the real program. The course and the
+/// workshop use this release.
 const Traits& newestVerifiedRelease();
 /// Returns true if release `number` (see base/release_flag.h) is newer than all that a node can emulate.
 bool isFutureReleaseNumber(int number);
@@ -146,8 +149,8 @@ bool isFutureReleaseName(std::string_view like);
 /// older than `number`, so it knows all of the server's keys. If `number` is newer than all emulated releases, returns
 /// the newest release with `isFutureRelease` set.
 const Traits& closestRelease(int number);
-/// Returns the --like value for release `number`: the name of closestRelease(), or the version itself ("0.35") for a
-/// future release.
+/// Returns the value of --like, the flag that selects the release to emulate, for release `number`. This is the name of
+/// closestRelease(). If `number` is newer than all emulated releases, it is the version itself, such as "0.35".
 std::string likeFlagValue(int number);
 
 /// Returns the hint for a key or flag of a later release: "it is known since 0.31, start with --like=0.33".

@@ -17,14 +17,14 @@ struct ReleaseFlag {
         /// The flag was introduced in `since` or slightly earlier. Because the exact release is unknown, users are not
         /// told that an older release rejects it.
         Approximate,
-        DebianOnly, ///< Only Debian's packages have it.
+        DebianOnly, ///< The flag exists only in Debian's packages.
         AlwaysAccepted, ///< HA Lab's servers accept the flag regardless of which release --like selects.
     };
     static constexpr int never = 99'999; ///< A release number greater than any other, including "latest".
 
-    std::string_view name; ///< Without the leading dashes.
+    std::string_view name; ///< The flag's name, without the leading dashes.
     int since = 0, until = never; ///< The release that introduced it, and the first release without it.
-    std::string_view replacement = {}; ///< The flag that replaced it, if any.
+    std::string_view replacement = {}; ///< The newer flag that replaced this flag, or empty if there is none.
     Note note = Note::None;
 
     constexpr bool existsIn(int release) const { return since <= release && release < until; }

@@ -9,7 +9,7 @@ namespace halab {
 
 struct SourceLocation {
     std::string file; ///< The path as the user gave it, or a path below the folder that they gave.
-    int line = 0; ///< 1-based. 0 means the whole file.
+    int line = 0; ///< The 1-based line number, or 0 to refer to the whole file.
     int column = 0; ///< 1-based, in characters.
 
     auto operator<=>(const SourceLocation&) const = default;

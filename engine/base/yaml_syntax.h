@@ -22,7 +22,7 @@ struct SyntaxNode {
     bool isPlain = false; ///< The scalar is neither quoted nor a block scalar.
     std::vector<std::size_t> children; ///< Indices into the SyntaxTree. In a map, keys and values alternate.
     std::size_t target = 0; ///< For an alias, the index of the node that it refers to.
-    int line = 0, column = 0; ///< Both are 1-based.
+    int line = 0, column = 0; ///< The node's position in the YAML text. Both numbers are 1-based.
 };
 
 /// The nodes of a document, which refer to each other by index. The first is the root. Empty for an empty text.

@@ -37,12 +37,14 @@ struct AcceptEntry {
 Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const std::string& file);
 
 struct AcceptResult {
-    std::vector<CheckFinding> findings; ///< The findings that no entry accepts.
+    /// The findings that remain open, because no entry of the user's `accept` list matches them.
+    std::vector<CheckFinding> findings;
     std::vector<CheckFinding> accepted;
     std::vector<Error> staleEntries; ///< Entries whose rule does not exist, or whose finding no longer occurs.
 };
 
-/// What was checked, relative to the folder that contains the accept file.
+/// Describes which files were linted, for matching findings against the user's file of accepted findings. Paths are
+/// relative to that file's folder.
 struct AcceptScope {
     const DeploymentInput& input;
     /// Returns a file's path relative to the folder that contains the accept file.

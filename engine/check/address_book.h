@@ -31,15 +31,21 @@ public:
 private:
     struct ServerOnMachine {
         const DeployedServer* server;
-        std::string machine; ///< Identifies the machine across all sites.
+        /// A key for the server's machine. It is unique across all sites (scopes of host names, such as Compose
+        /// projects).
+        std::string machine;
     };
 
-    /// Fills m_siteGroups from the peer, Alertmanager and target addresses that lead to other sites.
+    /// Groups connected sites and stores the result in m_siteGroups. A site is a scope of host names, such as a Compose
+    /// project. Two sites are connected if a peer, Alertmanager or scrape address in one leads to a server in the
+    /// other.
     void groupConnectedSites(const Deployment& deployment);
 
     /// The servers, keyed by each address or name of their machine.
     std::multimap<std::string, ServerOnMachine, std::less<>> m_servers;
-    /// The group of each site. A site without an entry is a group of its own.
+    /// Maps each site (a scope of host names, such as a Compose project) to its group of connected sites. Sites are
+    /// connected if a server in one has the address of a server in another. A site without an entry is a group of its
+    /// own.
     std::map<std::string_view, std::string_view> m_siteGroups;
 };
 

@@ -17,7 +17,8 @@ struct AlertDestination {
     const DeployedServer& prometheus;
     const AlertmanagerTargets& entry;
     const SourceValue& target;
-    bool isDnsDiscovered; ///< a DNS discovery name; alerts go to all its addresses
+    /// True if `target` is a name from DNS service discovery. Alerts then go to all addresses of that name.
+    bool isDnsDiscovered;
     ResolvedAddress resolved;
 };
 

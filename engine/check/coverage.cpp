@@ -40,9 +40,10 @@ public:
     }
 
 private:
-    /// Records an unknown fact as a Gap, unless an existing gap of the same aspect covers it. A gap with the same key
-    /// covers it, except for ServerAspect::Other. A gap without a key covers facts at the same location, except for the
-    /// key "pair".
+    /// Records an unknown fact as a Gap, unless it is a duplicate. It is a duplicate if an existing Gap has the same
+    /// aspect and either:
+    /// - the same key (this does not apply to ServerAspect::Other), or
+    /// - no key and the same location (this does not apply if `key` is "pair").
     void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
         const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {

@@ -19,11 +19,13 @@ struct CheckCoverage {
     };
     struct UncheckedGap {
         GapWithServers listed;
-        std::vector<std::string> rules; ///< IDs of the rules that could not be fully applied because of this gap.
+        /// IDs of the lint rules that could not be fully applied because this information is missing.
+        std::vector<std::string> rules;
     };
 
     std::vector<ReplicaGroup> groups;
-    std::vector<UncheckedGap> gaps; ///< Empty if everything was evaluated.
+    /// The missing information that kept lint rules from being fully applied. Empty if everything was evaluated.
+    std::vector<UncheckedGap> gaps;
 };
 
 CheckCoverage coverageOf(const DeploymentInput& input);

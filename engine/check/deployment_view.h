@@ -35,7 +35,8 @@ struct ResolvedAddress {
 
     bool resolvesToNothing() const { return isKnown && servers.empty() && frontend == nullptr; }
     bool includes(const DeployedServer& server) const;
-    /// Returns true if the address leads neither to a frontend nor to a server in the site of `server`.
+    /// Returns true if the address leads outside the site (host name scope) of `server`. Returns false if it resolves
+    /// to a server in that site, or to any ServiceFrontend, such as a Service or proxy.
     bool isOutsideSiteOf(const DeployedServer& server) const;
 };
 
@@ -81,7 +82,8 @@ private:
 
     const DeploymentInput& m_input;
     edit::SourceFiles m_files{m_input.files};
-    AddressBook m_addresses; ///< resolves the addresses of machines in other sites
+    /// Finds the servers behind an address that points to a machine in another site, such as another Compose project.
+    AddressBook m_addresses;
     std::multimap<SiteAndName, const DeployedServer*> m_serversByHostName;
     std::multimap<SiteAndName, const ServiceFrontend*> m_frontendsByHostName;
     std::map<std::string_view, const DeployedServer*> m_serversByName;
@@ -92,7 +94,8 @@ private:
     std::vector<ReplicaGroup> m_groups;
     std::map<const DeployedServer*, std::size_t> m_groupIndexByServer;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< parse cache, by expression text
-    mutable std::optional<std::vector<FileRejection>> m_fileRejections; ///< computed on first use
+    /// The errors that the servers would report when loading their files. Computed on first use.
+    mutable std::optional<std::vector<FileRejection>> m_fileRejections;
 };
 
 } // namespace halab::deploy::lint

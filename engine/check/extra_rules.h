@@ -9,8 +9,8 @@
 
 namespace halab::deploy::lint {
 
-/// Registers additional rules, skipping any that are already registered. Call it before the first call to rules(). The
-/// rules have no `check` function.
+/// Registers additional lint rules, skipping any that are already registered. The `extraRules` have no `check`
+/// function. Must be called before the first call to rules().
 void registerRules(std::span<const LintRule> extraRules);
 
 } // namespace halab::deploy::lint

@@ -20,11 +20,12 @@ using Uncertainty = FileRejection::Uncertainty;
 
 constexpr int validationPassesMax = 8; ///< Maximum number of times that one file is validated.
 constexpr std::size_t rejectionsMax = 10; ///< Maximum number of errors reported for one file.
-constexpr int removalMarker = -1; ///< stored in the `part` field of a key to mark it for removeMarkedKeys()
+/// Marks a YAML key for deletion by removeMarkedKeys(). The marker is stored in the key node's `part` field.
+constexpr int removalMarker = -1;
 
 /// A value of the user's YAML tree, with its position in the text that was passed to the loader.
 struct LocatedValue {
-    yaml::Node* key; ///< nullptr for a list element or the root
+    yaml::Node* key; ///< The map key under which the value is stored. nullptr for a list element or the root.
     yaml::Node* value;
     int keyLine, line, column;
     bool isTopLevel;
@@ -33,8 +34,8 @@ struct LocatedValue {
     bool isScalar() const { return value->kind == yaml::Node::Kind::Scalar; }
 };
 
-/// Walks both trees in parallel, and appends each value of `source` with the position of its counterpart in
-/// `validated`.
+/// Appends every value of the YAML tree `source` to `out`. Each value gets the line and column of the corresponding
+/// node in `validated`, a tree of the same shape.
 void collectLocatedValues(const yaml::Node& validated, yaml::Node& source, bool isRoot, std::vector<LocatedValue>& out)
 {
     if (validated.items.size() != source.items.size() || validated.members.size() != source.members.size())
@@ -117,9 +118,11 @@ std::optional<std::string> dummyValueFor(std::string_view key)
     return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
-/// Edits the YAML tree so that validation can get past a placeholder. Every placeholder is replaced if dummyValueFor()
-/// knows its key. `offending` is the value that caused `error`. An offending duration or boolean has a default, so its
-/// key is marked for removal. Returns false if the offending placeholder remains.
+/// Replaces placeholders in the YAML tree with dummy values, so that validation can continue. Only keys known to
+/// dummyValueFor() get a dummy value.
+/// `offending` is the value that caused `error`. If it is a duration or boolean without a dummy value, its key is
+/// marked for removal, so that the default applies.
+/// Returns true if `offending` was replaced or marked.
 bool replacePlaceholders(
     const std::vector<LocatedValue>& locatedValues, const LocatedValue* offending, const LoaderError& error)
 {

@@ -32,7 +32,9 @@ struct CheckFinding {
     /// An automatic fix, if one is certain to be right. Its `before` text was verified against the file.
     std::optional<edit::TextEdit> repair;
     std::vector<std::string> servers = {}; ///< servers that the finding is based on; empty means all
-    std::optional<ServerAspect> aspect = {}; ///< the affected aspect, if the rule compares several
+    /// The category of server facts that the finding concerns, such as the alerting rules. Set only by lint rules that
+    /// compare several categories.
+    std::optional<ServerAspect> aspect = {};
 };
 
 } // namespace halab::deploy::lint

@@ -21,7 +21,7 @@ struct CheckOutputFormat {
 };
 
 /// Formats each finding like a compiler diagnostic, "file:line:column: error: … [rule]", with the fix on the next line.
-/// The coverage follows the findings.
+/// Ends with a summary of what was and was not checked.
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as SARIF 2.1.0, for code scanning.
@@ -47,9 +47,10 @@ struct CiReport {
 
     std::string tool; ///< command name, such as "halab check"
     std::vector<CheckFinding> findings;
-    /// must return a rule for the rule ID of every finding
+    /// Looks up a lint rule by its ID. It must not return nullptr for any rule ID in `findings`.
     const LintRule* (*lookUpRule)(std::string_view id) = findRule;
-    std::string actionVerb; ///< completes the label "Not …" of skipped items: "checked" or "tried"
+    /// The verb in the label of skipped items: "checked" gives "Not checked", and "tried" gives "Not tried".
+    std::string actionVerb;
     std::vector<SkippedItem> skippedItems = {};
     std::vector<std::string> notes = {}; ///< sentences that describe what was examined
     std::string summary = {}; ///< the notes and skipped items as human-readable lines

@@ -20,7 +20,7 @@ struct UnreachablePeer {
     ResolvedAddress resolved;
 };
 
-/// Which members of a group can connect to each other through --cluster.peer.
+/// Describes which Alertmanagers of a cluster can connect to each other through --cluster.peer.
 struct GossipConnectivity {
     /// sets of connected members; a single set means that all are connected
     std::vector<std::set<const DeployedServer*>> partitions;

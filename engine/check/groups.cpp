@@ -64,7 +64,8 @@ const std::string* configTextOf(const DeployedServer& server)
 /// The scrape targets of a Prometheus, used to recognize its replicas. Loopback addresses are excluded. So are
 /// Prometheus servers, because replicas often scrape each other.
 struct ScrapedTargets {
-    std::set<std::string> allTargets; ///< also has a placeholder for each job that uses service discovery
+    /// The addresses of the scrape targets, plus a placeholder for each job that uses service discovery.
+    std::set<std::string> allTargets;
     /// targets listed in the files, except Alertmanagers, which several sites may share
     std::set<std::string> explicitTargets;
     bool isKnown = true; ///< false if service discovery supplies some targets
@@ -169,7 +170,7 @@ struct ReplicaCandidate {
     std::map<std::string, std::string> siteLabels;
 };
 
-/// Returns true for names such as "prometheus0_west" and "prometheus1_west".
+/// Returns true if the names are equal once all digits are removed, such as "prometheus0_west" and "prometheus1_west".
 bool areEqualIgnoringDigits(std::string a, std::string b)
 {
     std::erase_if(a, [](char c) { return c >= '0' && c <= '9'; });

@@ -18,7 +18,9 @@ namespace halab::deploy::lint {
 
 namespace {
 
-constexpr char placeholderFileName[] = "FILE"; ///< stripped from messages, because findings carry their own location
+/// The dummy file name passed to the configuration loaders. It is stripped from their messages, because findings carry
+/// their own location.
+constexpr char placeholderFileName[] = "FILE";
 
 int parseLeadingNumber(std::string_view text)
 {

@@ -85,10 +85,10 @@ void checkAdvertiseAddressIsHostName(const DeploymentView& view, RuleReporter& r
     }
 }
 
-/// Why peers cannot reach a member at its --cluster.advertise-address.
+/// Why peers cannot reach an Alertmanager at its --cluster.advertise-address.
 enum class AdvertiseAddressProblem { None, WildcardAddress, Loopback, WebPort, NonGossipPort };
 
-/// Returns true if the cluster has a peer that does not share the member's loopback interface.
+/// Returns true if the Alertmanager `member` has a gossip peer that cannot reach it over the loopback interface.
 bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group, const DeployedServer& member)
 {
     const auto sharesLoopback = [&](const DeployedServer* other) {

@@ -93,8 +93,8 @@ std::optional<RouteTimingDifference> findRouteTimingDifference(const DeployedRou
     return std::nullopt;
 }
 
-/// Reports a warning and returns true if the routes differ in a timing. Such members still deduplicate, but send at
-/// different times.
+/// Reports a warning and returns true if the two Alertmanagers differ in a route timing, such as group_wait. Such
+/// Alertmanagers still deduplicate, but send at different times.
 bool reportRouteTimingDifference(const DeployedServer& first, const DeployedServer& other, RuleReporter& report)
 {
     const auto time = findRouteTimingDifference(first.alertmanager->route, other.alertmanager->route);

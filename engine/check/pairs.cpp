@@ -26,7 +26,8 @@ struct PrometheusWorkload {
     std::map<std::string, std::pair<std::string, SourceLocation>> alerts;
     std::set<std::string> recordingRules;
     std::map<std::string, std::string> settingsByJob;
-    std::map<std::string, std::set<std::string>> targetsByJob; ///< excludes the replicas themselves
+    /// The scrape targets of each job, by job name. Targets that are the Prometheus replicas themselves are left out.
+    std::map<std::string, std::set<std::string>> targetsByJob;
     /// jobs that scrape only the replicas, such as "prom-a" with localhost:9090
     std::set<std::string> selfMonitoringJobs;
 };
@@ -332,7 +333,8 @@ private:
     }
 
     std::set<const DeployedServer*> m_scrapedServers;
-    ScraperSet m_scrapersWithUnknownTargets; ///< these may scrape any server
+    /// The Prometheus servers whose targets are not all known. They may scrape any server.
+    ScraperSet m_scrapersWithUnknownTargets;
     /// Scrapers that have a target whose host cannot be resolved, by server kind and target port.
     std::map<std::pair<ServerKind, std::uint16_t>, ScraperSet> m_scrapersByUnresolvedPort;
 };
@@ -384,7 +386,8 @@ bool mayDeriveFromUp(const PrometheusSetup& setup, const std::string& series)
     return recorded == setup.recordingRules.end() || containsIdentifier(*recorded, "up");
 }
 
-/// Returns true if `series` is a metric through which other servers reveal the loss of an Alertmanager.
+/// Returns true if `kind` is Alertmanager and the metric `series` can reveal an Alertmanager's outage. These metrics
+/// are alertmanager_cluster_* on its peers and prometheus_notifications_* on Prometheus.
 bool isAlertmanagerLossMetric(ServerKind kind, std::string_view series)
 {
     return kind == ServerKind::Alertmanager &&

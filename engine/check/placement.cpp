@@ -21,7 +21,8 @@ std::map<std::string, std::vector<const DeployedServer*>> serversBySite(const De
     return out;
 }
 
-/// Returns the machine or zone of a server, or an empty string if the rule does not apply to it.
+/// A function that returns a server's machine or zone. It returns an empty string if the placement lint rule does not
+/// apply to the server.
 using FailureDomainGetter = std::string (*)(const DeployedServer& server);
 
 std::string machineOfServer(const DeployedServer& server)

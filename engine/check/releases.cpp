@@ -25,7 +25,8 @@ constexpr Version latestTagVersion{.major = 999};
 constexpr std::array<std::string_view, 7> helpFlags{
     "completion-bash", "completion-script-bash", "completion-script-zsh", "help", "help-long", "help-man", "version"};
 
-/// Returns the flag, or std::nullopt if no upstream build of any release has it.
+/// Looks up which releases of Prometheus or Alertmanager have the flag `name`. Returns std::nullopt if no upstream
+/// build has the flag.
 std::optional<ReleaseFlag> findUpstreamFlag(ServerKind kind, std::string_view name)
 {
     if (std::ranges::find(helpFlags, name) != helpFlags.end())

@@ -26,18 +26,20 @@ std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& 
 /// Returns true for Prometheus 1 and for Alertmanager before 0.15, which have different flags and file formats.
 bool isLegacyRelease(const DeployedServer& server);
 
-/// Returns true for a key that our loaders reject but that the server's build may support.
+/// Returns true if the real server's binary may support the configuration key, although HA Lab's parsers reject it. An
+/// example is `sigv4`, which distribution builds of Prometheus omit.
 bool mayBeSupportedByBuild(const DeployedServer& server, std::string_view key);
-/// Returns true for a misplaced or removed key, which no later release will accept either.
+/// Returns true if the configuration key `key` has been removed, or is wrongly placed at the top level. No future
+/// release will accept such a key.
 bool isInvalidInFutureReleases(ServerKind kind, std::string_view key, bool isTopLevel);
 
 /// A configuration key that is newer than the server's release.
 struct UnsupportedKey {
     SourceValue key;
-    std::string addedInRelease; ///< such as "0.26"
+    std::string addedInRelease; ///< The release that introduced the key, such as "0.26".
 };
 
-/// Returns the integration keys in the receivers that were added after the server's exact release.
+/// Returns the integration keys in `configuration` that the server's exact Alertmanager release does not support yet.
 std::vector<UnsupportedKey> findUnsupportedIntegrations(
     const DeployedServer& server, const SourceDocument& configuration);
 

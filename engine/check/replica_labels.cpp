@@ -15,7 +15,7 @@ namespace {
 
 /// The labels with which a sample alert reaches Alertmanager. They are empty if relabelling drops the alert.
 struct SentAlert {
-    /// False if the external labels or the relabelling rules are unknown.
+    /// True if `labels` could be computed. False if the external labels or the relabelling rules are unknown.
     bool isKnown = false;
     model::Labels labels;
 };

@@ -35,13 +35,15 @@ public:
 private:
     const LintRule& m_rule;
     std::vector<CheckFinding>& m_findings;
-    /// add() returns this for a duplicate, so that the caller can still assign to the result.
+    /// A dummy finding that is never reported. add() returns it for a duplicate, so that the caller can still assign to
+    /// the result.
     CheckFinding m_discardedDuplicate;
 };
 
 struct LintRule {
     std::string_view id;
-    Severity severity = Severity::Warning; ///< the default; an individual finding may be less severe
+    /// The default severity of the rule's findings. An individual finding may be less severe.
+    Severity severity = Severity::Warning;
     std::string_view description; ///< the problem that the rule detects
     std::string_view consequence; ///< what goes wrong if it is not fixed
     /// True if the consequence was reproduced with the real programs, false if it comes from their documentation or

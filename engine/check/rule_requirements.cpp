@@ -11,10 +11,12 @@ namespace {
 
 /// One aspect of a server that a rule must know in order to be applied.
 struct RuleRequirement {
-    ServerKind kind; ///< Other means both Prometheus and Alertmanager
+    /// The kind of server that the requirement applies to. `Other` means both Prometheus and Alertmanager.
+    ServerKind kind;
     ServerAspect aspect;
     std::string_view keys = {}; ///< Space-separated names of the individual settings that the rule reads. See Gap::key.
-    /// True if the rule reports things as missing, which is reliable only if the aspect was read completely.
+    /// True if the rule needs `aspect` (a category of facts about a server) to have been read completely. A rule that
+    /// reports something as missing is unreliable otherwise.
     bool mustBeComplete = false;
 };
 
@@ -30,7 +32,8 @@ constexpr RuleRequirement needsBoth(ServerAspect aspect, std::string_view keys =
 {
     return {ServerKind::Other, aspect, keys};
 }
-/// Returns the requirement with `mustBeComplete` set.
+/// Returns a copy of `requirement` with `mustBeComplete` set. Use it for a lint rule that reports something as missing,
+/// which is reliable only if the input was read completely.
 constexpr RuleRequirement complete(RuleRequirement requirement)
 {
     return {requirement.kind, requirement.aspect, requirement.keys, true};
@@ -150,8 +153,8 @@ bool wordListContains(std::string_view words, const std::string& word)
     return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
 }
 
-/// Finds the requirements of `rule` that `gap` leaves unmet, and returns true if `test` accepts any of them. A rule
-/// that is missing from the table is assumed to need every aspect except Other.
+/// Returns true if `test` accepts any requirement of `rule` that is unmet because of `gap` (an unknown or assumed
+/// fact). A rule without an entry in requirementsByRule() is assumed to need every ServerAspect except Other.
 template <class Test> bool anyUnmetRequirement(const LintRule& rule, ServerKind kind, const Gap& gap, Test test)
 {
     const auto entry = requirementsByRule().find(rule.id);
@@ -164,8 +167,9 @@ template <class Test> bool anyUnmetRequirement(const LintRule& rule, ServerKind 
     });
 }
 
-/// Returns true if `gap` makes an error of this rule uncertain. If the rule compares several aspects, `findingAspect`
-/// is the one that the finding is about.
+/// Returns true if an error reported by `rule` may be wrong because of `gap`, a piece of missing or assumed
+/// information. If the rule compares several parts of a server's setup, `findingAspect` is the part that the error is
+/// about.
 bool makesUncertain(const LintRule& rule, ServerKind kind, const Gap& gap, std::optional<ServerAspect> findingAspect)
 {
     return anyUnmetRequirement(rule, kind, gap, [&](const RuleRequirement& requirement) {

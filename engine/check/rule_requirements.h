@@ -11,11 +11,12 @@
 
 namespace halab::deploy::lint {
 
-/// Returns true if the table has an entry for the rule. A rule without one is assumed to depend on everything.
+/// Returns true if the facts that `rule` depends on are listed in requirementsByRule(). An unlisted rule is assumed to
+/// depend on all facts.
 bool hasDeclaredRequirements(const LintRule& rule);
 
-/// Returns true if the rule depends on facts that `gap` hides for a server of this kind. ServerKind::Other means any
-/// server.
+/// Returns true if the lint rule needs a fact that `gap` marks as unknown or assumed. `kind` is the kind of server that
+/// has the gap; ServerKind::Other means any server.
 bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
 
 /// Downgrades uncertain errors to warnings. Each such warning says which fact is unknown or assumed. An error is

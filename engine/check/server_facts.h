@@ -53,12 +53,14 @@ std::optional<std::map<std::string, std::string>> externalLabelsOf(const Deploye
 bool areAllRulesLoaded(const PrometheusSetup& setup);
 /// Returns true if the Prometheus has Alertmanager targets and has, or may have, alerting rules.
 bool maySendAlerts(const PrometheusSetup& setup);
-bool hasAlertmanagerTargets(const AlertmanagerTargets& entry); ///< `targets:` without entries counts as no targets
+/// Returns true if `entry` has a static target or uses service discovery. An empty `targets:` list does not count.
+bool hasAlertmanagerTargets(const AlertmanagerTargets& entry);
 
 /// Joins names as "a", "a and b" or "a, b and c".
 std::string joinWithAnd(const std::vector<std::string>& names);
 std::string formatServerNames(const std::vector<const DeployedServer*>& servers);
-/// Returns "Prometheus", "Prometheus servers", "Alertmanager" or "Alertmanagers".
+/// Returns the display name of `kind`, in singular or plural according to `count`: "Prometheus", "Prometheus servers",
+/// "Alertmanager" or "Alertmanagers".
 std::string kindName(ServerKind kind, std::size_t count);
 
 /// Returns true for a Prometheus in agent mode, which only forwards samples and has no rules.

@@ -21,7 +21,8 @@ public:
     /// Reports are sent every reportInterval as a keep-alive. Changed progress is reported sooner, but at least
     /// reportIntervalMin after the previous report.
     static constexpr std::chrono::milliseconds reportInterval{1000}, reportIntervalMin{250};
-    static constexpr std::chrono::seconds retryDelayMax{1}; ///< so that all students reconnect within two seconds
+    /// The longest delay between connection attempts. It is short so that all students reconnect within two seconds.
+    static constexpr std::chrono::seconds retryDelayMax{1};
     static constexpr std::size_t queuedProgressMax = 60;
 
     struct Callbacks {
@@ -30,11 +31,15 @@ public:
         std::function<void(const TeacherCommand&)> onCommand;
         /// Called when the teacher freezes or unfreezes this student's lab.
         std::function<void(bool)> onFrozenChanged;
-        std::function<void(const std::string&)> onConnectionLost; ///< receives the reason; the client keeps retrying
+        /// Called with the reason when the connection to the class server is lost. The client keeps retrying.
+        std::function<void(const std::string&)> onConnectionLost;
         std::function<void()> onReconnected;
-        std::function<void(const std::string&)> onEnded; ///< receives the reason; the client stops retrying
+        /// Called with the reason when the connection to the class ends for good. The client stops retrying.
+        std::function<void(const std::string&)> onEnded;
         std::function<void(bool)> onWatchedChanged = {}; ///< called when the teacher starts or stops watching this lab
-        std::function<LabPreview()> captureLabPreview = {}; ///< called only while the teacher is watching
+        /// Returns the lab's current state, to be sent to the teacher. Called only while the teacher is watching this
+        /// lab.
+        std::function<LabPreview()> captureLabPreview = {};
         /// Called when another window has taken over this student's session. The client stops retrying.
         std::function<void()> onDisplaced = {};
     };

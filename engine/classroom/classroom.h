@@ -38,7 +38,8 @@ public:
     Time now() const { return m_host.clock().now(); }
     SocketAddress address() const { return m_server->address(); }
     bool servesWebApp() const { return m_webApp.has_value(); }
-    void setWebAppFolder(const std::string& folder); ///< an empty string disables the web app
+    /// Sets the folder from which the web app is served to students. An empty string disables the web app.
+    void setWebAppFolder(const std::string& folder);
 
     /// Offers a lab for download to the students who have joined, replacing the previous lab. Returns `task` with the
     /// lab's digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
@@ -69,7 +70,9 @@ private:
     std::optional<web::StaticFiles> m_webApp;
     std::unique_ptr<http::Server> m_server;
     std::string m_labBytes, m_labDigest;
-    std::map<std::string, RateLimiter> m_reportLimiters, m_chunkLimiters; ///< by ticket, for known tickets only
+    /// Per-student rate limiters for progress reports and for downloads of lab chunks. Keyed by session token (ticket);
+    /// unknown tokens get no entry.
+    std::map<std::string, RateLimiter> m_reportLimiters, m_chunkLimiters;
     RateLimiter m_joinLimiter;
     Timer m_pollTimer;
 };

@@ -16,9 +16,9 @@ inline constexpr std::size_t previewNameBytesMax = 80, previewTextBytesMax = 160
 
 struct PreviewNode {
     std::string name = {};
-    std::string kind = {}; ///< "alertmanager"
-    std::string state = {}; ///< "running"
-    std::string statusText = {}; ///< "ready, 2 of 2 peers"
+    std::string kind = {}; ///< The kind of node, such as "alertmanager".
+    std::string state = {}; ///< The name of the node's lifecycle state, such as "running".
+    std::string statusText = {}; ///< The node's status line, such as "ready, 2 of 2 peers".
     /// The short label on the node's card, and its category, such as "notification".
     std::string badge = {}, badgeKind = {};
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
@@ -27,11 +27,11 @@ struct PreviewNode {
 };
 
 struct PreviewLink {
-    int from = 0, to = 0; ///< indices into LabPreview::nodes
+    int from = 0, to = 0; ///< The nodes at the two ends of the link, as indices into LabPreview::nodes.
     std::string layer = {}; ///< the kind of traffic, such as "alert"
     bool isBusy = false; ///< the link carried traffic in the last few seconds
     bool isCut = false, isDegraded = false;
-    std::string faultText = {}; ///< "cut by you, 00:24"
+    std::string faultText = {}; ///< Describes the link's fault for display, such as "cut by you, 00:24".
 
     bool operator==(const PreviewLink&) const = default;
 };
@@ -39,17 +39,17 @@ struct PreviewLink {
 /// A check of the student's current step.
 struct PreviewCheck {
     std::string title = {};
-    std::string verdict = {}; ///< "pass"
+    std::string verdict = {}; ///< The name of the check's current result, such as "pass".
     std::string text = {}; ///< the check's current status message
 
     bool operator==(const PreviewCheck&) const = default;
 };
 
 struct LabPreview {
-    int elapsedSeconds = 0; ///< in lab time
+    int elapsedSeconds = 0; ///< How long the lab has been running, measured on the lab's own clock.
     bool isPaused = false;
     std::string lastMessage = {}; ///< the latest message that the lab has shown
-    std::vector<PreviewNode> nodes = {}; ///< empty if no lab is open
+    std::vector<PreviewNode> nodes = {}; ///< The nodes of the student's lab. Empty if no lab is open.
     std::vector<PreviewLink> links = {};
     std::vector<PreviewCheck> checks = {};
 

@@ -17,7 +17,8 @@
 namespace halab::classroom {
 
 inline constexpr std::uint16_t defaultClassPort = 7410;
-/// A web page sends GET to this path to detect that its server is a class. Students POST to the paths below.
+/// The base URL path of the classroom API. The web app sends a GET request here to detect whether its server hosts a
+/// class. Students' clients POST to its subpaths.
 inline constexpr char classPath[] = "/class/1";
 inline constexpr char joinPath[] = "/class/1/join", reportPath[] = "/class/1/report", leavePath[] = "/class/1/leave";
 inline constexpr char labPath[] = "/class/1/lab";
@@ -26,7 +27,8 @@ inline constexpr char labPath[] = "/class/1/lab";
 inline constexpr std::size_t bodyBytesMax = 48 * 1024;
 inline constexpr std::size_t nameBytesMax = 80, idBytesMax = 80, answerBytesMax = 160, textBytesMax = 1000;
 inline constexpr std::size_t answersMax = 40, commandsMax = 20, courseBytesMax = 160;
-inline constexpr std::size_t labBytesMax = 1024 * 1024; ///< transferred in chunks of bodyBytesMax
+/// The maximum size of a packed lab that students download. The lab is transferred in chunks of bodyBytesMax.
+inline constexpr std::size_t labBytesMax = 1024 * 1024;
 inline constexpr int stepsMax = 100, pointsMax = 1000;
 inline constexpr std::chrono::seconds responseTimeout{5}; ///< the request is retried after this time
 
@@ -42,13 +44,15 @@ struct StudentAnswer {
 /// A student's progress in the open exercise.
 struct StudentProgress {
     std::string lab = {}; ///< lab ID; empty if no lab is open
-    int step = -1; ///< zero-based; -1 while the lab starts, stepCount when it is done
+    /// The 0-based index of the current exercise step. It is -1 while the lab starts, and stepCount once the exercise
+    /// is finished.
+    int step = -1;
     int stepCount = 0;
     int points = 0;
-    int checksPassed = 0; ///< summed over all steps
+    int checksPassed = 0; ///< Number of passed checks, summed over all steps.
     int hintsTaken = 0;
     bool isWaiting = false; ///< the student can only wait for a check to finish
-    /// By question ID.
+    /// The student's answers, by question ID.
     std::map<std::string, StudentAnswer> answers = {};
 
     bool isDone() const { return stepCount > 0 && step >= stepCount; }
@@ -60,7 +64,7 @@ struct StudentProgress {
 
 /// The exercise that the class works on, and the step at which it starts.
 struct ClassTask {
-    /// The lab ID and the name of the timing to run it with.
+    /// The lab's ID, and the name of its timing preset, such as "workshop" or "classroom".
     std::string lab = {}, timing = {};
     int step = 0;
     std::string course = {}; ///< the teacher's name for the course, shown on the student's certificate
@@ -107,14 +111,19 @@ enum class TaskBlocker { None, LabMissing, Downloading, LoadFailed, AwaitingConf
 /// The periodic status message from a student to the teacher.
 struct StudentReport {
     std::string ticket;
-    std::uint64_t lastCommandNumber = 0; ///< acknowledges all commands up to this number
+    /// The number of the last teacher command that the student received. It acknowledges all commands up to this
+    /// number.
+    std::uint64_t lastCommandNumber = 0;
     StudentProgress progress = {};
     std::optional<LabPreview> labPreview = {}; ///< set only while the teacher is watching this lab
-    std::string clientId = {}; ///< As in the JoinRequest. Empty for older clients, which cannot download labs either.
+    /// The random ID of the student's window, as sent in the JoinRequest. Empty for older clients, which cannot
+    /// download labs either.
+    std::string clientId = {};
     TaskBlocker taskBlocker = TaskBlocker::None;
 };
 
-/// Requests a chunk of the task's lab, starting at `offset`. The response body is the raw bytes.
+/// A student's request to download part of the lab that the teacher assigned, starting at byte `offset`. The response
+/// body is the raw bytes.
 struct LabChunkRequest {
     std::string ticket, labDigest;
     std::size_t offset = 0;
@@ -148,7 +157,8 @@ Result<LabChunkRequest> parseLabChunkRequest(std::string_view json);
 /// Truncates `text` to at most `bytesMax` bytes at a UTF-8 character boundary, replaces control characters with spaces,
 /// and trims it.
 std::string truncateToLine(std::string_view text, std::size_t bytesMax);
-/// Works like truncateToLine(), but preserves line breaks.
+/// Truncates `text` to at most `bytesMax` bytes at a UTF-8 character boundary, and trims it. Keeps line breaks, but
+/// replaces other control characters with spaces.
 std::string truncateMultiline(std::string_view text, std::size_t bytesMax);
 
 } // namespace halab::classroom

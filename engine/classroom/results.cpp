@@ -27,7 +27,7 @@ std::string escapeCsvCell(std::string_view text)
 
 namespace {
 
-/// Returns the seat's results, oldest first. A seat that has started no exercise still gets one entry.
+/// Returns a student's exercise results, oldest first. A student who has started no exercise still gets one entry.
 std::vector<ExerciseResult> resultsInStartOrder(const Seat& seat)
 {
     std::vector<ExerciseResult> results;

@@ -51,7 +51,8 @@ Roster::Roster(ClassTask task, std::function<std::string()> makeTicket)
 {
 }
 
-/// Appends a number, such as " (2)", if another seat has the same name.
+/// Returns the name `wanted`, made unique in the class. Appends a number, such as " (2)", if another student already
+/// has that name.
 std::string Roster::uniqueName(const std::string& wanted, int seat) const
 {
     const auto isTaken = [&](const std::string& name) {
@@ -81,9 +82,9 @@ void Roster::appendLogEntry(Seat& seat, SeatActivity logEntry)
     ++m_revision;
 }
 
-/// Gives the student's session to the window `clientId`. Fails if another window may still be using the session. A
-/// reloaded page and a duplicated tab both present the same ticket. The only difference is that with a duplicated tab,
-/// the previous window keeps reporting.
+/// Gives the student's session to the window `clientId`. Fails if another window may still be using the session.
+/// A reloaded page may take over the session, but a duplicated tab may not. Both present the same session token, so a
+/// duplicated tab is recognized by the previous window still sending status reports.
 Status Roster::claimSeat(SeatSession& session, const std::string& clientId, Time now)
 {
     const auto& seat = m_seats.at(session.seat);
@@ -134,8 +135,8 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
     return JoinResponse{.ticket = std::move(ticket), .seat = number, .task = m_task};
 }
 
-/// Adds activity log entries for what has changed since the previous report. Also updates the seat's lastProgressAt and
-/// doneAt.
+/// Compares `current` with the student's previous progress report, and adds the changes to the activity log. Also
+/// updates `seat.lastProgressAt` and `seat.doneAt`.
 void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time at)
 {
     const auto& before = seat.progress;

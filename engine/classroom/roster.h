@@ -52,7 +52,7 @@ struct ExerciseResult {
 struct Seat {
     int number = 0;
     std::string name; ///< display name; limited in length and unique in the class
-    std::string enteredName = {}; ///< the name before it was made unique
+    std::string enteredName = {}; ///< The name as the student entered it, before it was made unique in the class.
     StudentProgress progress;
     Time joinedAt = zeroTime, lastContactAt = zeroTime;
     Time lastProgressAt = zeroTime; ///< When the student last made progress, or was last waiting for a check to finish.
@@ -60,20 +60,23 @@ struct Seat {
     bool isConnected = true;
     bool hasLeft = false; ///< the student left on purpose
     bool isFrozen = false;
-    std::map<std::string, int> hintsSent; ///< by lab ID
-    std::deque<SeatActivity> activityLog; ///< oldest first
+    std::map<std::string, int> hintsSent; ///< Number of hints that the teacher sent to this student, by lab ID.
+    std::deque<SeatActivity> activityLog; ///< The student's recent activity, oldest entry first.
     /// The student's best result in each exercise, by lab ID, so that switching or restarting an exercise loses
     /// nothing.
     std::map<std::string, ExerciseResult> results;
     Time taskAssignedAt = zeroTime;
     TaskBlocker taskBlocker = TaskBlocker::None;
-    bool canDownloadLabs = true; ///< false for older clients
+    /// True if the student's client can download labs from the teacher. Older clients cannot.
+    bool canDownloadLabs = true;
 
     /// Returns the progress that counts for the exercise `lab`, or nullptr if the student never began it. A completed
     /// run takes precedence. Next comes the open run, once it has started. Otherwise the best earlier run counts.
     const StudentProgress* effectiveProgressIn(const std::string& lab) const;
-    const StudentAnswer* answerTo(const std::string& lab, const std::string& question) const; ///< nullptr if unanswered
-    Duration stuckFor(Time now) const; ///< zero if the student is not stuck
+    /// Returns this student's answer to `question` in the exercise `lab`, or nullptr if there is none.
+    const StudentAnswer* answerTo(const std::string& lab, const std::string& question) const;
+    /// Returns how long the student has made no progress, or zero if the student does not count as stuck.
+    Duration stuckFor(Time now) const;
     Duration timeTaken(Time now) const; ///< time spent on the open exercise, up to its completion
 };
 
@@ -83,12 +86,13 @@ public:
     /// A student counts as stuck after this long without progress, such as a passed check or a new step. Time spent
     /// waiting for a check does not count.
     static constexpr std::chrono::minutes stuckAfter{3};
-    /// A seat counts as disconnected after this long without a report. Clients report every second.
+    /// A student counts as disconnected after this long without a progress report. Clients report every second.
     static constexpr std::chrono::seconds disconnectTimeout{6};
     /// Another window may take over a student's session only after the current window has sent nothing for this long.
     static constexpr std::chrono::seconds takeoverTimeout{4};
 
-    /// `makeTicket` must return unguessable strings.
+    /// Creates an empty roster for a class that works on `task`. `makeTicket` generates each student's session token,
+    /// and must return unguessable strings.
     explicit Roster(ClassTask task, std::function<std::string()> makeTicket);
 
     // The students' side.
@@ -97,8 +101,10 @@ public:
     /// still be active; the client should then retry. Fails with Unsupported if the previous window is known to be
     /// active.
     Result<JoinResponse> join(const JoinRequest& request, Time now);
-    /// Records a student's report and returns pending commands. Fails with NotFound for an unknown ticket, with
-    /// Canceled if the teacher has removed the seat, and with Unsupported if another window holds it.
+    /// Records a student's progress report and returns the teacher's pending commands. Errors:
+    /// - NotFound: the ticket (session token) is unknown.
+    /// - Canceled: the teacher has removed the student from the class.
+    /// - Unsupported: another window is using the student's session.
     Result<ReportResponse> report(const StudentReport& report, Time now);
     void leave(const std::string& ticket, Time now, const std::string& clientId = {});
     bool isSeated(const std::string& ticket) const { return m_sessionsByTicket.contains(ticket); }
@@ -106,12 +112,14 @@ public:
     // The teacher's side. Unknown seat numbers are ignored.
     void send(const std::vector<int>& seats, TeacherCommand command);
     void freeze(const std::vector<int>& seats, bool isFrozen);
-    void freezeAll(bool isFrozen); ///< also applies to students who join later
+    void freezeAll(bool isFrozen); ///< Pauses or resumes the labs of all students, including students who join later.
     /// Sets the task for students who join later, and sends it to all current ones.
     void setTask(const ClassTask& task);
     const ClassTask& task() const { return m_task; }
-    void setCourseName(const std::string& course) { m_task.course = course; } ///< affects only students who join later
-    /// Removes a seat. Its student is notified at the next report and may join again.
+    /// Sets the course name that students receive when they join. Does not affect students who have already joined.
+    void setCourseName(const std::string& course) { m_task.course = course; }
+    /// Removes the student with the roster number `seat` from the class. The student's client is told at its next
+    /// progress report, and may join again.
     void remove(int seat);
 
     /// Selects, by seat number, the one student whose lab the teacher watches. Passing 0 stops watching. Discards the
@@ -124,26 +132,32 @@ public:
     /// too old to support previews.
     bool cannotBeWatched() const { return !m_labPreview && m_reportsWithoutPreview >= missingPreviewsMax; }
 
-    /// Marks seats that have stopped reporting as disconnected. Returns true if any seat changed.
+    /// Marks a student as disconnected if their client has been silent for disconnectTimeout. Returns true if any
+    /// student was marked.
     bool markAbsentSeats(Time now);
 
     const std::map<int, Seat>& seats() const { return m_seats; }
-    std::string ticketOf(int seat) const; ///< empty if there is no such seat
+    /// Returns the authentication token of the student with the number `seat`, or an empty string if there is no such
+    /// student.
+    std::string ticketOf(int seat) const;
     std::uint64_t lastCommandNumber() const { return m_lastCommandNumber; }
     /// Restores a saved class (see saved_class.h). Call it before anyone joins. The seats are disconnected until their
     /// students return.
     void restore(const SavedClass& saved);
     std::vector<int> seatNumbers() const;
-    std::uint64_t revision() const { return m_revision; } ///< increases whenever there is something new to show
-    /// increases whenever the preview may have changed
+    /// Returns a counter that increases whenever the roster has something new to display.
+    std::uint64_t revision() const { return m_revision; }
+    /// Returns a counter that increases whenever the teacher's preview of a student's lab may have changed.
     std::uint64_t previewRevision() const { return m_previewRevision; }
 
 private:
-    /// The connection state that belongs to a ticket.
+    /// The connection state of one student. The student's client identifies the session with a token (ticket).
     struct SeatSession {
         int seat = 0;
-        std::deque<TeacherCommand> pendingCommands; ///< not yet acknowledged
-        /// client IDs of the window that holds the seat and of one that is trying to take it
+        /// The teacher's commands that the student's client has not acknowledged yet.
+        std::deque<TeacherCommand> pendingCommands;
+        /// Client IDs. `holder` is the window that is connected as this student. `claimant` is another window that is
+        /// trying to take over.
         std::string holder = {}, claimant = {};
         Time claimedAt = zeroTime;
 
@@ -168,14 +182,19 @@ private:
     std::function<std::string()> m_makeTicket;
     std::map<int, Seat> m_seats;
     std::map<std::string, SeatSession> m_sessionsByTicket;
-    std::set<std::string> m_revokedTickets; ///< tickets of removed seats
-    std::map<std::string, std::string> m_ticketsByClientId; ///< makes repeated join requests idempotent
+    /// The session tokens (tickets) of students who were removed from the class.
+    std::set<std::string> m_revokedTickets;
+    /// The ticket (session token) issued to each client, keyed by client ID. It makes repeated join requests
+    /// idempotent.
+    std::map<std::string, std::string> m_ticketsByClientId;
     std::optional<LabPreview> m_labPreview; ///< The latest preview from the student whom the teacher is watching.
     std::uint64_t m_lastCommandNumber = 0, m_revision = 0, m_previewRevision = 0;
     int m_watchedSeat = 0, m_reportsWithoutPreview = 0;
     int m_lastSeatNumber = 0;
-    Time m_lastPollAt = zeroTime; ///< also used as the timestamp of the teacher's actions
-    bool m_isFrozen = false; ///< whether new seats start frozen
+    /// The time of the latest poll. It also serves as the timestamp of the teacher's actions.
+    Time m_lastPollAt = zeroTime;
+    /// True if the teacher has frozen the labs of the whole class. Students who join later then start frozen too.
+    bool m_isFrozen = false;
 };
 
 } // namespace halab::classroom

@@ -16,7 +16,8 @@ struct SavedClass {
     Time savedAt = zeroTime;
     ClassTask task = {};
     std::uint64_t lastCommandNumber = 0;
-    std::vector<std::pair<Seat, std::string>> seats = {}; ///< each seat with its ticket, without its activity log
+    /// Each student's record and authentication token. Activity logs are not saved.
+    std::vector<std::pair<Seat, std::string>> seats = {};
 };
 
 /// Returns the current state of the class as JSON.

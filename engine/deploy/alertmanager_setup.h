@@ -17,7 +17,7 @@
 namespace halab::deploy {
 
 struct DeployedIntegration {
-    std::string type; ///< "webhook"
+    std::string type; ///< The integration type, such as "webhook".
     std::string settings; ///< all settings as canonical text, for comparison
     SourceValue url; ///< the destination of a webhook, Opsgenie or Teams; empty if the file does not set it
     std::optional<Duration> timeout;
@@ -38,7 +38,8 @@ struct DeployedRoute {
     Duration groupWait = alertmanager::defaultGroupWait;
     Duration groupInterval = alertmanager::defaultGroupInterval;
     Duration repeatInterval = alertmanager::defaultRepeatInterval;
-    /// Where each value is set, or the route's own location if it is inherited or the default.
+    /// The source locations of group_wait, group_interval and repeat_interval. For a value that the route does not set
+    /// itself, this is the location of the route.
     SourceLocation groupWaitLocation, groupIntervalLocation, repeatIntervalLocation;
     bool continues = false;
     std::vector<DeployedRoute> routes;

@@ -15,8 +15,10 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr std::size_t scannedEntriesMax = 50'000; ///< files and folders, including skipped ones
-constexpr std::size_t fileBytesMax = 16 * 1024 * 1024; ///< the same limit as for any YAML file
+/// The maximum number of files and folders visited while collecting the input. Skipped entries count too.
+constexpr std::size_t scannedEntriesMax = 50'000;
+/// Maximum size of one input file. It equals the general limit for YAML files.
+constexpr std::size_t fileBytesMax = 16 * 1024 * 1024;
 constexpr std::size_t totalBytesMax = 256 * 1024 * 1024;
 constexpr std::size_t folderDepthMax = 32;
 
@@ -189,7 +191,7 @@ private:
     const Disk& m_disk;
     InputFiles m_files;
     std::string m_requestedPath; ///< the folder or archive that the user named
-    std::string m_resolvedRoot; ///< that folder with symlinks resolved
+    std::string m_resolvedRoot; ///< The folder that the user named, with symlinks resolved.
     std::size_t m_entryCount = 0, m_totalBytes = 0;
 };
 

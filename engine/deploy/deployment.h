@@ -29,16 +29,18 @@ struct Version {
 };
 
 struct ServerFlag {
-    std::string name; ///< without dashes: "cluster.peer"
+    std::string name; ///< The flag's name without leading dashes, such as "cluster.peer".
     SourceValue value;
     bool hasOneDash = false; ///< written like "-config.file", which only the oldest releases accept
 };
 
 /// A file at the path where the server sees it.
 struct ServerFile {
-    std::string path; ///< "/etc/prometheus/rules.yml"
+    std::string path; ///< The file's path as the server sees it, such as "/etc/prometheus/rules.yml".
     SourceDocument document;
-    bool isMountedAlone = false; ///< mounted without its folder, so the server misses edits that replace the file
+    /// True if the file is mounted by itself rather than with its folder. The server then misses edits that replace the
+    /// file.
+    bool isMountedAlone = false;
     SourceLocation mountLocation;
 };
 
@@ -53,8 +55,9 @@ struct PublishedPort {
 
 /// The data directory of a server.
 struct ServerStorage {
-    std::string path; ///< as the server sees it
-    std::string identity; ///< equal for servers that write to the same directory; empty if unknown
+    std::string path; ///< The path of the data directory, as the server's process sees it.
+    /// A key that identifies the data directory: servers with equal keys write to the same directory. Empty if unknown.
+    std::string identity;
     Tristate outlivesServer = Tristate::Unknown; ///< whether the data survives replacing the container or pod
     /// True if the data is in an anonymous volume. Compose reuses that volume when it recreates the container, but the
     /// data is lost after `docker compose down`.
@@ -68,22 +71,28 @@ struct ServerStorage {
 struct ServerPlacement {
     /// How the placement was determined.
     enum class Source {
-        Files, ///< stated in the files
-        Scheduler, ///< a scheduler decides; this is one outcome that the files allow, with invented names
-        Address, ///< inferred from the queried address; different addresses may be the same machine
-        Design, ///< set in a lab's cluster design
+        Files, ///< The deployment's files state where the server runs.
+        /// A scheduler chooses the machine. The placement is one of those that the files allow, and its names are
+        /// invented.
+        Scheduler,
+        /// The machine was inferred from the address at which the server was queried. Different addresses may still
+        /// belong to the same machine.
+        Address,
+        Design, ///< The machine and zone were set in a lab's cluster design.
     };
 
-    std::string machine = {}, zone = {}; ///< empty if unknown
+    std::string machine = {}, zone = {}; ///< The names of the server's machine and zone. Each is empty if unknown.
     Source source = Source::Files;
-    bool isZoneAssumed = false; ///< the files require separate zones but name none
-    bool mayShareMachine = false; ///< nothing prevents it from sharing a machine with another server of its kind
+    /// True if the name in `zone` is invented, because the files require separate zones without naming them.
+    bool isZoneAssumed = false;
+    /// True if nothing prevents this server from running on the same machine as another server of its kind.
+    bool mayShareMachine = false;
 };
 
 /// How long a server may take to become ready before a Kubernetes probe restarts it.
 struct StartupDeadline {
     Duration time{};
-    std::string probe; ///< "livenessProbe"
+    std::string probe; ///< The Kubernetes probe that sets the deadline, such as "livenessProbe".
     SourceLocation location;
 };
 
@@ -93,7 +102,7 @@ inline constexpr char zoneVariable[] = "AVAILABILITY_ZONE";
 /// One process, container or pod of a deployment.
 struct DeployedServer {
     ServerKind kind = ServerKind::Other;
-    std::string name; ///< "alertmanager-1"
+    std::string name; ///< The server's name within the deployment, such as "alertmanager-1".
     SourceLocation location;
     std::string image;
     std::optional<Version> version;
@@ -128,8 +137,8 @@ struct DeployedServer {
     ServerPlacement placement = {};
     std::optional<StartupDeadline> startupDeadline = {};
     std::string site; ///< the scope in which names resolve: a Compose project, a cluster or a set of machines
-    /// The host names under which others in its site reach it, without ports. Servers on one machine may share names
-    /// and differ by port.
+    /// This server's host names, without ports. They resolve within `site`, such as a Compose project or a Kubernetes
+    /// cluster. Servers on one machine may share names and differ by port.
     std::vector<std::string> names;
     std::string resource; ///< the name of its entry in Deployment::resources; empty for a standalone server
     /// Identifies which shard of the targets this server scrapes. Servers of different shards are not replicas.
@@ -142,7 +151,8 @@ struct DeployedServer {
     /// The unknown or assumed facts that were recorded while reading this server. Use gapsOf() for the complete list.
     std::vector<Gap> gaps = {};
 
-    /// Returns the flag's last value, which wins as it does in the programs, or nullptr if it is not set.
+    /// Returns the flag's value, or nullptr if the flag is not set. If the flag is repeated, the last value wins, as in
+    /// the real programs.
     const SourceValue* flag(std::string_view flagName) const;
     std::vector<const SourceValue*> flagsNamed(std::string_view flagName) const;
     const ServerFile* file(std::string_view path) const;
@@ -188,7 +198,7 @@ struct ServiceFrontend {
 /// A DNS domain whose direct children all appear in the files. For example, "alertmanager-3.alertmanager" cannot exist
 /// if the Service "alertmanager" has two pods.
 struct KnownDnsDomain {
-    std::string name; ///< empty for names without a dot
+    std::string name; ///< The domain name. An empty name stands for all host names without a dot.
     std::string site;
     /// If true, only pod names, which end in a number, are fully known in this domain. Another name such as
     /// "x.alertmanager" may still exist, as the Service x in the namespace "alertmanager".
@@ -197,7 +207,8 @@ struct KnownDnsDomain {
 
 /// A setting that appears to take effect but does not.
 struct IgnoredSetting {
-    /// NamespaceMatcher means that the operator's implicit namespace matcher keeps a route from matching.
+    /// Why the setting has no effect. NamespaceMatcher means that a route cannot match because of the namespace matcher
+    /// that the Prometheus Operator adds.
     enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher };
 
     Reason reason = Reason::NotReadByChart;
@@ -211,13 +222,14 @@ struct Deployment {
     std::vector<WorkloadResource> resources;
     std::vector<ServiceFrontend> frontends;
     std::vector<IgnoredSetting> ignoredSettings;
-    /// sites in which names that the files do not define may still resolve
+    /// The sites (name resolution scopes, such as a Compose project) that may have more host names than the input files
+    /// define.
     std::vector<std::string> sitesWithExternalNames;
     std::vector<KnownDnsDomain> knownDomains;
     /// Unknown or assumed facts that belong to no particular server, such as a script that may start a server, or an
     /// address that did not respond.
     std::vector<Gap> gaps = {};
-    bool isRunning = false; ///< read from the servers themselves, not from files
+    bool isRunning = false; ///< True if the deployment was read from running servers, not from files.
 
     std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
     const DeployedServer* server(std::string_view name) const;

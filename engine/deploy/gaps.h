@@ -20,16 +20,16 @@ enum class ServerAspect {
     Release,
     Flags, ///< Command-line flags, including --cluster.peer.
     Environment,
-    Configuration, ///< prometheus.yml; alertmanager.yml with its routes and receivers
+    Configuration, ///< The main configuration file: prometheus.yml, or alertmanager.yml with its routes and receivers.
     Rules,
     Jobs, ///< scrape jobs and their targets
     Replicas, ///< the number of replicas, and whether the server is started at all
-    Network, ///< names, ports, policies
+    Network, ///< The server's host names, ports and network policies.
     Storage,
-    Placement, ///< machines and zones
+    Placement, ///< the machine and zone in which the server runs
     State, ///< runtime state: alerts, silences, peers, counters
-    Other, ///< no rule depends on it
-    All, ///< every aspect, because an unread file may contain anything
+    Other, ///< Any part of a server's setup that no lint rule depends on.
+    All, ///< Everything about the server. Used for an unread file, which may contain anything.
 };
 
 struct Gap {
@@ -43,7 +43,7 @@ struct Gap {
 
     Reason reason = Reason::Unknown;
     ServerAspect aspect = ServerAspect::Other;
-    SourceLocation location = {}; ///< a file and its line, or an address
+    SourceLocation location = {}; ///< Where the unknown or assumed fact arises: a file and line, or a server's address.
     /// The explanation in complete sentences: "The number of replicas is ${REPLICAS}, which has no value here. HA Lab
     /// assumes 1." It omits the location and the server's name, because replicas share it. It must not contain secrets.
     std::string text = {};
@@ -55,17 +55,20 @@ struct Gap {
 /// An unknown or assumed fact, together with all servers that it affects.
 struct GapWithServers {
     Gap gap;
-    std::vector<std::string> servers; ///< empty if the gap belongs to the deployment itself
+    /// The names of the servers that the missing information affects. Empty if it concerns the deployment as a whole.
+    std::vector<std::string> servers;
 };
 
-/// Returns all gaps of the server. Besides the gaps that readers recorded, the list has a generic gap for each other
-/// unknown or assumed fact. Examples are incomplete flags, an unknown flag value, a missing configuration and an
-/// unknown replica count.
+/// Returns all gaps (unknown or assumed facts) of the server. These include the gaps recorded while reading the
+/// deployment. A generic gap is added for anything else that is unknown, such as incomplete flags, a flag value, a
+/// missing configuration or the replica count.
 std::vector<Gap> gapsOf(const Deployment& deployment, const DeployedServer& server);
-/// Returns the gaps of the deployment and of each Prometheus and Alertmanager, ordered by location.
+/// Returns the gaps (unknown or assumed facts) of the deployment and of each Prometheus and Alertmanager. They are
+/// sorted by source location.
 std::vector<GapWithServers> gapsOf(const Deployment& deployment);
 
-/// Formats a gap as "compose.yaml:12: alertmanager-1, alertmanager-2: The number of replicas …".
+/// Formats a gap (an unknown or assumed fact) as one line with its location and the affected servers:
+/// "compose.yaml:12: alertmanager-1, alertmanager-2: The number of replicas …"
 std::string formatGapLine(const GapWithServers& listed);
 
 /// Returns the machine-readable name, such as "passed-over" or "flags".

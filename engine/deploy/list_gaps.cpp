@@ -14,7 +14,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Adds gaps for the unknown facts of a server, unless a reader has already recorded a more specific one.
+/// Collects a note (Gap) for each unknown aspect of a server. Skips an aspect if the server already has a more specific
+/// note about it.
 class ServerGapCollector {
 public:
     explicit ServerGapCollector(const DeployedServer& server)

@@ -39,9 +39,9 @@ bool hasMapAsKey(const yaml::Node& node)
 
 using YamlKeyPath = std::vector<std::string_view>; ///< The YAML keys from the root down to a value.
 
-/// Returns the ServerAspect that is hidden by a placeholder at `path` in a Compose service or a manifest. Covers keys
-/// that hold lists, and names that link objects. Returns std::nullopt for keys such as `args`, because the deployment
-/// readers handle individual flags and variables.
+/// Returns the category of server facts that becomes unknown if the value at `path` is a placeholder. `path` is in a
+/// Compose service or a manifest. Covers keys that hold lists or that link objects by name. Returns std::nullopt for
+/// keys such as `args`, because the deployment readers handle individual flags and variables.
 std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
 {
     static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
@@ -70,9 +70,9 @@ std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
     return std::ranges::any_of(path, isReadElsewhere) ? std::nullopt : std::optional(ServerAspect::Other);
 }
 
-/// Returns the ServerAspect that is hidden by a placeholder in `text`, the value at `path`. Returns std::nullopt if
-/// `text` has no placeholder or if other code handles that key. Syntax that the server expands itself, such as an
-/// annotation template, is not a placeholder.
+/// Returns which part of a server's setup is unknown because `text` contains an unexpanded placeholder. `text` is the
+/// YAML value at `path`. Returns std::nullopt if there is no placeholder, or if other code handles that key. Syntax
+/// that the server expands itself, such as an annotation template, is not a placeholder.
 std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
@@ -110,24 +110,25 @@ std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path,
     return path.front().starts_with("scrape_config") || isBelow("global") ? ServerAspect::Jobs : ServerAspect::Other;
 }
 
-/// Returns the Gap::key for a placeholder at `path`. A placeholder in the Alertmanager targets cannot affect alert
-/// labels, so its gap is limited to the key "alertmanagers". For other paths the key is empty, which means the entire
-/// aspect.
+/// Returns which setting becomes unknown (Gap::key) if the value at `path` is an unexpanded placeholder. Returns
+/// "alertmanagers" for a path in the Alertmanager targets, because those cannot affect alert labels. Otherwise returns
+/// an empty string, which stands for the whole configuration.
 std::string_view gapKeyAt(const YamlKeyPath& path)
 {
     const bool isInAlertmanagerEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";
     return isInAlertmanagerEntry && path[2] != "alert_relabel_configs" ? "alertmanagers" : "";
 }
 
-/// Summarizes the placeholders that hide one aspect. `location` and the YAML `key` belong to the first placeholder, and
-/// `count` is the total.
+/// Summarizes the unresolved template placeholders that leave one part of a configuration (a ServerAspect) unknown.
+/// `location` and the YAML `key` belong to the first placeholder. `count` is the number of placeholders.
 struct PlaceholderMatches {
     SourceLocation location;
     std::string key;
     int count = 0;
 };
 
-/// Keyed by aspect and Gap::key.
+/// The unexpanded placeholders found in a file, grouped by what they leave unknown: a part of the server's setup, and
+/// optionally one setting in it (Gap::key).
 using PlaceholdersByAspect = std::map<std::pair<ServerAspect, std::string_view>, PlaceholderMatches>;
 
 /// Records all placeholders under `node`, which is at `path`, in `matches`.

@@ -57,8 +57,8 @@ bool usesHashMod(const yaml::Node& job)
     });
 }
 
-/// Returns ScrapeJob::canonicalSettings. It includes the labels of static targets, but not the targets, which are
-/// compared by name.
+/// Returns a scrape job's settings as canonical text, for comparing jobs. The text includes the labels of static
+/// targets. It omits the job name. It also omits the static targets themselves, which are compared separately by name.
 std::string canonicalJobSettings(const yaml::Node& job)
 {
     std::vector<std::string> labels;

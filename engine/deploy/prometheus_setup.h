@@ -17,7 +17,7 @@ namespace halab::deploy {
 
 /// The static targets and service discovery settings of a scrape job or an `alertmanagers` entry.
 struct TargetSources {
-    std::vector<SourceValue> staticTargets; ///< For example "prometheus-1:9090".
+    std::vector<SourceValue> staticTargets; ///< The target addresses from static_configs, such as "prometheus-1:9090".
     std::vector<SourceValue> discoveryKeys; ///< The service discovery keys in use, such as "dns_sd_configs".
     /// A and AAAA names from dns_sd_configs, with port: "tasks.alertmanager:9093".
     std::vector<SourceValue> dnsTargets;
@@ -29,11 +29,12 @@ struct TargetSources {
 struct ScrapeJob {
     SourceValue name;
     TargetSources targets;
-    std::optional<Duration> interval; ///< std::nullopt if the job has no valid scrape_interval of its own.
+    std::optional<Duration> interval; ///< The job's own scrape_interval, or std::nullopt if it is missing or invalid.
     /// All settings except the name and the static targets, in canonical form. Used to compare jobs regardless of key
     /// order and formatting.
     std::string canonicalSettings;
-    std::string metricsPath = "/metrics"; ///< Empty if relabelling or a template may change it.
+    /// The job's metrics_path. Empty if the path is unknown because relabelling or a template may change it.
+    std::string metricsPath = "/metrics";
     SourceLocation location;
     bool isSharded = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
 };
@@ -42,9 +43,11 @@ struct ScrapeJob {
 struct AlertmanagerTargets {
     TargetSources targets;
     std::string scheme = "http", pathPrefix;
-    SourceValue apiVersion; ///< Empty for the release's default, which is v2 except in old releases.
+    /// The value of `api_version`. If empty, the release's default applies, which is v2 except in old releases.
+    SourceValue apiVersion;
     bool relabelsTargets = false; ///< True if relabel_configs may rewrite the targets.
-    /// Applies to this entry only, after the global alert relabelling. Supported since Prometheus 2.51.
+    /// The alert_relabel_configs of this `alertmanagers` entry. They apply after the global alert relabelling.
+    /// Supported since Prometheus 2.51.
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
     SourceLocation location;
@@ -62,9 +65,10 @@ struct AlertRule {
 /// What was read from a prometheus.yml and the rule and scrape files that it refers to.
 struct PrometheusSetup {
     SourceLocation location;
-    Duration scrapeInterval = std::chrono::minutes{1}; ///< Zero if unknown.
+    Duration scrapeInterval = std::chrono::minutes{1}; ///< The global scrape_interval, or zero if it is unknown.
     Duration evaluationInterval = std::chrono::minutes{1};
-    std::map<std::string, SourceValue> externalLabels; ///< Values are not expanded: "${REPLICA}".
+    /// The `external_labels`, by name. Variables in the values, such as "${REPLICA}", are left unexpanded.
+    std::map<std::string, SourceValue> externalLabels;
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
     /// Location of the `alerting` map, for inserting `alert_relabel_configs`. The line is 0 if the map is missing or
@@ -79,7 +83,7 @@ struct PrometheusSetup {
     bool areRulesKnown = true; ///< False if a rule file is not available.
     std::vector<ScrapeJob> jobs;
     bool areJobsKnown = true; ///< False if some jobs are in files that are not available.
-    std::vector<SourceLocation> remoteWriteLocations; ///< One per remote_write entry.
+    std::vector<SourceLocation> remoteWriteLocations; ///< The source location of each remote_write entry.
     std::vector<SourceDocument> ruleResources = {}; ///< Operator resources that take the place of rule files.
 };
 

@@ -75,8 +75,9 @@ void readFileSdTargets(const DeployedServer& server, const std::string& folder, 
     }
 }
 
-/// Returns true if `document` was parsed. Adds gaps to `server` if the document is missing, is invalid or has
-/// placeholders. `reference` is the flag value or configuration entry that names the file.
+/// Returns true if `document` was parsed. If the document is missing, is invalid or has placeholders, records in
+/// `server.gaps` which facts are therefore unknown. `reference` is the flag value or configuration entry that names the
+/// file.
 bool checkReadable(DeployedServer& server, const SourceDocument& document, FileRole role, const SourceValue& reference)
 {
     const ServerAspect aspect = role == FileRole::Rules ? ServerAspect::Rules
@@ -102,7 +103,8 @@ bool checkReadable(DeployedServer& server, const SourceDocument& document, FileR
     return document.root != nullptr;
 }
 
-/// Adds gaps for placeholders in the rules or configuration of an operator-managed server.
+/// Records the placeholders in the rules or configuration of an operator-managed server as missing information in
+/// `server.gaps`.
 void addOperatorPlaceholderGaps(DeployedServer& server)
 {
     if (server.prometheus)
@@ -119,8 +121,8 @@ const SourceDocument& unavailableDocument()
     return document;
 }
 
-/// Gives the server the default prometheus.yml of the official image, and records a gap for it. Returns false without
-/// changes if the default does not apply, for example because a mount may hide the file.
+/// Gives the server the default prometheus.yml of the official image, and records this assumption as a Gap. Returns
+/// false and changes nothing if the default does not apply, for example because a mount may hide the file.
 bool useImageDefaultConfig(DeployedServer& server, const SourceValue& reference)
 {
     const std::string path = "/etc/prometheus/prometheus.yml";

@@ -23,7 +23,8 @@ struct SourceValue {
     std::string value;
     SourceLocation location;
     bool known = true; ///< False if the value contains a template or an unresolved variable.
-    ValueOrigin originIfKnown = ValueOrigin::Read; ///< Only meaningful if `known` is true. See origin().
+    /// Whether the value was read, is a default or was assumed. Only meaningful if `known` is true; see origin().
+    ValueOrigin originIfKnown = ValueOrigin::Read;
 
     ValueOrigin origin() const { return known ? originIfKnown : ValueOrigin::Unknown; }
 };

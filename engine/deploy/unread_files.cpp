@@ -32,8 +32,9 @@ bool isNearServer(const std::string& path, const DeployedServer& server)
 }
 
 /// Returns true if `path` appears to be a server's configuration or rule file that was already reported as unreadable.
-/// Such a file does not affect how the server is started. This is a heuristic: some server must have an unparsed file
-/// of the same name, and an Unreadable gap for a specific aspect.
+/// Such a file does not affect how the server is started.
+/// The heuristic looks for a server with an unparsed file of the same name. That server must also have a
+/// Gap::Reason::Unreadable record whose aspect is not ServerAspect::All.
 bool isReadByServer(const Deployment& deployment, const std::string& path)
 {
     return std::ranges::any_of(deployment.servers, [&](const DeployedServer& server) {
@@ -67,7 +68,8 @@ void addUnreadableFileGap(Deployment& deployment, const SourceLocation& location
         deployment.gaps.push_back(std::move(gap));
 }
 
-/// Adds `gaps` to `server`, skipping locations for which it already has a gap.
+/// Appends the records of missing information in `gaps` to `server.gaps`. Skips a record if the server already has one
+/// for the same source location.
 void addUniqueGaps(DeployedServer& server, const std::vector<Gap>& gaps)
 {
     for (const Gap& gap : gaps)

@@ -97,7 +97,7 @@ std::vector<Sources> groupSourcesByInstance(
     return out;
 }
 
-/// The instances that a rule monitors, each with one source per server.
+/// The scrape targets that an alerting rule monitors. Each target has one AlertSource per Prometheus server.
 struct RuleTargets {
     std::vector<Sources> instances;
     bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
@@ -239,8 +239,9 @@ std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
     return out;
 }
 
-/// Returns one representative of each set of equivalent paths. Prefers the fewest assumed labels, then a path with a
-/// target, then the shortest `for`.
+/// Returns the paths that alerts take from their rule to their receivers, keeping only one of several equivalent paths.
+/// Prefers the path that needs the fewest assumed series labels, then a path with a scrape target, then the shortest
+/// `for`.
 std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers)
 {
     const auto rankOf = [](const AlertPath& path) {

@@ -16,7 +16,8 @@ struct AlertSource {
     const ServerInventory::Prometheus* server = nullptr;
     const prometheus::RuleGroupConfig* group = nullptr;
     const prometheus::RuleConfig* rule = nullptr;
-    const ServerInventory::Target* target = nullptr; ///< nullptr if no server has a target for the rule.
+    /// The scrape target that the alert is about, or nullptr if no server has a target for the rule.
+    const ServerInventory::Target* target = nullptr;
     model::Labels series = {}; ///< Labels of the series that the expression returns.
     /// The alert's final labels, for each `alertmanagers` entry that does not drop it.
     std::vector<model::Labels> sentLabels = {};
@@ -30,10 +31,14 @@ struct AlertSource {
 struct AlertPath {
     std::string alertName;
     std::vector<AlertSource> sources;
-    model::Labels assumedLabels = {}; ///< Labels assumed to be on the series because routes match on them.
-    /// The matching routes of all Alertmanagers whose receiver has an integration.
+    /// Extra labels that the alert needs to match its routes. The drill assumes that the alert's series has these
+    /// labels.
+    model::Labels assumedLabels = {};
+    /// The routes that match the alert, across all Alertmanagers. A route is omitted if its receiver has no
+    /// integration.
     std::vector<const alertmanager::Route*> routes = {};
-    /// Keys of this alert's groups that are not grouped by alertname, so other alerts can join them.
+    /// Keys of the alert's aggregation groups that other alerts can join, because the route does not group by
+    /// alertname.
     std::vector<std::string> sharedGroupKeys = {};
     /// Names of other rules whose alerts take the same path.
     std::vector<std::string> equivalentRules = {};
@@ -42,15 +47,15 @@ struct AlertPath {
 };
 
 struct AlertPaths {
-    /// Paths with a receiver come first. Ties are broken in favour of paths without assumed labels, then of paths with
-    /// more servers.
+    /// The distinct paths that alerts take from their rule to their receivers. Paths that reach a receiver come first.
+    /// Ties favour paths that need fewer assumptions (no AlertPath::assumedLabels), then paths with more servers.
     std::vector<AlertPath> paths;
     /// Names of the alerts that always fire.
     std::vector<std::string> heartbeats;
 };
 
-/// Returns the distinct alert paths. Rules that monitor the servers themselves are used only if no other rule reaches a
-/// receiver.
+/// Returns the distinct paths that alerts take from their rules to their receivers. Rules that monitor Prometheus or
+/// Alertmanager are used only if no other rule reaches a receiver.
 AlertPaths findAlertPaths(const ServerInventory& servers);
 
 } // namespace halab::lab::drill

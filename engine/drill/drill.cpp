@@ -18,7 +18,9 @@ namespace halab::lab::drill {
 
 namespace {
 
-constexpr std::size_t pairsMax = 20'000; ///< Maximum number of failure pairs that one shard tries.
+/// Maximum number of two-failure combinations that a drill tests. If the drill is split into shards, the limit applies
+/// to each shard.
+constexpr std::size_t pairsMax = 20'000;
 
 using PromiseSet = std::bitset<promises.size()>;
 
@@ -50,7 +52,7 @@ public:
 
 private:
     RunSimulator m_player;
-    /// The time at which each branch leaves the trunk.
+    /// For each run with failures, the time at which it branches off from the shared failure-free run.
     std::vector<Duration> m_branchTimes;
     FinishBranch m_finishBranch;
 };
@@ -73,14 +75,15 @@ struct Drill::State {
     DrillOptions options;
     Phase phase = Phase::Prepare;
     bool isCancelled = false;
-    Duration startTime{}; ///< Steady-clock time, not simulated time.
+    Duration startTime{}; ///< When the drill started, measured by the real steady clock rather than in simulated time.
     std::string error = {}; ///< Why the cluster cannot be drilled; empty if it can.
     std::shared_ptr<const Scenario> scenario = {};
-    /// Created from the result of the baseline run.
+    /// Checks each run against the guarantees (promises) that the drill tests. Created from the result of the baseline
+    /// run, which has no failure.
     std::optional<PromiseEvaluator> evaluator = {};
     std::vector<PlannedRow> rows = {};
     std::vector<PlannedRun> trials = {};
-    std::size_t nextTrial = 0; ///< Index into `trials`; all earlier ones have finished.
+    std::size_t nextTrial = 0; ///< The index in `trials` of the next run to simulate. All earlier runs have finished.
     std::size_t completedRuns = 0;
     std::size_t estimatedPairs = 0; ///< Upper estimate of the number of failure pairs; 0 once they are planned.
     /// Failure pairs skipped because of pairsMax.
@@ -98,16 +101,17 @@ struct Drill::State {
     bool wantsPairs() const { return options.simultaneousFailures > 1 && options.explicitFailures.empty(); }
     /// Builds the scenario and plans the baseline run.
     void prepare();
-    /// Plans a report row and its trials.
+    /// Adds a report row for this combination of `failures`, and plans the simulation runs that test it.
     void addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises);
     void planSingles();
     std::vector<PlannedRow> candidatePairs() const;
     void planPairs();
     void advancePhase();
-    /// Returns the ShouldExtend callback for `trial`. The callback prolongs the failures while a promise is still
-    /// undecided. The baseline run gets an empty callback.
+    /// Returns a callback that prolongs the injected failures of `trial` while a tested guarantee is still undecided.
+    /// Returns an empty callback for the baseline run, which has no failures.
     RunSimulator::ShouldExtend makeExtendCallback(const PlannedRun& trial) const;
-    /// Evaluates the promises for a finished trial and stores the result in it.
+    /// Checks `result`, the outcome of a finished run, against the drill's guarantees (DrillPromise). Stores the
+    /// verdicts in `trial`.
     void recordResult(PlannedRun& trial, const RunResult& result);
     /// Does one short step of work on the calling thread.
     void playStep();
@@ -210,7 +214,7 @@ void Drill::State::planPairs()
     estimatedPairs = 0;
 }
 
-/// Moves on to the next phase that has work, once all planned trials have finished.
+/// Moves to the drill's next phase once all planned runs have finished. Skips phases that have nothing to run.
 void Drill::State::advancePhase()
 {
     while (nextTrial == trials.size() && phase != Phase::Done) {

@@ -24,11 +24,13 @@
 namespace halab::lab::drill {
 
 struct DrillOptions {
-    int simultaneousFailures = 1; ///< 1 or 2. With 0, only the baseline runs.
+    /// Maximum number of failures injected in one run: 0, 1 or 2. With 0, the drill performs only the baseline run.
+    int simultaneousFailures = 1;
     /// The delay that the `in-time` promise allows for a notification, relative to the baseline run.
     Duration allowedDelay = std::chrono::seconds{60};
     std::uint64_t seed = 1;
-    std::vector<DrillPromise> promises = {}; ///< The promises to evaluate; empty means all.
+    /// The alerting guarantees that the drill evaluates. An empty list means all.
+    std::vector<DrillPromise> promises = {};
     std::vector<DrillFailure::Kind> kinds = {}; ///< The failure kinds to try; empty means all.
     /// Tries only failures of these nodes, machines or zones; empty means all.
     std::vector<std::string> targetNames = {};
@@ -36,7 +38,8 @@ struct DrillOptions {
     /// `simultaneousFailures` are ignored. Used to verify a repair against the failures of a finding.
     std::vector<std::vector<DrillFailure>> explicitFailures = {};
     bool isBrief = false; ///< Tries each failure at only one start time, and does not check the recovery from it.
-    /// Runs part `shard` (1-based) of `shards`. When pairs are tried, every shard also runs all single failures.
+    /// Splits the drill's failures into `shards` parts, of which only part `shard` (1-based) is run. If pairs of
+    /// failures are tried, every part also runs all single failures.
     std::size_t shard = 1, shards = 1;
     Duration timeBudget{}; ///< Wall-clock limit; zero means unlimited.
     std::size_t cores = 0; ///< Number of cores that finish() uses; 0 means all.
@@ -45,7 +48,8 @@ struct DrillOptions {
 /// Plans and executes the runs of a drill, and builds its report.
 class Drill {
 public:
-    /// Does no work yet. If the cluster cannot be drilled, the report's outcome and headline say so.
+    /// Creates a drill without running anything yet. If `cluster` turns out to be untestable, the report's outcome and
+    /// headline say so.
     Drill(DrillCluster cluster, DrillOptions options);
     ~Drill();
     Drill(const Drill&) = delete;
@@ -58,7 +62,7 @@ public:
     /// thread.
     void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCancelled = {});
 
-    std::size_t runs() const; ///< Returns the number of planned runs, without the cost of report().
+    std::size_t runs() const; ///< Returns the number of planned runs. This is cheaper than calling report().
     std::size_t runsDone() const;
     DrillReport report() const;
     /// Returns the scenario, or nullptr before the first step or if the cluster cannot be drilled.

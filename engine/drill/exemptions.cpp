@@ -10,9 +10,10 @@ namespace halab::lab::drill {
 
 namespace {
 
-constexpr Duration gossipPropagationTime = std::chrono::seconds{1}; ///< Five default gossip intervals.
-/// A cut link counts as unused if nothing is sent over it within this time. If the first send fails any later, a rule
-/// may be unable to report the failure within deliveryDeadline.
+/// The time allowed for a gossip update to reach the other Alertmanagers: five default gossip intervals.
+constexpr Duration gossipPropagationTime = std::chrono::seconds{1};
+/// A cut link counts as unused if nothing is sent over it within this time. A later first send might not leave an
+/// alerting rule enough time to report the cut within deliveryDeadline.
 constexpr Duration linkFirstUseMax = std::chrono::minutes{5};
 
 } // namespace
@@ -56,8 +57,8 @@ bool Exemptions::receivesAlerts(const std::string& alertmanager) const
     });
 }
 
-/// Returns true if several failures together leave an Alertmanager without any Prometheus. A single failure never
-/// counts, because a second Prometheus would avoid the problem.
+/// Returns true if the run has several failures and some Alertmanager gets alerts from no Prometheus. Returns false for
+/// a run with a single failure, because a second Prometheus would avoid the problem.
 bool Exemptions::anyAlertmanagerWithoutAlerts() const
 {
     return m_run.failures.size() > 1 &&
@@ -122,8 +123,8 @@ Exemption Exemptions::forLostNotification(const PromiseViolation& violation) con
                                                                                      : Exemption::None;
 }
 
-/// Returns the exemption for a duplicate notification. Up to one copy per Alertmanager can be unavoidable. Further
-/// copies come from retries, which depend on the configuration.
+/// Returns the reason why no configuration could have prevented this duplicate notification, or Exemption::None. Up to
+/// one copy per Alertmanager can be unavoidable. Further copies come from retries, which depend on the configuration.
 Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
 {
     const bool isAtMostOnePerPeer = violation.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);
@@ -142,9 +143,12 @@ Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
                                                                               : Exemption::None;
 }
 
-/// Returns the exemption for a violation after the failures ended. Servers that kept running are exempt, because they
-/// cannot know what they missed. Restarted servers are expected to rejoin cleanly, with exceptions for the loss of all
-/// Alertmanagers or of the only machine.
+/// Returns the reason to excuse a violation of `promise` that occurred after the injected failures ended, or
+/// Exemption::None.
+/// If no server was killed or stopped, the violation is excused, because running servers cannot know what they missed.
+/// Restarted servers must rejoin cleanly, with two exceptions:
+/// - The cluster's only machine was down.
+/// - All Alertmanagers were killed, and `promise` is not Truthful.
 Exemption Exemptions::forRecovery(DrillPromise promise) const
 {
     const auto isKilled = [&](const std::string& node) { return m_effects.killed.contains(node); };

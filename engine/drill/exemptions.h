@@ -9,10 +9,12 @@
 
 namespace halab::lab::drill {
 
-/// Finds the exemptions for the violations of one run. All constructor arguments must outlive it.
+/// Decides which violations in a drill run are exempt because no configuration could have prevented them. All
+/// constructor arguments must outlive this object.
 class Exemptions {
 public:
-    /// `activeReceivers` are the receiver nodes that get alerts in the baseline run.
+    /// Prepares to decide which violations in `run` no configuration could have prevented. `activeReceivers` are the
+    /// receiver nodes that get alerts in the run without failures.
     Exemptions(
         const Scenario& scenario, const DrillRun& run, const RunResult& result, const DrillNodeNames& activeReceivers);
 
@@ -39,8 +41,9 @@ private:
     /// Returns true if the Alertmanager that sent `first` failed around the time of sending. Failing means going down
     /// or losing the link to the receiver. Such a sender has no chance to gossip the notification log entry.
     bool isSenderLost(const DrillNotification& first) const;
-    /// Returns true if two Alertmanagers sent a duplicate within a second of each other, and the failures may have
-    /// delayed the alert for one of them.
+    /// Returns true if a duplicate can be explained by two peer waits that ended together. Two different Alertmanagers
+    /// must have notified within a second of each other. The injected failures must also have been able to delay the
+    /// alert on its way to either sender.
     bool peerWaitsCoincide(const PromiseViolation& violation) const;
     /// Returns the response delay injected into `receiver`, or zero.
     Duration receiverDelay(const std::string& receiver) const;

@@ -48,9 +48,11 @@ struct DrillFailure {
     bool operator==(const DrillFailure&) const = default;
 };
 
-std::string_view keywordOf(DrillFailure::Kind kind); ///< Returns e.g. "kill" or "machine-off".
+/// Returns the keyword of a failure kind, e.g. "kill" or "machine-off".
+std::string_view keywordOf(DrillFailure::Kind kind);
 std::optional<DrillFailure::Kind> parseFailureKind(std::string_view keyword);
-std::string formatFailureTargets(const DrillFailure& failure); ///< Returns e.g. "prometheus-1, alertmanager-2".
+/// Lists the names of the nodes, machines or zones that `failure` affects, e.g. "prometheus-1, alertmanager-2".
+std::string formatFailureTargets(const DrillFailure& failure);
 /// Returns a translated description, such as "prometheus-1 is killed".
 std::string describeFailure(const DrillFailure& failure);
 /// Returns a translated description of up to two failures, or "nothing" if the list is empty.
@@ -58,7 +60,8 @@ std::string describeFailures(const std::vector<DrillFailure>& failures);
 
 /// The failures and schedule of one simulation run. Times are relative to the start of the cluster.
 struct DrillRun {
-    std::vector<DrillFailure> failures; ///< At most two. Empty for the baseline run.
+    /// The failures injected in this run: at most two, and none in the baseline run.
+    std::vector<DrillFailure> failures;
     Duration failureStart{};
     Duration failureEnd{}; ///< When the failures are reverted. Equals `end` if they never are.
     Duration end{}; ///< When the run ends.

@@ -28,7 +28,8 @@ struct FailureEffects {
     std::set<std::string> down; ///< The subset of `interrupted` that stays down until the failures end.
     std::set<std::string> killed; ///< The subset of `down` that had no chance to save its state.
     std::set<std::string> failingReceivers; ///< Receivers that respond with an error.
-    std::set<std::pair<std::string, std::string>> cutLinks; ///< Pairs of node names, the smaller name first.
+    /// The network links that the failures cut. Each link is a pair of node names in sorted order.
+    std::set<std::pair<std::string, std::string>> cutLinks;
 
     bool isCut(const std::string& node, const std::string& other) const
     {

@@ -71,8 +71,11 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
                 : setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts));
 }
 
-/// Returns a sort key for choosing the violation to report. The greatest key wins. Prefers avoidable violations, then
-/// those during the failure, then more copies or a longer delay. Ties go to the simplest and earliest example.
+/// Returns a sort key for choosing the violation to report. The greatest key wins. The criteria, in order:
+/// 1. The violation is avoidable.
+/// 2. It occurred during the failure, not after the recovery.
+/// 3. It has more duplicate notifications, or a longer delay.
+/// Ties go to the simplest and earliest example.
 auto violationRank(
     const Scenario& scenario, DrillPromise promise, const DrillRun& run, const PromiseViolation& violation)
 {
@@ -101,7 +104,8 @@ private:
 
     const Scenario& m_scenario;
     DrillReport& m_report;
-    std::vector<CauseSignature> m_signatures; ///< Parallel to m_report.findings.
+    /// For each entry of m_report.findings, at the same index, the properties that identify the finding's cause.
+    std::vector<CauseSignature> m_signatures;
 };
 
 std::size_t FindingCollector::findOrAddFinding(

@@ -15,10 +15,11 @@ namespace halab::lab::drill {
 
 /// A planned run and, once it has finished, its evaluation.
 struct PlannedRun {
-    /// Index into DrillReport::rows.
+    /// The report row that this run belongs to, as an index into DrillReport::rows.
     std::size_t row = 0;
     DrillRun run;
-    std::optional<PromiseResults> results = {}; ///< std::nullopt until the run has finished.
+    /// The run's result for each guarantee (promise) that the drill tests. std::nullopt until the run has finished.
+    std::optional<PromiseResults> results = {};
 };
 
 /// Fills in the cells and findings of `report`, whose rows must already exist. `plannedRuns` must be sorted by row, so

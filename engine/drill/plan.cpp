@@ -16,7 +16,8 @@ namespace {
 using std::chrono::milliseconds, std::chrono::minutes;
 using FailureKind = DrillFailure::Kind;
 
-/// Long enough for an alert to expire (4 minutes) and for its group to flush (5 minutes by default).
+/// The minimum duration of an injected failure. It is long enough for an alert to expire (4 minutes) and for the
+/// alert's group to flush (5 minutes by default).
 constexpr Duration failureDurationMin = minutes{11};
 /// How long a run continues after the failures end, so that all alerts are resent and their new groups flush.
 constexpr Duration recoveryTime = std::chrono::seconds{150};
@@ -97,7 +98,8 @@ void addLinkFailures(const DrillCluster& cluster, const DrillNodeNames& receiver
     addCuts(alertmanagers, receivers);
 }
 
-/// Returns when the baseline run first delivers the DueAtFailure test alert. Falls back to Scenario::failuresAt.
+/// Looks for the test alert that is timed to notify just as the failures start. Returns when the baseline
+/// (failure-free) run first delivered that alert. Falls back to Scenario::failuresAt.
 Duration boundaryNotificationTime(const Scenario& scenario, const PromiseEvaluator& evaluator)
 {
     for (const DrillNotification& expected : evaluator.expectedNotifications()) {

@@ -18,14 +18,14 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
 /// Returns true if the failure should also be tested together with a second failure. Rolling restarts are excluded. So
 /// are Stop and the short receiver delay, because similar failures already cover them.
 bool isTestedInPairs(const DrillFailure& failure);
-/// Returns true if the two failures are worth combining. Returns false if one failure covers all interrupted nodes or
-/// all cut links of the other. Two failures of the same receiver are also rejected.
+/// Returns true if the two failures are worth testing together. Returns false if one failure already interrupts every
+/// node, or cuts every link, that the other does. Also returns false for two failures of the same receiver.
 bool haveDistinctEffects(const DrillCluster& cluster, const DrillFailure& first, const DrillFailure& second);
 
 DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);
 
-/// Returns one run for each start time that matters for these failures, or a single run if `isBrief`. The end times are
-/// minimums, which the simulation may extend.
+/// Plans one simulation run for each relevant time at which `failures` could begin, or a single run if `isBrief`. Each
+/// run's end time is a minimum, which the simulation may extend.
 std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
     const std::vector<DrillFailure>& failures, bool isBrief);
 

@@ -24,14 +24,16 @@ inline constexpr std::array promises{DrillPromise::Notified, DrillPromise::InTim
 
 constexpr std::size_t indexOf(DrillPromise promise) { return static_cast<std::size_t>(promise); }
 
-std::string_view keywordOf(DrillPromise promise); ///< Returns e.g. "in-time".
+/// Returns the machine-readable name of `promise`, such as "in-time".
+std::string_view keywordOf(DrillPromise promise);
 std::optional<DrillPromise> parsePromise(std::string_view keyword);
 std::string titleOf(DrillPromise promise); ///< Returns the translated column title, e.g. "In time".
-std::string describePromise(DrillPromise promise); ///< Returns one translated sentence.
+/// Returns a translated sentence that explains `promise`, one of the guarantees that a drill tests.
+std::string describePromise(DrillPromise promise);
 
 /// The reason why no configuration could have prevented a violation.
 enum class Exemption {
-    None, ///< The violation is avoidable.
+    None, ///< No exemption applies: a better configuration could have prevented the violation.
     OnlyMachine, ///< All servers run on the machine that failed.
     NoPathLeft, ///< Two failures leave no path from a Prometheus to the receiver.
     NoAlertsLeft, ///< Two failures leave an Alertmanager without any Prometheus.
@@ -43,11 +45,14 @@ enum class Exemption {
     NotSavedYet, ///< All Alertmanagers were killed before they saved their state.
     LinkUnused, ///< Nothing was sent over the cut link, so the cut could not be detected.
     HiddenByTcp, ///< Blocked UDP goes unnoticed because the peers fall back to TCP.
-    StaleAfterRecovery, ///< Work held up by a pause, a cut or a failing receiver resumes with outdated state.
+    /// A pause, a cut link or a failing receiver delayed some work. After the recovery, that work continued with
+    /// outdated state.
+    StaleAfterRecovery,
     PeerWaitsCoincide, ///< The Alertmanagers got the alert at different times, so their peer waits ended together.
 };
 
-std::string_view keywordOf(Exemption exemption); ///< Returns e.g. "gossip-cut", or an empty string for None.
+/// Returns the keyword of `exemption`, e.g. "gossip-cut", or an empty string for Exemption::None.
+std::string_view keywordOf(Exemption exemption);
 Exemption parseExemption(std::string_view keyword); ///< Returns Exemption::None for an unknown keyword.
 std::string describeExemption(Exemption exemption); ///< Returns a translated explanation, or an empty string for None.
 

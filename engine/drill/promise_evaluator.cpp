@@ -31,10 +31,11 @@ bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
     return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
 }
 
-/// Finds duplicates among the deliveries of one alert in [from, to). Copies are duplicates if they arrive too close
-/// together to be reminders. One notification holds several copies if replicas label the alert differently. Returns a
-/// violation for the first duplicate, with the highest copy count in the range. Returns std::nullopt if there are no
-/// duplicates.
+/// Checks whether one alert was delivered in duplicate during [from, to). There are two kinds of duplicates:
+/// - Notifications that arrive too close together to be reminders.
+/// - Several copies of the alert in one notification, because replicas label the alert differently.
+/// Returns a violation for the first duplicate, or std::nullopt if there is none. The violation also holds the highest
+/// number of copies in the range.
 std::optional<PromiseViolation> findDuplicates(
     std::vector<DrillNotification> deliveries, Duration repeatInterval, Duration from, Duration to)
 {

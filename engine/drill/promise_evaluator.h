@@ -21,14 +21,17 @@ inline constexpr Duration heartbeatGrace = std::chrono::minutes{2};
 
 /// One violation of a promise in a run.
 struct PromiseViolation {
-    /// Index into Scenario::alerts. std::nullopt for DrillPromise::Noticed.
+    /// The affected test alert, as an index into Scenario::alerts. std::nullopt if the violation is that a failure went
+    /// unreported (DrillPromise::Noticed).
     std::optional<std::size_t> alertIndex = {};
     /// The late, duplicate, falsely resolved or silenced notification. For a lost alert, the expected notification.
     DrillNotification offending = {};
     /// For a late notification, its counterpart in the baseline run. For a duplicate, the first copy.
     DrillNotification reference = {};
     int copies = 0; ///< For DrillPromise::Once: how many times the alert was delivered.
-    int notificationCount = 0; ///< Notifications that carried the copies. One can hold several.
+    /// The number of notifications that carried copies of the duplicated alert. One notification can carry several
+    /// copies.
+    int notificationCount = 0;
     /// The violation happened after the failures were reverted.
     bool isAfterRecovery = false;
     Exemption exemption = Exemption::None;
@@ -36,7 +39,8 @@ struct PromiseViolation {
 
 /// The result of checking one promise in one run.
 struct PromiseResult {
-    /// False if the promise does not apply to this run.
+    /// True if the promise (a guarantee that the failure drill tests) was checked. False if the promise does not apply
+    /// to this run.
     bool isEvaluated = false;
     std::vector<PromiseViolation> violations = {};
     Duration delay{}; ///< Delay of the alerts, or time until the failure was noticed. See DrillCell::delay.
@@ -46,7 +50,8 @@ struct PromiseResult {
 
 using PromiseResults = std::array<PromiseResult, promises.size()>;
 
-/// Checks the promises of a run against the baseline run.
+/// Checks whether a run with injected failures keeps the alerting guarantees (DrillPromise), by comparing it with the
+/// run without failures.
 class PromiseEvaluator {
 public:
     /// `baseline` is the result of the run without a failure, and `delayMax` the limit for DrillPromise::InTime.
@@ -65,7 +70,7 @@ public:
     bool hasHeartbeat() const { return !m_heartbeats.empty(); }
 
 private:
-    /// When heartbeat notifications reach one destination in the baseline run.
+    /// The timing of the heartbeat notifications to one destination, as observed in the run without failures.
     struct HeartbeatSchedule {
         DrillNotification first;
         Duration period{}; ///< The longest observed gap between two heartbeats.
@@ -89,8 +94,9 @@ private:
         const DrillNotification& expected, const DrillRun& run, const RunResult& result) const;
     bool hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const;
     bool isDeliveredHeartbeat(const DrillNotification& notification) const;
-    /// Returns true if a delivered notification of the user's own alerts has news compared with the baseline run. News
-    /// means a new alert name in the group, or more firing alerts.
+    /// Returns true if `notification` would tell the user about the injected failure. It must have been delivered and
+    /// concern the user's own alerts. Compared with the failure-free run, its group must have a new alert name or more
+    /// firing alerts.
     bool revealsFailure(const DrillNotification& notification) const;
     /// Returns when the heartbeat first counts as missing, or std::nullopt if the node that monitors it is down.
     std::optional<Duration> heartbeatAlarmTime(

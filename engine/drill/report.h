@@ -17,7 +17,7 @@ namespace halab::lab::drill {
 
 /// The worst result for one promise over all runs of a table row.
 struct DrillCell {
-    /// In order of increasing severity.
+    /// The result of testing one alerting guarantee (DrillPromise). The values are in order of increasing severity.
     enum class Verdict {
         Waiting, ///< No run of this row has finished.
         NotEvaluated, ///< The promise was not selected, or does not apply to this failure.
@@ -27,12 +27,15 @@ struct DrillCell {
     };
 
     Verdict verdict = Verdict::Waiting;
-    std::string text = {}; ///< E.g. "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is enough.
+    /// A short result text for the report cell, such as "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is
+    /// enough.
+    std::string text = {};
     /// For DrillPromise::InTime, this is the added delay compared with the baseline run. The baseline row instead has
     /// the time from an alert's cause to its delivery. For DrillPromise::Noticed, this is the time until the failure
     /// was noticed.
     Duration delay{};
-    std::optional<std::size_t> findingIndex = {}; ///< Index into DrillReport::findings. Set if Broken or Unavoidable.
+    /// Index of the cell's finding in DrillReport::findings. Set only if the verdict is Broken or Unavoidable.
+    std::optional<std::size_t> findingIndex = {};
 };
 
 /// A row of the report table: the results for the baseline, one failure or a pair of failures.
@@ -43,12 +46,15 @@ struct DrillRow {
 
     Section section = Section::Baseline;
     std::vector<DrillFailure> failures = {};
-    std::string title = {}; ///< "prometheus-1 is killed"
-    std::array<DrillCell, promises.size()> cells = {}; ///< Indexed by indexOf(DrillPromise).
+    std::string title = {}; ///< Display text for the row's failures, such as "prometheus-1 is killed".
+    /// The row's result for each tested guarantee, indexed by indexOf(DrillPromise).
+    std::array<DrillCell, promises.size()> cells = {};
     std::size_t runs = 0, runsDone = 0; ///< Planned and finished runs. There is one run per failure start time.
 };
 
-std::string titleOf(DrillRow::Section section); ///< Returns e.g. "Network and receivers". Empty for Baseline.
+/// Returns the heading of a drill report section, such as "Network and receivers". Returns an empty string for
+/// Baseline.
+std::string titleOf(DrillRow::Section section);
 
 /// One event in the timeline of a finding.
 struct DrillStoryLine {
@@ -57,23 +63,30 @@ struct DrillStoryLine {
     bool isViolation = false;
 };
 
-/// One cause of violations of a promise, with an example run.
+/// One reason why the cluster violates a guarantee that the drill tests (DrillPromise), with a run that demonstrates
+/// the violation.
 struct DrillFinding {
-    /// Stable across drills of the same files, e.g. "notified:kill:prometheus-1", "once:nothing" or "once:gossip-cut".
+    /// The finding's identifier, such as "notified:kill:prometheus-1", "once:nothing" or "once:gossip-cut". It is
+    /// stable across drills of the same files.
     std::string id = {};
     DrillPromise promise = DrillPromise::Notified;
     Exemption exemption = Exemption::None;
     /// The run that shows the violation with the fewest and simplest failures. May be the baseline run.
     DrillRun run = {};
     bool isAfterRecovery = false; ///< The violation happens after the failures were reverted.
-    std::string headline = {}; ///< "The receiver pager does not get the alert DiskFull."
+    /// A one-sentence summary of the finding, such as "The receiver pager does not get the alert DiskFull."
+    std::string headline = {};
     std::vector<DrillStoryLine> story = {};
-    Duration storyStart{}; ///< The zero point of the times in `story`, relative to the start of the run.
+    /// When the account of events in `story` begins, relative to the start of the run. The times in `story` count from
+    /// here.
+    Duration storyStart{};
     /// When the offending notification arrived or the missing one was due, relative to the start of the run.
     Duration violationAt{};
-    /// Index of the story's test alert in Scenario::alerts. std::nullopt for DrillPromise::Noticed.
+    /// The index in Scenario::alerts of the test alert that illustrates this finding. std::nullopt if the finding is
+    /// that the failure itself went unreported (DrillPromise::Noticed).
     std::optional<std::size_t> alertIndex = {};
-    std::string receiver = {}; ///< The receiver in the story, as named in alertmanager.yml.
+    /// The receiver that the finding's account of events (`story`) is about, as named in alertmanager.yml.
+    std::string receiver = {};
     std::string sender = {}; ///< The Alertmanager that sent the offending notification. Empty if none arrived.
     /// All alerts and receivers affected in `run`. For DrillPromise::Noticed, the alerts that fired because of the
     /// failure but reached no receiver.
@@ -88,13 +101,18 @@ struct DrillReport {
     enum class Outcome { NothingFound, Broken, NotEvaluated };
 
     Outcome outcome = Outcome::NotEvaluated;
-    std::string headline = {}; ///< "One failure is enough to lose the alert DiskFull."
-    std::string summary = {}; ///< "The worst delay found is 15 s."
-    std::vector<DrillRow> rows = {}; ///< The baseline comes first. Pairs are added once the single failures are done.
-    std::vector<DrillFinding> findings = {}; ///< Avoidable findings come first. Indexes change while the drill runs.
-    /// Sentences about the limits of the drill, for display.
+    /// The drill's result in one sentence, such as "One failure is enough to lose the alert DiskFull."
+    std::string headline = {};
+    std::string summary = {}; ///< A sentence that supplements the headline, such as "The worst delay found is 15 s."
+    /// The rows of the result table. The baseline (no failure) comes first. Rows for pairs of failures are added once
+    /// all single failures have been tested.
+    std::vector<DrillRow> rows = {};
+    /// The problems that the drill found, avoidable problems first. A finding's index can change while the drill runs.
+    std::vector<DrillFinding> findings = {};
+    /// What the drill assumed and what it did not test, as sentences for display.
     std::vector<std::string> assumptions = {}, notTested = {};
-    /// Planned and finished runs. If pairs are tested, `runs` may shrink once the single failures are done.
+    /// The numbers of planned and finished simulation runs. If pairs of failures are tested, `runs` may shrink once the
+    /// single failures are done.
     std::size_t runs = 0, runsDone = 0;
     bool isComplete = false; ///< All runs have finished.
     /// True if no test alert reached a receiver even in the baseline run. The first finding then reports this, and no

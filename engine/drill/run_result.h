@@ -21,11 +21,13 @@ namespace halab::lab::drill {
 struct DrillNotification {
     Duration at{}; ///< The time of delivery, or of sending if it was not delivered.
     std::string sender, receiver, integration;
-    std::string receiverNode = {}; ///< Empty if the notification did not arrive or was rejected.
+    /// The name of the lab node that accepted the notification. Empty if the notification did not arrive or was
+    /// rejected.
+    std::string receiverNode = {};
     /// Index into Scenario::alerts if the notification is for a test alert that has a group of its own, otherwise
     /// std::nullopt.
     std::optional<std::size_t> alertIndex = {};
-    std::string groupKey = {}; ///< Set only if `alertIndex` is not.
+    std::string groupKey = {}; ///< The key of the notification's alert group. Empty if `alertIndex` is set.
     /// Names of the firing alerts. Filled in when the sender gets a successful response, and only if `alertIndex` is
     /// std::nullopt.
     std::vector<std::string> firingNames = {};
@@ -34,7 +36,8 @@ struct DrillNotification {
 };
 
 struct RunResult {
-    std::vector<DrillNotification> notifications; ///< In the order of sending.
+    /// The notifications of the run, in the order in which they were sent.
+    std::vector<DrillNotification> notifications;
     /// When each of the user's own alerts last started firing, by alert name.
     std::map<std::string, Duration> lastFiredAt;
     std::vector<std::string> silenceComments; ///< Comments of the silences that an Alertmanager accepted.
@@ -47,7 +50,8 @@ Result<RunResult> parseRunResult(std::string_view bytes);
 /// Builds a RunResult from trace events.
 class RunRecorder {
 public:
-    static constexpr std::size_t notificationsMax = 50'000; ///< Per run. Further notifications are not recorded.
+    /// Maximum number of notifications recorded per run. Further notifications are ignored.
+    static constexpr std::size_t notificationsMax = 50'000;
     /// Returns the kinds of events that must be passed to onEvent().
     static std::array<std::string_view, 5> eventKinds();
 
@@ -58,7 +62,8 @@ private:
     void onSend(const Event& event, Duration at);
 
     RunResult m_result;
-    std::map<EventId, std::size_t> m_indexBySendEvent; ///< Indexes into RunResult::notifications.
+    /// Maps the ID of a notification's send event to the notification's index in RunResult::notifications.
+    std::map<EventId, std::size_t> m_indexBySendEvent;
     explain::DeliveryTracker m_deliveries;
 };
 

@@ -16,7 +16,8 @@ public:
     /// Called when the failures are due to end. Return true to extend them by one minute.
     using ShouldExtend = std::function<bool(const DrillRun& run, const RunResult& result)>;
 
-    /// `scenario` must outlive the simulator. `listener` receives every trace event.
+    /// Starts the simulated cluster of `scenario`, which must outlive the simulator. `listener` receives every trace
+    /// event.
     explicit RunSimulator(const Scenario& scenario, const Trace::Subscriber& listener = {});
 
     /// Returns an error if a node failed to start.

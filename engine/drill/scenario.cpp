@@ -17,19 +17,21 @@ using std::chrono::minutes;
 using Part = DrillTestAlert::Role;
 
 constexpr std::size_t alertPathsMax = 12;
-/// The limit on the shortest `for` of a test alert. Above it, `for` is reduced by the same amount on all servers.
+/// The cap on a test alert's `for` duration. If the shortest `for` among the servers exceeds the cap, the excess is
+/// subtracted from `for` on every server.
 constexpr Duration holdDurationMax = minutes{2};
-/// Alerts that take longer until their first notification are not tested.
+/// Limit on the time that an alert may need to cause its first notification. The drill does not test slower alerts.
 constexpr Duration timeToNotifyMax = minutes{30};
 /// The earliest start of a test alert. By this time the Alertmanagers have formed a cluster and have the first silence.
 constexpr Duration firstAlertStart = std::chrono::seconds{30};
-/// The first alerts are delivered this long before the failures start.
+/// The time between the delivery of the first test alerts and the start of the injected failures.
 constexpr Duration notifiedAlertAge = std::chrono::seconds{90};
 /// The last test alerts start this long after the failures begin. By then the failures have caused alerts of their own,
 /// which may inhibit the test alerts.
 constexpr Duration lateAlertOffset = minutes{3};
 
-/// Returns by how much the rule's `for` exceeds holdDurationMax, or zero.
+/// Returns by how much the drill shortens the `for` duration of the alerting rule. This is the excess over
+/// holdDurationMax, or zero.
 Duration holdReduction(const AlertPath& path) { return std::max(path.holdDuration() - holdDurationMax, Duration{}); }
 
 /// Returns the worst-case time from the start of the condition until the fastest server fires.
@@ -58,8 +60,9 @@ bool dropsTestLabels(const AlertPath& path)
     });
 }
 
-/// Removes the paths for which `shouldExclude` is true, and lists their alerts in Scenario::notTested. `sentence` is
-/// the message, with %1 for the alert names. A path is not listed if it has assumed labels and no receiver.
+/// Removes the alert paths for which `shouldExclude` returns true. Adds `sentence` to Scenario::notTested, with %1
+/// replaced by the alert names of the removed paths. The note omits a path that relies on guessed series labels and
+/// reaches no receiver.
 void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const AlertPath&)>& shouldExclude,
     const std::string& sentence, Scenario& scenario)
 {
@@ -78,7 +81,8 @@ void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const 
         scenario.notTested.push_back(formatText(sentence, {formatShortList(names)}));
 }
 
-/// Removes the paths that cannot be tested, and those beyond alertPathsMax.
+/// Removes the alert paths (from a rule to its receivers) that cannot be tested, and keeps at most alertPathsMax.
+/// Reports the removed paths in `scenario.notTested`.
 void selectPaths(std::vector<AlertPath>& paths, Scenario& scenario)
 {
     excludePaths(
@@ -123,9 +127,10 @@ void addTestAlert(const AlertPath& path, Part role, Duration startsAt, Scenario&
     scenario.alerts.push_back(std::move(alert));
 }
 
-/// Schedules the test alerts and returns their rules. Each path gets five alerts, which are at different stages when
-/// the failures start: delivered, about to be delivered, pending, just starting and not yet started. A path may also
-/// get a SharedGroup alert. The first path gets the two silenced alerts.
+/// Schedules the test alerts and returns their rules.
+/// Each path from a rule to its receivers gets five alerts. They are at different stages when the failures start:
+/// delivered, about to be delivered, pending, just starting and not yet started.
+/// A path may also get an alert that shares its group with other alerts. The first path also gets two silenced alerts.
 std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenario& scenario)
 {
     for (const AlertPath& path : paths) {

@@ -28,10 +28,12 @@ struct DrillTestAlert {
     enum class Role {
         /// An unsilenced alert in a group of its own.
         Plain,
-        DueAtFailure, ///< Its first notification is due just as the failures start.
-        SharedGroup, ///< Has no alertIndexLabel, so its route groups it with alerts of other names.
+        DueAtFailure, ///< A test alert whose first notification is due just as the injected failures start.
+        /// A test alert that shares its group with alerts of other names. It lacks alertIndexLabel, the label that
+        /// gives other test alerts a group of their own.
+        SharedGroup,
         Silenced, ///< Silenced before the failures start.
-        SilencedLater, ///< Silenced during the failures.
+        SilencedLater, ///< The test alert's silence is created while the injected failures are active.
     };
 
     std::string name;
@@ -39,7 +41,9 @@ struct DrillTestAlert {
     Duration startsAt{}; ///< When its condition becomes true, relative to the start of the cluster.
     /// The alert's final labels. They come from the first Prometheus in `servers` that does not drop the alert.
     model::Labels labels = {};
-    std::string job = {}, instance = {}; ///< Identify the target. Empty if no server has a target for the rule.
+    /// The job and instance labels of the scrape target that the alert is about. Empty if no server has a target for
+    /// the rule.
+    std::string job = {}, instance = {};
     std::vector<std::string> servers = {}; ///< the Prometheus nodes that have both the rule and the target
     std::vector<std::string> equivalentRules = {}; ///< Names of other rules whose alerts take the same path.
     Duration repeatInterval{}; ///< The shortest repeat_interval of its routes.
@@ -47,7 +51,7 @@ struct DrillTestAlert {
 
 /// The cluster and test alerts shared by all runs of a drill.
 struct Scenario {
-    DrillCluster cluster; ///< Its configuration files include the test alerts.
+    DrillCluster cluster; ///< The cluster under test, with the test alerts added to its configuration files.
     std::uint64_t seed = 1;
     std::vector<DrillTestAlert> alerts = {};
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
@@ -56,7 +60,7 @@ struct Scenario {
     /// Scrape jobs for which service discovery finds no target in the simulation. In production, these jobs might
     /// monitor the servers. Empty if every server is already scraped.
     std::vector<std::string> jobsWithoutTargets = {};
-    /// Sentences about the limits of the drill, for the report.
+    /// What the drill assumes and what it does not test, as sentences for the report.
     std::vector<std::string> assumptions = {}, notTested = {};
 };
 

@@ -13,7 +13,8 @@ inline constexpr char silencesPath[] = "/api/v2/silences";
 /// How long a restarting node is down.
 inline constexpr Duration restartDuration = std::chrono::seconds{10};
 
-/// A fault to inject, or a silence to post to `command.node`. The comment of a silence is the index of its test alert.
+/// A timed action in a drill run: it either injects a fault or posts a silence to `command.node`. A silence's comment
+/// field holds the index of the test alert to mute.
 struct ScheduledAction {
     /// Time since the cluster started.
     Duration at{};

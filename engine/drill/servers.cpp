@@ -18,7 +18,9 @@ namespace halab::lab::drill {
 namespace {
 
 constexpr Duration targetPollInterval = std::chrono::seconds{20};
-constexpr int targetPollsMax = 4; ///< A target that is still unscraped after these polls counts as healthy.
+/// The maximum number of polls for the health of scrape targets. A target that has still not been scraped by then
+/// counts as healthy.
+constexpr int targetPollsMax = 4;
 
 template <class Options> Result<Options> applyNodeArguments(Options options, const NodeSpec& node)
 {

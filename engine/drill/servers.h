@@ -26,7 +26,7 @@ struct ServerInventory {
     };
     struct Prometheus {
         std::string name, configFile;
-        prometheus::Config config; ///< variables in its external labels are expanded
+        prometheus::Config config; ///< The parsed configuration, with the variables in its external labels expanded.
         const prometheus::Traits* release = nullptr;
         std::vector<prometheus::RuleGroupConfig> groups = {};
         std::vector<Target> targets = {};

@@ -14,8 +14,8 @@ namespace {
 
 using ReportVerdict = DrillCell::Verdict;
 
-/// Appends the events at the receiver to `story` and returns the finding's headline. Times are relative to the start of
-/// the run.
+/// Appends what happened at the receiver to `story`, the timeline shown for a drill finding. Returns the finding's
+/// headline. Times are relative to the start of the run.
 std::string addViolationToStory(const Scenario& scenario, const DrillFinding& finding,
     const PromiseViolation& violation, std::vector<DrillStoryLine>& story)
 {
@@ -68,7 +68,8 @@ std::string addViolationToStory(const Scenario& scenario, const DrillFinding& fi
     return formatText(I18n::tr("Nobody is notified when %1."), {describeFailures(finding.run.failures)});
 }
 
-/// Adds the events that lead up to the violation: the failures, the start of the alert and its silence.
+/// Adds the events that lead up to the violation to the finding's timeline: the injected failures, the start of the
+/// alert and the alert's silence.
 void addCausesToStory(const Scenario& scenario, DrillFinding& finding)
 {
     const DrillRun& run = finding.run;
@@ -88,7 +89,8 @@ void addCausesToStory(const Scenario& scenario, DrillFinding& finding)
                 .text = formatText(I18n::tr("%1 is silenced at %2"), {alert.name, action.command.node})});
 }
 
-/// Sorts the story and shifts its times so that the failures start on a full minute.
+/// Sorts the finding's timeline (`story`) by time. Shifts all its times so that the injected failures start on a full
+/// minute.
 void normalizeStoryTimes(DrillFinding& finding)
 {
     std::ranges::stable_sort(finding.story, {}, &DrillStoryLine::at);

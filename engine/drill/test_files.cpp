@@ -121,7 +121,8 @@ std::string testRuleYaml(const TestRule& rule)
     return out;
 }
 
-/// Adds alertIndexLabel to the `group_by` of the route and of its descendants.
+/// Adds the label that numbers the drill's test alerts (alertIndexLabel) to the `group_by` of `route` and its
+/// descendants. Each test alert thus gets its own group.
 void groupByAlertIndex(yaml::Node& route, const alertmanager::RouteConfig& config, bool isRoot)
 {
     const bool hasOwnGroupBy = isRoot || !config.groupBy.empty() || config.groupsAllTogether;

@@ -19,7 +19,8 @@ struct ApiResponse {
     json::Value json; ///< The parsed body, if it is JSON.
     /// The response body.
     std::string text;
-    std::uint64_t version = 0; ///< Assigned by the poller. Different bodies never share a version.
+    /// A number that the poller assigns to identify the response body. Different bodies never share a version.
+    std::uint64_t version = 0;
     /// Cached sums for the `metric` predicate, keyed by series selector. The predicate is evaluated more often than the
     /// response changes. To change `text`, replace the whole ApiResponse, so that the cache is reset.
     mutable std::map<std::string, std::optional<double>> metricSums = {};

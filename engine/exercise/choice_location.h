@@ -11,7 +11,7 @@ struct Exercise;
 /// The setting of a node that a question's choice refers to.
 struct ChoiceLocation {
     std::string node;
-    std::string file; ///< Empty if the choice refers to the node's flags.
+    std::string file; ///< The path of the file that contains the setting. Empty if the setting is in the node's flags.
     std::string path; ///< YAML path of the value, e.g. "alerting.alertmanagers.0".
 };
 

@@ -21,30 +21,38 @@ struct NodeView {
     NodeKind kind = NodeKind::Target;
     NodeState state = NodeState::Stopped;
     bool isGuest = false; ///< A real program that joined from outside, not a node of the lab.
-    std::string stateText; ///< e.g. "ready, 2 of 2 peers", "stopped by you, 01:48", "3 of 4 targets up"
+    /// The node's status for display, e.g. "ready, 2 of 2 peers", "stopped by you, 01:48" or "3 of 4 targets up".
+    std::string stateText;
     Time stateSince = zeroTime;
     std::string address; ///< Address of its HTTP API from this machine, e.g. "127.0.0.1:9093".
     std::string ownAddress; ///< the node's own IP address, without a port
-    /// Explains why the address differs from the one in the workshop chapter. Empty if it does not.
+    /// A note for the user that explains why `address` differs from the address in the workshop text, such as
+    /// "simulated: not reachable from outside". Empty if the addresses are the same.
     std::string addressNote;
     int position = -1; ///< An Alertmanager's position in its cluster, or -1 if unknown.
     int members = 0; ///< Number of cluster members that this Alertmanager sees.
     int membersExpected = 0;
     bool clusterReady = false;
     double peerWaitSeconds = -1; ///< How long an Alertmanager waits for earlier peers before sending, or -1 if unknown.
-    int targetsUp = 0, targetsTotal = 0; ///< Prometheus only.
-    int alertsPending = 0, alertsFiring = 0; ///< Alerts of a Prometheus. An Alertmanager's alerts count as firing.
-    int silencesActive = 0, silencesExpired = 0; ///< Alertmanager only.
+    /// The number of scrape targets that are up, and the total number of targets. Set only for a Prometheus.
+    int targetsUp = 0, targetsTotal = 0;
+    /// The node's numbers of pending and firing alerts. On an Alertmanager, every alert counts as firing.
+    int alertsPending = 0, alertsFiring = 0;
+    /// Numbers of active and expired silences. Set only for an Alertmanager.
+    int silencesActive = 0, silencesExpired = 0;
     int notificationsSent = 0; ///< Total for the run: sent by an Alertmanager, or received by a receiver.
     int notificationsFiring = 0; ///< Number of firing notifications that a receiver got.
     /// Short status for the newest alert, e.g. "sent 1 notification" or "waits 15 s, 9.1 left". May be empty.
     std::string badge;
-    std::string badgeKind; ///< "notification" | "pending" | "alert" | "gossip" | ""
+    /// The category of the status text in `badge`: "notification", "pending", "alert", "gossip", or empty.
+    std::string badgeKind;
     double waitFraction = -1; ///< Progress of the current wait, from 0 to 1, or -1 if not waiting.
     Duration clockSkew{};
-    std::string standsInFor = {}; ///< The host that a stand-in replaces, e.g. "hooks.slack.com". Empty for other nodes.
+    /// The external host that this node imitates in the lab, e.g. "hooks.slack.com". Empty if the node imitates no
+    /// host.
+    std::string standsInFor = {};
     std::string machine = {}; ///< The machine that it runs on. Empty if the lab does not specify one.
-    bool hasVolume = true; ///< Its data survives a restart.
+    bool hasVolume = true; ///< True if the node's data survives a restart.
     /// True if nothing prevents a scheduler from placing this node on the same machine as another node of its kind.
     bool mayShareMachine = false;
     std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
@@ -55,10 +63,10 @@ struct NodeView {
 /// The displayed state of a machine. Its nodes, if any, refer to it through NodeView::machine.
 struct MachineView {
     std::string name;
-    std::string zone = {}; ///< Empty if unspecified.
+    std::string zone = {}; ///< The name of the machine's availability zone. Empty if unspecified.
     bool isOff = false;
     bool isCutOff = false; ///< The machine itself is isolated from the network, regardless of its zone.
-    bool isCordoned = false; ///< Kubernetes places no pod on it
+    bool isCordoned = false; ///< True if the machine is cordoned, so Kubernetes schedules no new pods on it.
 
     bool operator==(const MachineView&) const = default;
 };
@@ -90,7 +98,7 @@ struct LinkView {
     /// direction is cut.
     bool cut = false;
     bool degraded = false; ///< The link has a fault such as delay or packet loss.
-    double messagesPerSecond = 0; ///< Averaged over the last few seconds.
+    double messagesPerSecond = 0; ///< The link's message rate, averaged over the last few seconds.
     std::string fault = {}; ///< Describes a cut or degraded link, e.g. "cut by you, 00:24".
     bool isOneWay = false; ///< True if only one direction is cut. The dropped traffic may be requests or responses.
     bool areNotPeers = false; ///< For gossip links: neither end lists the other as a peer.

@@ -8,8 +8,10 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t cachedDocumentsMax = 32; ///< More than the number of files in a lab.
-constexpr std::size_t cachedTextBytesMax = 64 * 1024; ///< Longer texts are evicted at the next cache miss.
+/// Capacity of the cache of parsed YAML documents. It exceeds the number of files in a lab.
+constexpr std::size_t cachedDocumentsMax = 32;
+/// Maximum size of a YAML text that stays in the parse cache. Longer texts are evicted at the next cache miss.
+constexpr std::size_t cachedTextBytesMax = 64 * 1024;
 
 struct CachedDocument {
     std::string text;

@@ -19,41 +19,47 @@ namespace halab::lab {
 /// One phase in the breakdown of a measured time.
 struct LatencyPart {
     std::string text; ///< Names the phase, e.g. "the rule holds".
-    std::string colorRole; ///< One of scrape, pending, alert, notification or gossip.
+    /// The name of the colour in which the phase is drawn: "scrape", "pending", "alert", "notification" or "gossip".
+    std::string colorRole;
     Duration duration{}; ///< Rounded to tenths of a second, so that the parts add up exactly to the total.
     EventId from = 0, to = 0; ///< The events that start and end the phase.
-    std::string boundsText; ///< Describes the events `from` and `to`.
+    /// Display text that describes the events at which this phase of the delay starts and ends.
+    std::string boundsText;
 };
 
 /// The location in a node's configuration that a question's choice refers to.
 struct ChoiceLocationView {
     std::string node;
-    std::string file; ///< Empty if the choice refers to the node's flags.
-    int line = 0; ///< 1-based, or 0 if the setting no longer exists.
+    /// The configuration file that contains the setting. Empty if the setting is one of the node's flags.
+    std::string file;
+    int line = 0; ///< The setting's 1-based line number, or 0 if the setting no longer exists.
 };
 
 struct GuideQuestionView {
     std::string id;
     std::string prompt;
-    /// Shuffled by the lab's seed, or sorted by location. Empty if the answer is a number in [min, max].
+    /// The possible answers in display order: shuffled with the lab's seed, or sorted by the configuration location
+    /// that they refer to. Empty if the answer is a number in [min, max].
     std::vector<std::string> choices;
     double min = 0, max = 0;
-    std::string answer; ///< given by the student; empty if none
+    std::string answer; ///< The student's answer. Empty if the student has not answered.
     std::string name = {}; ///< A short label for what is asked.
     std::string feedback = {}; ///< The feedback on `answer`, if it is wrong.
     std::string actualAnswer = {}; ///< The measured outcome of a prediction. Empty if not known yet or not measured.
-    bool isTime = false; ///< the numbers are seconds
+    bool isTime = false; ///< True if the question asks for a time. Its numbers are then in seconds.
     std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the measured time, if the trace provides one.
     std::string explanation = {}; ///< Explains `actualAnswer` when there are no `latencyParts`.
     bool requiresAllCorrect = false; ///< Several choices are correct, and each must be submitted separately.
-    /// The choices submitted so far, if `requiresAllCorrect`.
+    /// The correct and the wrong choices that the student has submitted so far. Used only if `requiresAllCorrect` is
+    /// true.
     std::vector<std::string> correctChoices = {}, wrongChoices = {};
-    std::map<std::string, ChoiceLocationView> choiceLocations = {}; ///< Keyed by choice.
+    /// Maps an answer choice to the place in a node's configuration that the choice refers to.
+    std::map<std::string, ChoiceLocationView> choiceLocations = {};
     /// The text to display for each choice. Only choices with an id or a translation have an entry.
     std::map<std::string, std::string> displayTexts = {};
 
-    /// Returns the text to display for a choice, `answer` or `actualAnswer`. Answers are submitted as the choice, not
-    /// as this text.
+    /// Returns the display text of `choice`. Also accepts the values of the members `answer` and `actualAnswer`. To
+    /// submit an answer, use `choice` itself, not the display text.
     const std::string& displayText(const std::string& choice) const
     {
         const auto found = displayTexts.find(choice);
@@ -63,22 +69,26 @@ struct GuideQuestionView {
 
 struct CheckView {
     std::string id;
-    std::string title; ///< short, e.g. "Alert firing"
+    std::string title; ///< The check's short display name, such as "Alert firing".
     ExerciseVerdict verdict = ExerciseVerdict::Unknown;
     std::string text; ///< The pass message, or feedback on why the check has not passed.
     int points = 0;
     Duration elapsed{}; ///< Time since the event that started the step's timer. Frozen once the check passes.
     Duration windowFrom{}; ///< Start of the expected time window, relative to the event that started the step's timer.
     Duration windowTo{}; ///< End of the expected time window, or 0 if there is none.
-    double progress = 0; ///< Elapsed fraction of the window, from 0 to 1.
+    /// The check's progress from 0 to 1. For a timed check, this is the elapsed fraction of its time limit.
+    double progress = 0;
     bool running = false; ///< The check's timer is running.
     std::vector<GuideQuestionView> questions;
     int earned = 0; ///< Points earned, out of `points`.
     int wrongAnswers = 0; ///< Number of wrong answers before the correct one.
     bool mustHoldThroughout = false; ///< The condition must hold for the entire window, not just once.
     Duration remaining{}; ///< Time until the verdict, while the check is only waiting for time to pass.
-    std::string round = {}; ///< The round that the check belongs to, if the step has rounds.
-    std::optional<LintFilter> lintFilter = {}; ///< Set if the check uses the linter.
+    /// The name of the check's round. A step can repeat its checks in several rounds, each under different conditions.
+    /// Empty if the step has no rounds.
+    std::string round = {};
+    /// Selects the lint findings that count for this check. std::nullopt if the check does not use the linter.
+    std::optional<LintFilter> lintFilter = {};
     std::vector<LintFinding> findings = {}; ///< The lint findings that prevent the check from passing.
     std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the time until the notification, once it has arrived.
 };
@@ -86,10 +96,12 @@ struct CheckView {
 /// One round of a step that repeats an experiment with a different failure each time.
 struct RoundView {
     std::string name;
-    std::string title; ///< "prometheus-1 stopped"
+    /// The round's display title, which names the failure being tested, such as "prometheus-1 stopped".
+    std::string title;
     ExerciseVerdict verdict = ExerciseVerdict::Unknown; ///< The combined verdict of the round's checks.
     bool running = false;
-    int notificationCount = -1; ///< -1 if the round has not started.
+    /// The number of notifications counted in this round, or -1 if the round has not started.
+    int notificationCount = -1;
     Duration timeToFirstNotification{};
     std::string text = {}; ///< Describes what went wrong in the round.
     int earned = 0, points = 0;
@@ -98,9 +110,11 @@ struct RoundView {
 struct HintView {
     std::string text;
     int cost = 0;
-    bool available = false; ///< The student can request it now.
+    bool available = false; ///< True if the student can request this hint now.
     bool shown = false;
-    bool due = false; ///< Its time or attempt threshold is reached, so the guide offers it.
+    /// True if the guide should offer this hint, because enough time has passed or the student has made enough
+    /// attempts.
+    bool due = false;
 };
 
 /// The feedback that a step gave on a student's mistake.
@@ -111,12 +125,14 @@ struct MistakeFeedback {
 
 /// A problem that blocks progress, such as a required node that is down or a link that was cut unexpectedly.
 struct Obstacle {
-    std::string text; ///< "prometheus-2 is stopped."
+    std::string text; ///< Describes the problem to the student, such as "prometheus-2 is stopped."
     std::string node;
-    /// The command from nodes/faults.h that fixes it, such as start or heal. Empty if the step explains what to do.
+    /// The lab command that removes this obstacle, such as "start" or "heal" (see nodes/faults.h). Empty if the step
+    /// explains what to do.
     std::string repairAction;
-    std::string otherNode = {}; ///< the other end of a link
-    std::string machineOrZone = {}; ///< The target of `repairAction`, if it is not a node.
+    std::string otherNode = {}; ///< If the obstacle is a faulty link: the node at the opposite end from `node`.
+    /// The machine or zone to which `repairAction` applies. Empty if it applies to a node.
+    std::string machineOrZone = {};
 };
 
 /// A variation that the student can try in a new run after finishing the exercise.
@@ -135,7 +151,7 @@ struct SliderView {
 /// A summary of the student's actions in a challenge.
 struct MovesView {
     int count = 0;
-    std::string text; ///< "Actions: 2. Fewest known: 1."
+    std::string text; ///< The summary line for the student, such as "Actions: 2. Fewest known: 1."
     std::string names; ///< The latest actions, e.g. "Stop (alertmanager-1), Cut (prometheus-1 – app)".
 };
 
@@ -144,15 +160,17 @@ enum class StepState { Waiting, Current, Passed, Skipped };
 struct StepView {
     std::string id;
     std::string title;
-    std::string text; ///< Markdown
-    std::string kind; ///< do | observe | predict | quiz | explain
+    std::string text; ///< The step's instructions for the student, in Markdown.
+    std::string kind; ///< The type of step: "do", "observe", "predict", "quiz" or "explain".
     std::string productionCommand; ///< The equivalent command line on a real cluster. May be empty.
     /// Label of the button that runs the step's scripted actions. Empty if there is no button.
     std::string playButtonText = {};
     StepState state = StepState::Waiting;
     bool solved = false; ///< The step was completed with "Solve this step".
     std::vector<CheckView> checks;
-    std::vector<RoundView> rounds = {}; ///< In order. If there are rounds, each check belongs to one.
+    /// The step's rounds, in order. Each round repeats an experiment with a different failure. If there are rounds,
+    /// every check belongs to a round.
+    std::vector<RoundView> rounds = {};
     std::vector<HintView> hints;
     std::vector<MistakeFeedback> mistakes = {};
     std::vector<std::string> commands = {}; ///< What the lab did to solve the step, e.g. "Stopped prometheus-2."
@@ -164,21 +182,22 @@ struct StepView {
     /// The step was replayed to resume a session, so its times and names are not from the student's own run.
     bool isReplayed = false;
     std::optional<SliderView> slider = {};
-    std::optional<MovesView> moves = {}; ///< Set only in a challenge.
+    std::optional<MovesView> moves = {}; ///< A summary of the student's actions. Set only if the step is a challenge.
     std::vector<StepChart> charts = {};
 };
 
 /// A configuration line or flag of a node that a step refers to.
 struct SettingView {
     std::string node;
-    std::string file = {}; ///< Empty if the setting is a flag.
-    int line = 0; ///< 1-based, or 0 if unknown.
+    std::string file = {}; ///< The configuration file that contains the setting. Empty if the setting is a flag.
+    int line = 0; ///< The setting's 1-based line number in the configuration file, or 0 if unknown.
     std::string flag = {}; ///< The flag name without dashes. The node may not have this flag yet.
 };
 
 /// Initial values for the configuration editor and the silence form.
 struct FormDefaultsView {
-    std::vector<SettingView> settings; ///< The current step's settings, at which the editor opens.
+    /// The settings that the current step is about. The configuration editor opens at these settings.
+    std::vector<SettingView> settings;
     /// Initial matchers for the silence form, taken from a step that creates a silence. The current step or the closest
     /// earlier step is preferred. Otherwise the closest later step is used.
     std::string silenceMatchers;
@@ -190,7 +209,7 @@ enum class LabMode {
     Solving, ///< The lab is solving the current step.
     Resuming, ///< The lab is replaying the finished steps of a returning student.
     Replaying, ///< The lab is fast-forwarding a simulated run to a given moment.
-    Rehearsing, ///< The lab is trying the current step in a hidden run.
+    Rehearsing, ///< The lab is testing in a hidden run whether the current step's solution still passes.
 };
 
 struct GuideView {
@@ -209,7 +228,7 @@ struct GuideView {
     std::string finishText;
     std::vector<ForkView> forks; ///< Variations offered once the exercise is finished.
     FormDefaultsView formDefaults = {};
-    std::vector<std::string> warnings; ///< invariants that do not hold
+    std::vector<std::string> warnings; ///< A message for each of the exercise's invariants that is currently violated.
     std::vector<Obstacle> obstacles; ///< Problems that block progress, and how to repair them.
     int hintCost = 0; ///< Total points deducted for hints.
     LabMode mode = LabMode::Student;
@@ -217,7 +236,8 @@ struct GuideView {
     bool playing = false; ///< The actions started by the current step's play button are running.
     std::string solveError; ///< Why automatic solving failed. Empty if it did not.
     std::string narration; ///< The latest sentence of narration.
-    std::uint64_t narrationNumber = 0; ///< Changes with each narrated sentence, even a repeated one.
+    /// Identifies the latest sentence of narration. It changes with every sentence, even if the same text is repeated.
+    std::uint64_t narrationNumber = 0;
     std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
 
     /// Returns true while the lab replays earlier progress, which the student has already seen.

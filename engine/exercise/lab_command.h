@@ -11,7 +11,7 @@
 
 namespace halab::lab {
 
-/// The issuer of a command. It is recorded in the trace, and some checks require a particular one.
+/// Who issued a command. The actor is recorded in the trace, and some checks require a particular actor.
 enum class Actor {
     Student,
     /// The automatic solution of a step.

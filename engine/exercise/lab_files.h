@@ -14,8 +14,8 @@ namespace halab::lab {
 /// Reads a lab's files, enforcing the allowed folders and size limits.
 class LabFiles {
 public:
-    /// `folder` contains lab.yaml, and the lab may read the files under it. For a lab in "course/labs/NAME",
-    /// "course/conf" is also allowed. Symlinks are resolved before the check.
+    /// Creates a reader for the lab whose lab.yaml is in `folder`. The lab may read the files under `folder`. A lab in
+    /// "course/labs/NAME" may also read "course/conf". Symlinks are resolved before a path is checked.
     LabFiles(const Disk& disk, std::string folder);
 
     /// Reads a path chosen by the program, not by a lab. Checks the file's type and size, but not its folder.
@@ -23,7 +23,8 @@ public:
 
     /// Reads lab.yaml.
     Result<std::string> readExercise() const;
-    /// Reads a file that lab.yaml refers to. Error messages are worded to follow the file name.
+    /// Reads a file that lab.yaml refers to. An error message has no subject ("cannot be read: …"), so the caller must
+    /// prepend the file name.
     Result<std::string> read(const std::string& source);
     /// Returns the contents of all files loaded by read(), keyed by `source`.
     const std::map<std::string, std::string>& filesRead() const { return m_filesRead; }
@@ -38,7 +39,8 @@ private:
 
     const Disk& m_disk;
     std::string m_folder;
-    std::vector<std::string> m_allowedFolders; ///< With symlinks resolved.
+    /// The folders from which the lab may read files, with symlinks resolved.
+    std::vector<std::string> m_allowedFolders;
     std::uint64_t m_bytesRead = 0;
     std::map<std::string, std::string> m_filesRead;
 };

@@ -15,8 +15,8 @@ struct LintFinding {
     Severity severity = Severity::Warning;
     std::string message, fix;
     std::string node = {}; ///< The node whose configuration has the problem.
-    std::string file = {}; ///< Empty if the problem is in the node's flags.
-    int line = 0; ///< 1-based, or 0 for the entire file.
+    std::string file = {}; ///< The file that has the problem. Empty if the problem is in the node's flags.
+    int line = 0; ///< The 1-based line number of the problem, or 0 if the problem concerns the entire file.
 
     /// The value of `rule` for a file that cannot be parsed. This can happen while the file is being edited.
     static constexpr char unreadableRule[] = "unreadable";

@@ -26,13 +26,14 @@ enum class Truth { Unknown, False, True };
 /// The result of evaluating a Predicate.
 struct PredicateResult {
     Truth truth = Truth::Unknown;
-    Time at = zeroTime; ///< When it became true according to the trace, otherwise when it was observed.
+    /// When the predicate became true. If the trace does not show that time, when the result was observed.
+    Time at = zeroTime;
     /// Values for {{placeholders}} in the lab's texts, such as `from` and `count`.
     std::map<std::string, std::string> templateValues;
     // The next fields are for long-running predicates. Only checks without a timer use them.
     std::string message = {}; ///< The predicate's own status text.
-    double progress = 0; ///< 0–1
-    bool isFinal = false; ///< The result is false and will stay false.
+    double progress = 0; ///< The progress of a long-running predicate, from 0 to 1.
+    bool isFinal = false; ///< True if the predicate does not hold and further waiting cannot change that.
 
     static PredicateResult unknown() { return {}; }
     static PredicateResult no() { return {.truth = Truth::False, .templateValues = {}}; }
@@ -46,7 +47,7 @@ struct PredicateResult {
 
 /// Limits an evaluation to recent events and API responses.
 struct EvidenceScope {
-    EventId since = 0; ///< The first event that counts.
+    EventId since = 0; ///< The ID of the first trace event that the evaluation considers.
     Time notBefore = zeroTime; ///< Only responses requested at or after this time count.
 };
 
@@ -55,7 +56,8 @@ enum class AnchorKind {
     TargetStops, ///< A scrape target goes down.
     TargetStarts,
     MemberStops, ///< One of two Alertmanagers leaves the cluster gracefully.
-    MemberDies, ///< One of two Alertmanagers dies, and the other has not noticed by the time it must notify.
+    /// One of two Alertmanagers dies. The survivor has not yet noticed the death when its notification is due.
+    MemberDies,
 };
 
 /// The earliest and latest time at which a predicate should become true, relative to the event that starts the step's
@@ -86,12 +88,13 @@ public:
     /// Returns the nodes that supply the evidence for this predicate. If such a node is down, the predicate is always
     /// false, so a false result proves nothing.
     virtual std::vector<std::string> evidenceSourceNodes() const { return requiredNodes(); }
-    /// Returns the nodes that must be running if the predicate is an invariant of the entire exercise. The list can be
-    /// longer than requiredNodes(), which omits nodes that a step may ask the student to start.
+    /// Returns the nodes that must be running when this predicate has to hold throughout the exercise. Unlike
+    /// requiredNodes(), the result may include nodes that a step asks the student to start.
     virtual std::vector<std::string> nodesRequiredByInvariant() const { return requiredNodes(); }
     /// Returns true if the predicate depends on data that a Prometheus has scraped.
     virtual bool needsScrape() const { return false; }
-    /// Returns when the predicate should become true after `anchor`, or std::nullopt if that cannot be calculated.
+    /// Returns the time window in which the predicate should become true, or std::nullopt if that cannot be calculated.
+    /// The window is relative to `anchor`, the event that starts the step's timer.
     virtual std::optional<ExpectedWindow> expectedWindow(AnchorKind anchor, const AlertingIntervals& intervals) const;
 
     /// Returns this predicate if it tests countable events, or nullptr if it tests state.

@@ -10,14 +10,15 @@
 
 namespace halab::lab {
 
-/// Specifies how later checks determine the actual answer to a prediction.
+/// Specifies how to measure the true answer to a question that asks the student for a prediction. The answer comes from
+/// later checks of the exercise.
 struct PredictionOutcome {
     enum class Kind {
         None,
         Time, ///< Seconds from the event that started the step's timer until the check's condition was met.
         Count, ///< The number of events that the checks matched.
         Interval, ///< Seconds between the first and the last event that the check counted.
-        Choice, ///< The answer is `choice` if the check passes.
+        Choice, ///< The prediction's correct answer is the `choice` member, provided that the measuring check passes.
     };
     Kind kind = Kind::None;
     /// Ids of the checks that measure the outcome.
@@ -31,10 +32,12 @@ struct Question {
     std::vector<std::string> choices; ///< Each choice's id, or its text if it has no id. Empty for a numeric question.
     std::vector<std::string> correctChoices;
     double min = 0, max = 0; ///< The range of a numeric answer.
-    std::map<std::string, std::string> wrongChoiceFeedback; ///< Keyed by choice.
+    /// The feedback to show for each wrong choice, keyed by choice.
+    std::map<std::string, std::string> wrongChoiceFeedback;
     PredictionOutcome outcome = {};
     bool requiresAllCorrect = false; ///< Every correct choice must be submitted, each separately.
-    std::map<std::string, ChoiceLocation> choiceLocations = {}; ///< Keyed by choice.
+    /// Maps each answer choice to the place in a node's configuration that the choice refers to.
+    std::map<std::string, ChoiceLocation> choiceLocations = {};
     std::map<std::string, std::string> choiceTexts = {}; ///< Display texts of the choices that have an id, keyed by id.
     /// Maps the choice texts stored by older runs to current ids.
     std::map<std::string, std::string> legacyChoiceIds = {};

@@ -13,11 +13,12 @@ struct SiteEdit {
     /// Adds a machine to the zone `to` or, if `to` is empty, to the zone with the fewest machines.
     static constexpr char addMachine[] = "add-machine";
     static constexpr char addZone[] = "add-zone";
-    /// Removes `name`, which is a machine without nodes or a zone. A zone's machines remain.
+    /// Removes the zone or machine called `name`. A machine can be removed only if it hosts no nodes. Removing a zone
+    /// keeps its machines.
     static constexpr char remove[] = "remove";
     static constexpr char undo[] = "undo"; ///< Reverts the latest edit.
 
-    /// The operation: one of the constants above.
+    /// The operation to perform. One of SiteEdit's string constants, such as SiteEdit::remove or SiteEdit::undo.
     std::string verb;
     std::string name = {}, to = {};
 };

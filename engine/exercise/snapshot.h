@@ -30,11 +30,13 @@ struct PauseView {
 /// The displayed state of a running lab at one moment.
 struct Snapshot {
     std::uint64_t serial = 0;
-    std::string runtime; ///< "loopback" | "simulated"
-    std::string timing; ///< "workshop" | "classroom"
+    std::string runtime; ///< The name of the runtime that runs the lab's nodes, such as "loopback" or "simulated".
+    std::string timing; ///< Name of the timing preset that sets the lab's intervals: "workshop" or "classroom".
     std::uint64_t seed = 0;
-    double speed = 1; ///< 0 = paused
-    double actualSpeed = 1; ///< Less than `speed` if this machine cannot keep up.
+    double speed = 1; ///< The requested speed of the lab's clock, as a multiple of real time. 0 means paused.
+    /// The speed factor that the lab actually achieves. It is less than the requested `speed` if this machine cannot
+    /// keep up.
+    double actualSpeed = 1;
     Duration clockBehind{}; ///< How far the lab's clock is behind the system clock. Negative if it is ahead.
     Time startedAt = zeroTime;
     Time now = zeroTime; ///< the world's time
@@ -42,7 +44,7 @@ struct Snapshot {
     std::vector<LinkView> links;
     SiteView site;
     std::vector<ResponseView> responses; ///< The latest responses of the public API paths that the lab polls.
-    std::vector<FiredAlert> manualAlerts; ///< Oldest first.
+    std::vector<FiredAlert> manualAlerts; ///< The alerts that were fired by hand, oldest first.
     GuideView guide;
     PauseView pause;
     bool hasHiddenFaults = false; ///< Links may have faults that are not displayed, for the student to diagnose.

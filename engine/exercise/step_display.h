@@ -13,8 +13,9 @@ struct TopologyDisplayOptions {
     bool samples = false; ///< Show the samples of each Prometheus, and which servers scrape a target.
     bool notificationLog = false; ///< Show the notification log of each Alertmanager.
     bool silences = false;
-    bool phone = false; ///< Draw a receiver as a phone.
-    bool heartbeat = false; ///< the phone expects its notifications at regular intervals
+    bool phone = false; ///< If true, each receiver is drawn as a phone that shows its notifications.
+    /// True if the receiver, drawn as a phone, expects heartbeat notifications at regular intervals.
+    bool heartbeat = false;
 
     bool operator==(const TopologyDisplayOptions&) const = default;
 };

@@ -36,11 +36,11 @@ public:
     /// Adds a translation. Returns false if the source text already has a non-empty translation. Differences in
     /// whitespace are ignored, because files may wrap long texts anywhere.
     bool add(Pair pair);
-    /// Returns the pair for `source`, or nullptr if it is untranslated.
+    /// Returns the entry that holds `source` and its translation, or nullptr if `source` is untranslated.
     const Pair* find(std::string_view source) const;
     /// Returns the translation of `source`, or `source` itself if there is none.
     const std::string& translate(const std::string& source) const;
-    std::vector<const Pair*> pairs() const; ///< Returns all pairs in file order.
+    std::vector<const Pair*> pairs() const; ///< Returns all pairs of source text and translation, in file order.
 
 private:
     std::map<std::string, Pair, std::less<>> m_pairs; ///< Keyed by the source text with normalized whitespace.

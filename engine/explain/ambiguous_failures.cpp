@@ -31,8 +31,9 @@ std::string formatOtherCandidateGroups(const GroupHistory& history)
 
 } // namespace
 
-/// Counts the ambiguous attempts that may have reached the receiver. GaveUp events hold the total number of attempts,
-/// but the log may end before them. AttemptFailed events are therefore summed too, and the larger sum is returned.
+/// Counts the failed send attempts in `history.ambiguousFailures` that may still have reached the receiver. Sums the
+/// GaveUp events and the AttemptFailed events separately, and returns the larger sum. Both are needed: a GaveUp event
+/// holds the total number of attempts, but the log may end before it.
 int countAmbiguousAttempts(const GroupHistory& history)
 {
     const auto sum = [&](HistoryEventKind kind) {

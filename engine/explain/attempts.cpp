@@ -56,9 +56,9 @@ public:
         m_failures.emplace_back(
             std::max(failure.number, m_failures.empty() ? 1 : m_failures.back().first + 1), &failure);
     }
-    /// Records the event with which the sender gave up after `attempts` attempts. The event is stored only if no
-    /// failure is known yet, or if it reports a later attempt with a new error. That happens when an attempt is in
-    /// flight at the deadline.
+    /// Records the event with which the sender gave up after `attempts` attempts. Stores the event in only two cases:
+    /// - No failure is known yet.
+    /// - The event reports a later attempt with a new error, as when an attempt is in flight at the deadline.
     void recordFinalFailure(const HistoryEvent& finalFailure, int attempts)
     {
         if (m_failures.empty())
@@ -106,7 +106,8 @@ int sumOverOutcomes(const std::vector<SendOutcome>& outcomes, int (*valueOf)(con
     return out;
 }
 
-/// Returns e.g. "6 attempts by alertmanager-1, 3 attempts by alertmanager-2".
+/// Formats the number of send attempts per Alertmanager, e.g. "6 attempts by alertmanager-1, 3 attempts by
+/// alertmanager-2".
 std::string formatAttemptCounts(const std::vector<SendOutcome>& outcomes)
 {
     std::map<std::string, int> attempts;

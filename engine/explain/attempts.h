@@ -39,7 +39,8 @@ std::string errorOf(const HistoryEvent& failure);
 std::vector<SendOutcome> findFailedSends(
     const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history);
 
-/// Explains extra or late notifications caused by retries and interruptions. The result is empty if `outcomes` is.
+/// Explains extra or late notifications caused by retries and interruptions. Returns an empty list if `outcomes` is
+/// empty.
 std::vector<NotificationExplanation> explainFailedSends(
     const GroupHistory& history, const std::vector<SendOutcome>& outcomes);
 /// Diagnoses a group for which every attempt failed.

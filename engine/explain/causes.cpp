@@ -19,7 +19,8 @@ struct RepeatCause {
     Diagnosis (*diagnose)(const RepeatedNotification& repeat);
 };
 
-/// The causes to test, in order, if both notifications belong to one group history.
+/// The possible causes of a repeated notification, in the order in which they are tested. Used if the original and the
+/// repeat have the same alert group and receiver integration.
 constexpr std::array sameGroupCauses{
     RepeatCause{"servers-disagree", diagnoses::checkServersDisagree},
     RepeatCause{"ran-out", diagnoses::checkAlertExpired},
@@ -54,7 +55,8 @@ std::span<const RepeatCause> candidateCauses(const RepeatedNotification& repeat)
     return crossGroupCauses;
 }
 
-/// Returns the fallback diagnosis for a lab trace. It does not ask for more logs, because a trace has none to add.
+/// Returns the "cause unknown" diagnosis for a repeated notification in a lab's trace. The text does not ask the user
+/// for more logs, because a lab has no further logs to add.
 Diagnosis unknownCauseInTrace(const RepeatedNotification& repeat)
 {
     return {.summary = formatText(I18n::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
@@ -64,7 +66,8 @@ Diagnosis unknownCauseInTrace(const RepeatedNotification& repeat)
         .details = I18n::tr("None of the causes that it knows fits the events below.")};
 }
 
-/// Returns the fallback diagnosis, which names the logs that would help.
+/// Returns the diagnosis for a repeated notification that no known cause explains. It tells the user which further logs
+/// would help.
 Diagnosis unknownCauseDiagnosis(const RepeatedNotification& repeat)
 {
     if (repeat.current.source.traceEventId != 0)

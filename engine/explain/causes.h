@@ -20,11 +20,14 @@ struct RepeatedNotification {
     const ClusterHistory& clusterHistory;
     const ClusterTimeline& cluster;
     const ReceivedAlertIndex& receivedAlerts;
-    const GroupHistory& history; ///< The history that contains `current`.
-    const GroupHistory& previousHistory; ///< The history that contains `previous`. May be the same as `history`.
+    const GroupHistory& history; ///< The history of the alert group to which the notification `current` belongs.
+    /// The alert group history that contains the earlier notification, `previous`. May be the same object as `history`.
+    const GroupHistory& previousHistory;
     const SentNotification& previous;
     const SentNotification& current;
-    std::size_t number = 2; ///< 1-based position of `current` in its story.
+    /// The 1-based position of `current` among the related notifications that the receiver got. For example, 2 gives
+    /// "the second notification".
+    std::size_t number = 2;
 };
 
 /// A timeline event that is deduced from other log lines, such as the moment when a member checked its notification
@@ -41,13 +44,15 @@ struct ReproductionSettings {
     Duration peerTimeout{}; ///< The --cluster.peer-timeout that caused the duplicate.
     Duration sufficientPeerTimeout{}; ///< A peer timeout that avoids the duplicate.
     Duration responseTime{}; ///< How long the receiver takes to respond.
-    std::string alertName = {}; ///< Empty if unknown.
+    std::string alertName = {}; ///< Name of the alert in the duplicate notification. Empty if unknown.
 };
 
 /// The result of testing one possible cause.
 struct Diagnosis {
     Certainty applies = Certainty::Unknown;
-    std::string note = {}; ///< If `applies` is No, what rules the cause out. If Unknown, what information is missing.
+    /// A remark on a cause that was not confirmed. If `applies` is No, it says what rules the cause out. If `applies`
+    /// is Unknown, it says what information is missing.
+    std::string note = {};
     // The remaining fields describe a cause that applies.
     std::string summary = {}, details = {}; ///< One sentence that names the cause, and a further explanation.
     /// One short sentence that says why the sender had no notification log entry. It is shown in the lab's guide, and
@@ -63,7 +68,7 @@ struct Diagnosis {
 /// The diagnosed cause of a repeated, failed or missing notification.
 struct NotificationExplanation {
     std::string cause = {}; ///< A name or alias from the cause catalogue, e.g. "short-turn" or "unknown".
-    /// Index of the explained notification in its story, or 0 if the story has none.
+    /// The index of the explained notification in NotificationStory::notifications, or 0 if that list is empty.
     std::size_t notificationIndex = 0;
     /// The notifications involved. The explained notification comes last. If it is compared with an earlier
     /// notification, that one comes first.

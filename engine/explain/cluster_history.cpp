@@ -6,7 +6,7 @@
 
 namespace halab::explain {
 
-/// Events are large, so this sorts their indexes and then moves each event only once.
+/// Sorts the events by time. Events are large, so it sorts their indexes first and then moves each event only once.
 void ClusterHistory::sort()
 {
     if (std::is_sorted(

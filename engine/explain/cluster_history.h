@@ -24,7 +24,8 @@ enum class Certainty { Unknown, No, Yes };
 /// Identifies an alert group and the receiver integration that it notifies.
 struct NotificationTarget {
     std::string group; ///< The group key, e.g. {}:{job="app"}. Empty if not logged.
-    std::string receiver, integration; ///< "team", "webhook[0]"
+    /// The receiver's name, such as "team", and one of its integrations, such as "webhook[0]".
+    std::string receiver, integration;
 
     auto operator<=>(const NotificationTarget&) const = default;
 };
@@ -32,7 +33,8 @@ struct NotificationTarget {
 /// The identity and state of an alert, as logs show them.
 struct AlertRef {
     std::string name = {};
-    std::string fingerprint = {}; ///< The first 7 hex digits. Empty if only the name is known.
+    /// The first 7 hex digits of the alert's fingerprint. Empty if only the alert's name is known.
+    std::string fingerprint = {};
     bool isFiring = true;
 
     auto operator<=>(const AlertRef&) const = default;
@@ -42,9 +44,10 @@ struct AlertRef {
 struct NflogEntry {
     NotificationTarget target = {};
     Time at = zeroTime;
-    Time expires = zeroTime; ///< Normally two repeat intervals after `at`.
+    /// When the entry expires. This is normally twice the repeat_interval after the notification was sent.
+    Time expires = zeroTime;
     std::vector<double> firing = {}, resolved = {}; ///< Alert hashes, rounded to the precision of JSON numbers.
-    std::string writer = {}; ///< The member that sent the notification. Empty if unknown.
+    std::string writer = {}; ///< The Alertmanager that sent the notification. Empty if unknown.
 
     bool operator==(const NflogEntry&) const = default;
 };
@@ -53,14 +56,19 @@ struct NflogEntry {
 enum class HistoryEventKind {
     Started,
     Stopping,
-    Killed, ///< Only in traces.
-    Wiped, ///< The member's disk was erased. Only in traces.
+    Killed, ///< The Alertmanager was killed. Only lab traces contain this event; logs do not.
+    Wiped, ///< The Alertmanager's disk was erased. Occurs only in a lab's event trace, never in logs.
     ConfigLoaded,
     JoinFailed, ///< Joining the address `peer` failed with the error `text`.
     ClusterLabelRejected, ///< Gossip arrived with a different cluster label, `text`.
-    MembersCounted, ///< The member counted `number` cluster members while gossip was settling.
-    PeerConnected, ///< A peer opened a TCP connection. Removed by moveSelfJoinsFirst().
-    PeerJoined, ///< `peer` joined. The first join after a start is the member's own.
+    /// While gossip was settling, the Alertmanager logged the size of its cluster. The event's `number` holds that
+    /// size.
+    MembersCounted,
+    /// A peer opened a TCP connection. Events of this kind are temporary: moveSelfJoinsFirst() removes them from the
+    /// history.
+    PeerConnected,
+    /// `peer` joined the cluster. In the first such event after a start, `peer` is the started Alertmanager itself.
+    PeerJoined,
     PeerLeft, ///< `peer` left or failed.
     PeerSuspected, ///< `peer` did not respond to a probe.
     UdpBlocked, ///< `peer` responds over TCP but not over UDP.
@@ -71,13 +79,15 @@ enum class HistoryEventKind {
     AlertReceived,
     Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
     PeerWaitStarted, ///< The member began to wait `duration` for earlier peers.
-    NflogChecked, ///< The member checked its notification log after the peer wait. Inferred, never logged.
+    /// An Alertmanager checked its notification log after waiting for its peers. This event is always inferred, because
+    /// it is never logged.
+    NflogChecked,
     Skipped, ///< No notification was sent, for the reason `text`.
-    /// A notification was sent in `number` attempts (0 while awaiting the response). If known, `duration` is that of
-    /// the last attempt and `text` is the sender's reason.
+    /// A notification was sent. `number` is the number of attempts, or 0 while the response is pending. If known,
+    /// `duration` is how long the last attempt took, and `text` is the sender's reason for notifying.
     Sent,
-    /// Attempt `number` was delivered at `arrivedAt` but never confirmed. `text` is the error, or empty if the sender
-    /// was killed. Only in traces.
+    /// Send attempt `number` reached the receiver at `arrivedAt`, but the sender got no confirmation. `text` is the
+    /// error, or empty if the sender was killed. Only lab traces contain this event; logs do not.
     Unconfirmed,
     AttemptFailed, ///< One notification attempt failed with the error `text`.
     GaveUp, ///< The member stopped retrying a notification. `text` is the error.
@@ -112,11 +122,12 @@ inline bool affectsMembership(HistoryEventKind kind)
 /// The log line, snapshot or trace event that a HistoryEvent was read from.
 struct HistoryEventSource {
     std::string file = {};
-    int line = 0; ///< 1-based, or 0 if the source is not a log file.
+    int line = 0; ///< The event's 1-based line number, or 0 if the source is not a log file.
     std::size_t offset = 0; ///< Byte offset of the line in its file.
     std::string text = {}; ///< A copy of the line. Set only if the file is compressed or transcoded.
     std::string message = {}; ///< The log message, or the kind of the trace event.
-    std::uint64_t traceEventId = 0; ///< 0 if the source is not a trace.
+    /// The ID of the trace event that this event came from, or 0 if it did not come from a trace.
+    std::uint64_t traceEventId = 0;
 };
 
 /// One event on one server. HistoryEventKind documents which fields each kind uses.
@@ -128,7 +139,8 @@ struct HistoryEvent {
     /// The groups that the event may belong to, if `target.group` could not be determined.
     std::vector<std::string> candidateGroups = {};
     std::vector<AlertRef> alerts = {};
-    std::optional<bool> isAllResolved = {}; ///< Set for a flush or notification, if known.
+    /// Whether all alerts of a flush or notification are resolved. std::nullopt if unknown, and for other events.
+    std::optional<bool> isAllResolved = {};
     /// The other party: a cluster peer, the Prometheus that sent an alert, or the node that a notification went to.
     std::string peer = {};
     /// An error, reason or label text, depending on `kind`.
@@ -138,7 +150,8 @@ struct HistoryEvent {
     std::optional<int> position = {}; ///< The member's position in its cluster, if known.
     std::optional<Duration> duration = {};
     std::optional<Time> arrivedAt = {}; ///< When a notification reached the receiver, accepted or not, if known.
-    /// When a notification's first attempt started, or when an alert started firing on `peer`, if known.
+    /// For a notification, when its first attempt started. For an alert, when it started firing on the server `peer`.
+    /// std::nullopt if unknown.
     std::optional<Time> startedAt = {};
     std::optional<NflogEntry> entry = {};
     HistoryEventSource source = {};
@@ -152,14 +165,18 @@ struct HistoryEvent {
 
 /// Describes one Alertmanager and the log available for it.
 struct HistoryMember {
-    std::string peerName = {}; ///< Its name in the gossip cluster, which determines its position. Empty if unknown.
+    /// The Alertmanager's gossip name, which determines its position in the cluster. Empty if unknown.
+    std::string peerName = {};
     bool hasDebugLog = false;
     bool hasLog = false;
-    bool isNamed = false; ///< Its name comes from the user or from line metadata, not from a file name.
+    /// True if the Alertmanager's name comes from the user or from the metadata of its log lines, not from a file name.
+    bool isNamed = false;
     /// True if several members share one log stream, and a heuristic assigned the lines to this member.
     bool isFromInterleavedLog = false;
-    Time from = zeroTime, until = zeroTime; ///< The time range of its log.
-    Duration clockOffset{}; ///< How far its clock is ahead of the first member's. Already subtracted from its times.
+    Time from = zeroTime, until = zeroTime; ///< The time range that this Alertmanager's log covers.
+    /// How far this Alertmanager's clock is ahead of the first Alertmanager's clock. The offset has already been
+    /// subtracted from this Alertmanager's timestamps.
+    Duration clockOffset{};
 };
 
 /// The new state of a link between two lab nodes, effective from `at`.
@@ -170,9 +187,10 @@ struct LinkStateChange {
 };
 
 struct ClusterHistory {
-    std::vector<HistoryEvent> events; ///< in order of time
+    std::vector<HistoryEvent> events; ///< The Alertmanagers' events, in chronological order.
     std::map<std::string, HistoryMember> members;
-    std::vector<LinkStateChange> links; ///< in order of time
+    /// State changes of the network links between lab nodes, in chronological order.
+    std::vector<LinkStateChange> links;
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
     /// Events from Prometheus logs, by server name. These servers are not in `members`.

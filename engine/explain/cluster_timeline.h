@@ -17,12 +17,13 @@ namespace halab::explain {
 /// Answers queries about the state of an Alertmanager cluster at a given time.
 class ClusterTimeline {
 public:
-    /// `clusterHistory` must outlive this object.
+    /// Indexes the events of `clusterHistory`, which must outlive this object.
     explicit ClusterTimeline(const ClusterHistory& clusterHistory);
 
     /// Returns the member's 0-based position in the cluster, or std::nullopt if the log does not show it.
     std::optional<int> position(const std::string& member, Time at) const;
-    /// Returns whether `member` had `other` as a peer. If `other` is empty because its log is missing, any peer counts.
+    /// Returns whether the Alertmanager `member` had `other` as a gossip peer at time `at`. `other` is empty if that
+    /// Alertmanager's log is missing; any peer then counts.
     Certainty sawPeer(const std::string& member, const std::string& other, Time at) const;
     /// Returns the time at which `member` lost its peer `other`. Returns std::nullopt if `other` is still a peer at
     /// `at`, or has not been a peer since `member` started.
@@ -44,12 +45,13 @@ public:
         HistoryEventKind kind, const std::string& member, Time after, Time before) const;
     /// Returns the member's last start or reload up to `at`, or nullptr.
     const HistoryEvent* lastStartOrReload(const std::string& member, Time at) const;
-    /// Returns a join failure that `member` logged within a minute of `at`, or nullptr. Prefers a rejected cluster
-    /// label.
+    /// Returns a failure to join the cluster that the Alertmanager `member` logged within a minute of `at`, or nullptr.
+    /// If there are several, prefers a ClusterLabelRejected event.
     const HistoryEvent* findJoinFailure(const std::string& member, Time at) const;
     /// Returns true if `member` had been stopped or killed and not yet restarted.
     bool wasDown(const std::string& member, Time at) const;
-    /// Returns a pause of `member` that overlaps the interval, or nullptr. Only traces record pauses.
+    /// Returns a pause of the Alertmanager `member` that overlaps the interval, or nullptr. Pauses are recorded only in
+    /// lab traces, not in log files.
     const HistoryEvent* findPause(const std::string& member, Time from, Time until) const;
     /// Returns a fault of the link from `member` to `other` in the interval, or nullptr. Only traces record link
     /// faults.
@@ -60,16 +62,19 @@ private:
     /// One member's view of the cluster, valid from `since`.
     struct Membership {
         Time since = zeroTime;
-        std::string ownName; ///< Its own peer name. Empty if the log does not show it.
+        std::string ownName; ///< This Alertmanager's own peer name. Empty if its log does not show the name.
         /// True if all membership changes since the member started are known. In that case an empty `ownName` means
         /// that clustering is off.
         bool isComplete = false;
         std::set<std::string> peerNames;
-        int loggedMemberCount = 0; ///< The member count logged at startup, even at info level.
+        /// The cluster size that the Alertmanager logged at startup, or 0 if unknown. It is available even without
+        /// debug logging.
+        int loggedMemberCount = 0;
         std::optional<int> position;
     };
     struct UnresponsivePeriod {
-        std::string name; ///< The peer name or member name.
+        /// The Alertmanager that did not respond, identified by either its gossip peer name or its server name.
+        std::string name;
         Time from = zeroTime, until = zeroTime;
     };
 
@@ -86,8 +91,12 @@ private:
     std::map<std::string, std::vector<Membership>> m_memberships;
     std::vector<UnresponsivePeriod> m_unresponsivePeriods;
     std::vector<UdpBlock> m_udpBlocks;
-    std::map<std::string, std::vector<const HistoryEvent*>> m_lifecycleEvents; ///< By member, sorted by time.
-    std::map<std::string, std::vector<const HistoryEvent*>> m_joinFailures; ///< By member, sorted by time.
+    /// Each Alertmanager's starts, stops, kills, pauses, data wipes and configuration loads. Keyed by Alertmanager name
+    /// and sorted by time.
+    std::map<std::string, std::vector<const HistoryEvent*>> m_lifecycleEvents;
+    /// The events in which an Alertmanager failed to join a peer. Keyed by Alertmanager name; each list is sorted by
+    /// time.
+    std::map<std::string, std::vector<const HistoryEvent*>> m_joinFailures;
     const std::vector<LinkStateChange>& m_links;
 };
 

@@ -17,7 +17,8 @@ std::vector<std::string> sortedHashKeys(const std::vector<double>& hashes)
     return out;
 }
 
-/// Builds the content from the flushed alerts. Empty for releases that log no fingerprints.
+/// Returns the sorted fingerprints of the notification's firing and resolved alerts. The result is empty for releases
+/// that log no fingerprints.
 NotificationContent contentFromFingerprints(const SentNotification& notification)
 {
     NotificationContent out;

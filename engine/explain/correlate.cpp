@@ -67,8 +67,9 @@ void inferFlushedAlerts(ClusterHistory& clusterHistory)
     }
 }
 
-/// Sets the writer of each notification log entry, by matching the entry's timestamp to a sent notification. A cluster
-/// of two members has a fallback: a gossiped entry must come from the member that did not receive it.
+/// Determines which Alertmanager wrote each notification log entry, by matching the entry's timestamp to a sent
+/// notification. A cluster of two has a fallback: an entry that one Alertmanager received by gossip must come from the
+/// other.
 void inferEntryWriters(ClusterHistory& clusterHistory)
 {
     TimeIndex<NotificationTarget, HistoryEvent> sent;

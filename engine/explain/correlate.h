@@ -7,7 +7,8 @@
 
 namespace halab::explain {
 
-/// Fills in missing groups and entry writers, and converts all times to the first member's clock.
+/// Infers what the logs omit, such as the alert group of an event and the Alertmanager that wrote a notification log
+/// entry. Also converts all times to the clock of the first Alertmanager.
 void correlateEvents(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -7,7 +7,8 @@ namespace halab::explain {
 
 namespace {
 
-constexpr std::size_t cellBytesMax = std::size_t{1024} * 1024; ///< Limits the effect of a quote that is never closed.
+/// The maximum size of a quoted CSV cell. It keeps an unclosed quote from consuming the rest of the file.
+constexpr std::size_t cellBytesMax = std::size_t{1024} * 1024;
 
 /// Reads a cell such as "a ""quoted"" cell", which may span lines, and advances `at` past it.
 std::string readQuotedCell(std::string_view text, std::size_t& at)

@@ -64,7 +64,8 @@ void beginFlush(GroupDeliveryState& group, const Event& event)
     group.deliveries.clear();
 }
 
-/// Adds `event` to the pending attempt, or starts a new one. Returns nullptr for the outcome of an unknown attempt.
+/// Adds `event` to the pending delivery attempt, or starts a new attempt, and returns that attempt. Returns nullptr if
+/// `event` reports an outcome but no attempt is pending.
 AttemptPtr recordAttemptEvent(MemberDeliveryState& member, IntegrationDelivery& delivery, const Event& event)
 {
     const bool isRequest = event.kind == kind::notificationRequest;

@@ -18,8 +18,8 @@ namespace halab::explain {
 struct DeliveryAttempt {
     Event begin; ///< The notification.send event, or notification.request if the trace starts after it.
     std::optional<Event> request = {}; ///< The notification.request event, with the rendered payload.
-    std::optional<Event> arrival = {}; ///< notification.received, at the receiver
-    std::optional<Event> outcome = {}; ///< notification.sent or notification.failed
+    std::optional<Event> arrival = {}; ///< The notification.received event, which the receiver records.
+    std::optional<Event> outcome = {}; ///< The event that ended the attempt: notification.sent or notification.failed.
 
     int number() const { return static_cast<int>(begin.fieldInteger("attempt", 1)); }
     bool isFailed() const;
@@ -40,21 +40,26 @@ struct GroupDeliveryState {
     std::optional<Event> triggeringAlert;
     /// The events for the group's creation and its latest flush.
     std::optional<Event> created, flush;
-    std::map<std::string, IntegrationDelivery> deliveries; ///< by integration, "webhook[0]"
-    /// The final state of an earlier flush, or nullptr. Only the most recent flush that reached a decision is kept.
+    /// The group's delivery state for each integration, keyed by a name such as "webhook[0]".
+    std::map<std::string, IntegrationDelivery> deliveries;
+    /// The group's state at the end of an earlier flush, or nullptr. This is the most recent earlier flush that decided
+    /// whether to notify.
     std::shared_ptr<const GroupDeliveryState> previous;
 };
 
 /// The delivery state of one Alertmanager.
 struct MemberDeliveryState {
-    std::map<std::string, GroupDeliveryState> groups; ///< by group key and receiver
+    /// The delivery state of each alert group, keyed by group key and receiver.
+    std::map<std::string, GroupDeliveryState> groups;
     std::map<std::string, Event> notificationLog; ///< The latest entry for each group key and receiver.
-    std::map<std::string, Event> savedNotificationLog; ///< The entries on disk, which survive a kill.
+    /// The notification log entries that were saved to disk, and so survive if the Alertmanager is killed.
+    std::map<std::string, Event> savedNotificationLog;
     std::optional<Event> settled; ///< The cluster.settled event, once gossip has settled.
     std::deque<AttemptPtr> requests; ///< The most recent attempts that sent a request, oldest first.
 
-    /// Returns the group's notification log entry if it came from a peer during the current flush, or up to a second
-    /// earlier. Otherwise returns nullptr. The member will find this entry when its peer wait ends.
+    /// Returns the group's notification log entry if it recently came from a peer, and otherwise nullptr. Recently
+    /// means during the current flush or up to a second before it. This Alertmanager will find the entry when its peer
+    /// wait ends.
     const Event* peerEntry(const GroupDeliveryState& group) const;
 };
 

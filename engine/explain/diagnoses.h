@@ -13,7 +13,8 @@ Diagnosis checkServersDisagree(const RepeatedNotification& repeat);
 Diagnosis checkAlertExpired(const RepeatedNotification& repeat);
 /// Checks whether the sender missed a "resolved" update that another member received.
 Diagnosis checkResolvedMissed(const RepeatedNotification& repeat);
-/// Checks whether the notification is outdated because it was flushed before the previous one.
+/// Checks whether the notification is outdated because it was overtaken: it was flushed before the previous
+/// notification, but arrived after it.
 Diagnosis checkOvertaken(const RepeatedNotification& repeat);
 
 // Causes in the content of the notifications (diagnoses_content.cpp).

@@ -15,7 +15,8 @@ namespace {
 
 /// An alert that is firing in one of two notifications and resolved in the other.
 struct AlertStateChange {
-    AlertRef alert; ///< With its state in the later notification.
+    /// The alert that changed, with the state (firing or resolved) that it has in the later notification.
+    AlertRef alert;
     const HistoryEvent& flush; ///< The flush that led to the "resolved" notification.
     const HistoryEvent& updateBeforeResolved; ///< The last update of the alert before `flush`.
     const HistoryEvent& latestUpdate; ///< The last update before the flush of the later notification.
@@ -64,9 +65,9 @@ bool wasFiringAt(const HistoryEvent& update, Time at)
     return isFiringUpdate(update) && update.startedAt <= at && (!update.duration || update.at + *update.duration > at);
 }
 
-/// Finds evidence that another Prometheus was still firing the alert at the "resolved" flush. Returns that server's
-/// update, or nullptr. The update must have arrived after the first Prometheus sent "resolved", because servers
-/// normally resolve an alert at slightly different times.
+/// Checks whether two Prometheus servers disagreed when an alert was flushed as resolved. Returns an update that shows
+/// the second server still firing the alert, or nullptr. Only updates received after the first server's "resolved"
+/// count, because servers normally resolve an alert at slightly different times.
 const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     const auto& server = change.updateBeforeResolved.peer;

@@ -14,7 +14,8 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if every member restarted between the two notifications, so that none could pass on the entry.
+/// Returns true if every Alertmanager restarted between the original notification and its repeat. No peer was then left
+/// to pass on the notification log entry.
 bool haveAllRestarted(const RepeatedNotification& repeat)
 {
     return std::ranges::all_of(repeat.clusterHistory.members, [&](const auto& entry) {

@@ -13,15 +13,17 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// A notification log entry that had not reached the second member when it checked its log.
+/// A notification log entry that was not gossiped in time. A second Alertmanager checked its notification log without
+/// having the entry, and sent a duplicate.
 struct MissedEntry {
     SenderOrder order;
     PeerWaitEstimate wait;
-    Duration entryAge{}; ///< Time from the first notification to the second member's check.
+    /// Time from the first notification until the second Alertmanager checked its notification log.
+    Duration entryAge{};
 };
 
-/// Returns true if the sender of `second` would log the arrival of the notification log entry for `first`. The sender
-/// must log at debug level. The entry must also fit in one packet, which is assumed for up to 40 alerts.
+/// Returns true if the Alertmanager that sent `second` would write a log line on receiving the gossiped nflog entry for
+/// `first`. That requires debug logging. The entry must also fit in one packet, which is assumed for up to 40 alerts.
 bool wouldLogEntry(const RepeatedNotification& repeat, const SentNotification& first, const SentNotification& second)
 {
     static constexpr std::size_t alertsMax = 40;
@@ -61,7 +63,8 @@ bool isUdpBlocked(const RepeatedNotification& repeat)
         repeat.previous.member, repeat.current.member, repeat.previous.at - window, repeat.current.at + window);
 }
 
-/// Adds the known cause of the entry's delay, and matching advice, to `diagnosis`.
+/// Adds to `diagnosis` why a gossiped notification log entry arrived late, if the cause is known. Also adds matching
+/// advice.
 void explainGossipDelay(const RepeatedNotification& repeat, const MissedEntry& missed, Diagnosis& diagnosis)
 {
     const auto& cluster = repeat.cluster;

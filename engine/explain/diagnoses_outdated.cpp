@@ -16,9 +16,10 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if the previous sender received a resolved alert before the current sender flushed. Only its last
-/// resolved update before notifying is checked. That update may be for any alert, because flushes are logged without
-/// fingerprints since 0.33. Always false if fingerprints show that an alert is firing again.
+/// Returns true if the sender of `repeat.previous` received a resolved alert before `repeat.current` was flushed.
+/// Checks only the last resolved alert received before `repeat.previous` was sent. This may be any alert, because
+/// flushes are logged without fingerprints since 0.33. Always returns false if fingerprints show that an alert is
+/// firing again.
 bool wasResolvedBeforeFlush(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

@@ -14,7 +14,8 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if failed attempts delayed the first sender. In that case, a longer peer timeout is not a reliable fix.
+/// Returns true if failed delivery attempts delayed the Alertmanager that notified first. In that case, a longer peer
+/// timeout does not reliably prevent the duplicate notification.
 bool wasFailing(const RepeatedNotification& repeat, const SenderOrder& order)
 {
     const auto& first = order.first;
@@ -48,7 +49,8 @@ std::string describeFailedAttempts(const std::string& receiver, const SenderOrde
     return formatText(I18n::tr("an attempt of %1 to notify %2 failed"), {memberDisplayName(first.member), receiver});
 }
 
-/// Describes what took longer than the second sender's peer wait.
+/// Describes the delay of the first notification that made it outlast the peer wait of the duplicate's sender. Examples
+/// are a late flush and a slow receiver.
 std::string describeFirstSenderDelay(
     const std::string& receiver, const SenderOrder& order, const PeerWaitEstimate& wait)
 {

@@ -10,15 +10,15 @@
 
 namespace halab::explain {
 
-/// Parses the Protocol Buffers text format, which nests with <> up to 0.27 and with {} later. Returns std::nullopt if
-/// `text` is not an entry.
+/// Parses a notification log entry in Protocol Buffers text format. Alertmanager encloses nested messages in <> up to
+/// 0.27, and in {} later. Returns std::nullopt if `text` is not such an entry.
 std::optional<NflogEntry> parseNflogEntryText(std::string_view text);
 
 /// Parses the object that 0.28 writes to JSON logs, with bytes in base64. Returns std::nullopt if `value` is not an
 /// entry.
 std::optional<NflogEntry> parseNflogEntryJson(const json::Value& value);
 
-/// Returns e.g. "webhook[0]".
+/// Joins an integration's type and index into its name, such as "webhook[0]".
 std::string integrationName(std::string_view integration, std::uint32_t index);
 
 } // namespace halab::explain

@@ -10,13 +10,15 @@ namespace halab::explain {
 
 /// The event field that names the data source: "log", "/api/v2/alerts" or "/metrics".
 inline constexpr char sourceField[] = "source";
-/// The event field that names the inferred part: "all", "from" (the sender) or "group". Absent if everything was
-/// observed.
+/// Name of the event field that says which part of an event was inferred rather than observed. Its value is "all",
+/// "from" (the sender) or "group". The field is absent if everything was observed.
 inline constexpr char inferredField[] = "concluded";
 
-/// Returns true if the event or its sender was inferred. An inferred group alone does not count.
+/// Returns true if the whole event, or its sender, was inferred rather than observed. Returns false if only the event's
+/// alert group was inferred.
 bool isInferred(const Event& event);
-/// Returns display text such as "its group is concluded", or an empty string if everything was observed.
+/// Returns display text that says which part of `event` was inferred, such as "its group is concluded". Returns an
+/// empty string if the whole event was observed.
 std::string describeInference(const Event& event);
 
 } // namespace halab::explain

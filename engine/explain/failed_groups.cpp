@@ -24,7 +24,7 @@ using std::chrono::milliseconds;
 /// chronologically.
 struct LinkedFlush {
     const HistoryEvent* event = nullptr;
-    const HistoryEvent* next = nullptr; ///< The member's next flush of the same group, or nullptr.
+    const HistoryEvent* next = nullptr; ///< The same Alertmanager's next flush of the same alert group, or nullptr.
 };
 using FlushList = std::vector<const LinkedFlush*>;
 
@@ -85,8 +85,8 @@ public:
         return out[Certainty::Yes].empty() ? out[Certainty::Unknown] : out[Certainty::Yes];
     }
 
-    /// Returns true if `flush` has other attempts for the integration of `failure`. With `isBefore`, looks for an
-    /// earlier failed attempt. Otherwise looks for any later outcome.
+    /// Checks whether `flush` made other delivery attempts through the same integration as `failure`. If `isBefore` is
+    /// true, only a failed attempt before `failure` counts. Otherwise any outcome after `failure` counts.
     bool hasOtherAttempts(const LinkedFlush& flush, const HistoryEvent& failure, bool isBefore) const
     {
         return std::ranges::any_of(outcomes(flush, failure), [&](const HistoryEvent* outcome) {
@@ -95,7 +95,7 @@ public:
         });
     }
 
-    /// Returns true if the failure coincides with a shutdown or reload of its member.
+    /// Returns true if the failed delivery attempt coincides with a shutdown or reload of the sending Alertmanager.
     bool wasInterrupted(const HistoryEvent& failure) const
     {
         static constexpr Duration shutdownGrace = std::chrono::seconds{10};
@@ -156,10 +156,13 @@ private:
         });
     }
 
-    std::map<std::string, std::vector<LinkedFlush>> m_flushes; ///< by member, in order
-    std::map<std::string, std::vector<Time>> m_stopTimes; ///< Shutdowns and reloads by member, sorted.
+    /// The flushes of each Alertmanager in time order, keyed by its name.
+    std::map<std::string, std::vector<LinkedFlush>> m_flushes;
+    /// The sorted times of each Alertmanager's shutdowns and reloads, keyed by Alertmanager name.
+    std::map<std::string, std::vector<Time>> m_stopTimes;
     std::map<Key, std::set<const HistoryEvent*>> m_outcomes;
-    std::map<std::pair<std::string, std::string>, std::set<const HistoryEvent*>> m_muted; ///< by member and group
+    /// The events that report a skipped notification, keyed by Alertmanager and group. Used to recognize muted flushes.
+    std::map<std::pair<std::string, std::string>, std::set<const HistoryEvent*>> m_muted;
     ReceiverRoutes m_routes;
 };
 
@@ -170,8 +173,9 @@ template <class Holds> void preferMatching(FlushList& flushes, Holds predicate)
         std::erase_if(flushes, [&](const LinkedFlush* flush) { return !predicate(flush); });
 }
 
-/// Narrows `flushes` to those that could have timed out at the time of `failure`, if there are any. A flush times out
-/// after at least ten seconds, and the group's next flush follows immediately.
+/// Keeps only the flushes that could have timed out at the time of `failure`. Such a flush began at least about ten
+/// seconds earlier, and its group's next flush follows the failure immediately. Each of these two conditions is skipped
+/// if no flush meets it.
 void preferTimedOut(FlushList& flushes, const HistoryEvent& failure)
 {
     static constexpr Duration timeoutMin = milliseconds{9500}, nextFlushDelayMax = milliseconds{250};
@@ -181,8 +185,8 @@ void preferTimedOut(FlushList& flushes, const HistoryEvent& failure)
     });
 }
 
-/// Returns the most likely flushes for `failure`. The peer wait is unknown, so the time of an attempt does not identify
-/// its flush.
+/// Returns the group flushes that most likely triggered the failed notification `failure`. The time of the attempt does
+/// not identify one flush, because it is unknown how long the Alertmanager waited for its peers.
 FlushList candidateFlushes(const FlushIndex& index, const HistoryEvent& failure)
 {
     auto out = index.possibleFlushes(failure);
@@ -194,9 +198,9 @@ FlushList candidateFlushes(const FlushIndex& index, const HistoryEvent& failure)
     return out;
 }
 
-/// A set of failed notifications whose groups are inferred together. Their log lines name no group, so each failure has
-/// several candidate flushes. Failures share a batch if they have the same member and integration, and their candidates
-/// overlap.
+/// A set of failed notifications whose alert groups are inferred together. Their log lines name no group, so each
+/// failure could belong to several flushes. Failures share a batch if they have the same Alertmanager and integration,
+/// and have a possible flush in common.
 struct FailureBatch {
     std::vector<std::pair<HistoryEvent*, FlushList>> failures;
     std::set<const LinkedFlush*> flushes;
@@ -210,8 +214,8 @@ struct FailureBatch {
         flushes.insert(failureFlushes.begin(), failureFlushes.end());
         failures.emplace_back(&failure, std::move(failureFlushes));
     }
-    /// Returns true if there are enough failures for every candidate flush to have failed. It then does not matter
-    /// which failure is assigned to which flush.
+    /// Returns true if the batch has at least as many failed notifications as flushes that may have caused them. All
+    /// these flushes then count as failed, so it does not matter which failure is assigned to which flush.
     bool haveAllFailed() const
     {
         const auto notificationCount = std::ranges::count_if(failures, [](const auto& entry) {
@@ -244,8 +248,8 @@ void markAmbiguous(const FailureBatch& batch)
     }
 }
 
-/// Makes one pass over the failures of `kind` and infers their missing groups. Each inferred group narrows the
-/// candidates of other failures, so only the last pass marks failures as ambiguous.
+/// Infers the alert group of each failure event of `kind` that lacks a group, in one pass. Each inferred group narrows
+/// down the possible groups of other failures. Only the last pass therefore marks failures as ambiguous.
 void inferGroupsForKind(ClusterHistory& clusterHistory, FlushIndex& index, HistoryEventKind kind, bool isLastPass)
 {
     std::map<std::tuple<std::string, std::string, std::string>, std::vector<FailureBatch>> batches;

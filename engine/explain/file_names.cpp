@@ -19,7 +19,8 @@ constexpr std::array<std::string_view, 10> formatExtensions{
 /// Returns true for a logrotate suffix such as "2" or "20261220".
 bool isRotationSuffix(std::string_view text) { return text.find_first_not_of("0123456789-") == std::string_view::npos; }
 
-/// Returns "am-1" for "am-1.log.2.gz" or "am-1.log-20261220".
+/// Strips the format, compression and rotation suffixes from a log file name. "am-1.log.2.gz" and "am-1.log-20261220"
+/// both give "am-1".
 std::string_view stripKnownExtensions(std::string_view name)
 {
     while (true) {
@@ -35,7 +36,7 @@ std::string_view stripKnownExtensions(std::string_view name)
     }
 }
 
-/// Returns "am-1.log" for "am-1.log.2.gz".
+/// Removes log rotation and compression suffixes from a file name: "am-1.log.2.gz" becomes "am-1.log".
 std::string_view stripRotationSuffixes(std::string_view name)
 {
     for (auto dot = name.rfind('.'); dot != std::string_view::npos && dot > 0; dot = name.rfind('.')) {

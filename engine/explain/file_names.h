@@ -11,8 +11,8 @@ namespace halab::explain {
 /// and `silences`. Rotation and compression suffixes are ignored.
 bool isNamedLikeALog(std::string_view path);
 
-/// Returns "alertmanager-1" for "logs/alertmanager-1.log.2.gz" or "alertmanager-1/data/nflog". Falls back to
-/// "alertmanager".
+/// Derives an Alertmanager's name from the path of its log or data file. "logs/alertmanager-1.log.2.gz" and
+/// "alertmanager-1/data/nflog" both give "alertmanager-1". Falls back to "alertmanager".
 std::string memberNameFromPath(const std::string& path);
 
 /// Returns true for names that identify no particular server, such as "alertmanager" or "stdout".

@@ -21,7 +21,8 @@ constexpr std::size_t mebibyte = std::size_t{1024} * 1024;
 constexpr int folderDepthMax = 6; ///< How many levels of subfolders are searched.
 
 struct InputPath {
-    std::string member; ///< The member name given by the user, or empty to detect it.
+    /// Name of the server that wrote the log, as given by the user. If empty, the name is detected.
+    std::string member;
     std::string path;
     bool isExplicit = true; ///< The user named this file, so an unknown format is an error instead of being skipped.
 };
@@ -210,7 +211,7 @@ private:
     const Disk& m_disk;
     const LogReadLimits& m_limits;
     LogTimeRange m_range;
-    /// The range of all lines, including skipped ones.
+    /// The time range of all log lines that were read, including skipped lines.
     LogTimeRange m_loggedRange{.since = Time::max(), .until = Time::min()};
     bool m_hasLineInRange = false;
     std::size_t m_bytesRead = 0, m_eventCount = 0;

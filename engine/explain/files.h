@@ -14,11 +14,13 @@ namespace halab::explain {
 
 struct LogReadLimits {
     std::size_t filesMax = 200;
-    std::size_t bytesMax = std::size_t{256} * 1024 * 1024; ///< Total for all files, after decompression.
+    /// The maximum total size of all log files, after decompression.
+    std::size_t bytesMax = std::size_t{256} * 1024 * 1024;
     std::size_t eventsMax = 500'000; ///< Limit on the retained events.
     /// Once this many events are retained, repetitive ones are dropped (see RepetitionFilter).
     std::size_t repetitionFilterThreshold = 5'000;
-    /// How much of an event's line is copied if the file is compressed or transcoded.
+    /// The maximum number of bytes of a log line to store with its event. Lines are stored only if the file is
+    /// compressed or transcoded.
     std::size_t storedLineBytesMax = 1500;
 };
 
@@ -34,7 +36,8 @@ struct LogTimeRange {
 /// Returns an error that names the file if it is unreadable, has an unknown format or exceeds `limits`.
 Result<ClusterHistory> readFiles(const Disk& disk, const std::vector<std::string>& paths,
     const LogReadLimits& limits = {}, const LogTimeRange& range = {});
-/// Works like readFiles(), but leaves the events packed for explainInParts().
+/// Reads the log files and folders in `paths`. The events stay in their compact encoding, as explainInParts() needs
+/// them. Returns an error if a file is unreadable, has an unknown format or exceeds `limits`.
 Result<PackedLogs> readPackedLogs(const Disk& disk, const std::vector<std::string>& paths,
     const LogReadLimits& limits = {}, const LogTimeRange& range = {});
 

@@ -23,7 +23,7 @@ public:
 
 private:
     struct Alert {
-        AlertRef ref; ///< With the most recently received state.
+        AlertRef ref; ///< The alert's name, fingerprint and most recently received state.
         std::map<std::string, std::string> labels;
         EventId lastReceivedEvent = 0;
     };
@@ -32,7 +32,7 @@ private:
         std::vector<AlertRef> alerts;
     };
 
-    std::map<std::string, Alert> m_alerts; ///< by fingerprint
+    std::map<std::string, Alert> m_alerts; ///< The alerts that the Alertmanager has received, by fingerprint.
     std::map<std::string, Flush> m_flushes; ///< The last flush of each group, by group key.
 };
 

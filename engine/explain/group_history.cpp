@@ -52,13 +52,13 @@ std::vector<GroupHistory> groupEventsByTarget(const ClusterHistory& clusterHisto
     return out;
 }
 
-/// A member's latest flush and the peer wait that followed it.
+/// An Alertmanager's latest flush of an alert group, and how long it then waited for its peers.
 struct FlushContext {
     const HistoryEvent* flush = nullptr;
     std::optional<Duration> peerWait;
 };
 
-/// Keyed by time, for matching notification log entries.
+/// Sent notifications, keyed by their time. Used to find the notification that a notification log entry belongs to.
 using NotificationsByTime = std::multimap<Time, SentNotification>;
 
 /// Returns whether all alerts are resolved. Returns std::nullopt if the list is empty or has no fingerprints, because

@@ -12,25 +12,27 @@ namespace halab::explain {
 
 /// A notification that reached its receiver. Optional details are unset if the logs or trace do not provide them.
 struct SentNotification {
-    std::string member = {}; ///< The sender. Empty if its log is not available.
+    /// The name of the Alertmanager that sent the notification. Empty if that Alertmanager's log is not available.
+    std::string member = {};
     Time at = zeroTime; ///< When the receiver accepted it.
     std::optional<Time> arrivedAt = {}; ///< When it reached the receiver.
     std::optional<Time> flushedAt = {}; ///< When the sender flushed the group and began its peer wait.
     std::optional<Time> logCheckedAt = {}; ///< When the sender checked its notification log. Known only from traces.
     std::optional<Duration> peerWait = {}; ///< How long the sender waited for earlier peers.
     std::optional<Duration> responseTime = {}; ///< How long the receiver took to respond.
-    int attempts = 1; ///< Including the successful one.
+    int attempts = 1; ///< The number of send attempts, including the successful one.
     bool isAwaitingResponse = false; ///< The receiver has not responded yet, so `responseTime` is the time so far.
-    std::vector<AlertRef> alerts = {}; ///< Sorted by name.
+    std::vector<AlertRef> alerts = {}; ///< The alerts in the notification, sorted by name.
     std::optional<bool> isAllResolved = {};
     /// Set if the notification arrived but the sender got no confirmation. Holds the sender's error, or an empty string
     /// if the sender was killed.
     std::optional<std::string> senderError = {};
-    std::string receiverNode = {}; ///< Empty if unknown.
+    std::string receiverNode = {}; ///< The name of the node that the notification was sent to. Empty if unknown.
     std::string reason = {}; ///< The sender's reason for notifying. Empty if unknown.
-    std::optional<NflogEntry> entry = {}; ///< The notification log entry written for it.
+    std::optional<NflogEntry> entry = {}; ///< The notification log entry that the sender wrote for this notification.
     HistoryEventSource source = {};
-    const HistoryEvent* flush = nullptr; ///< The flush that led to it, or nullptr if not logged.
+    /// The group flush that led to this notification, or nullptr if the flush was not logged.
+    const HistoryEvent* flush = nullptr;
     const HistoryEvent* sent = nullptr; ///< The send event, or nullptr if not logged.
 
     /// Returns the best known time of arrival.
@@ -49,9 +51,13 @@ bool shareAnAlert(const SentNotification& first, const SentNotification& second)
 
 /// The notifications and events of one group at one receiver integration.
 struct GroupHistory {
-    NotificationTarget target = {}; ///< The receiver may be empty if the group never notified.
-    std::vector<SentNotification> notifications = {}; ///< In order of arrival.
-    /// Derived from the expiry of a notification log entry, if there is one.
+    /// The alert group, receiver and integration that this history covers. The receiver may be empty if the group never
+    /// sent a notification.
+    NotificationTarget target = {};
+    /// The notifications sent for this alert group, in order of arrival.
+    std::vector<SentNotification> notifications = {};
+    /// The group's repeat_interval, inferred from the expiry of a notification log entry. std::nullopt if there is no
+    /// such entry.
     std::optional<Duration> repeatInterval = {};
     /// All events of this group, including sends and log entries, sorted by time.
     std::vector<const HistoryEvent*> events = {};
@@ -59,8 +65,8 @@ struct GroupHistory {
     std::vector<const HistoryEvent*> ambiguousFailures = {};
 };
 
-/// Returns one history per target. `clusterHistory` must have been processed by correlateEvents() and must outlive the
-/// result.
+/// Returns one history for each combination of alert group and receiver integration. `clusterHistory` must have been
+/// processed by correlateEvents() and must outlive the result.
 std::vector<GroupHistory> buildGroupHistories(const ClusterHistory& clusterHistory);
 
 /// Points to a notification and the history that contains it.
@@ -73,8 +79,8 @@ std::vector<NotificationRef> mergeNotifications(const std::vector<const GroupHis
 
 /// The parts of a group key such as {}/{severity="page"}:{job="app"}.
 struct ParsedGroupKey {
-    std::string route; ///< {}/{severity="page"}
-    std::string labels; ///< {job="app"}
+    std::string route; ///< The part of the group key that identifies the route, such as {}/{severity="page"}.
+    std::string labels; ///< The part of the group key that holds the group's labels, such as {job="app"}.
     std::map<std::string, std::string> values; ///< The group's labels, by name.
 };
 ParsedGroupKey parseGroupKey(const std::string& key);

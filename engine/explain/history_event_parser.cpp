@@ -121,9 +121,9 @@ void readFailedAttempt(const LogLine& line, HistoryEvent& event)
 
 constexpr std::string_view retryCanceledMarker = ": notify retry canceled";
 
-/// Returns the attempt count in "… notify retry canceled after 7 attempts: …", or 1 if the error has no count. Releases
-/// up to 0.28 report one attempt too many, so their count is reduced. These releases are recognized by the missing
-/// group.
+/// Returns the attempt count in "… notify retry canceled after 7 attempts: …", or 1 if the error has no count.
+/// Alertmanager up to 0.28 reports one attempt too many, which is subtracted. A log line without a group key is assumed
+/// to come from such a release.
 int parseAttemptCount(const HistoryEvent& failure)
 {
     static constexpr std::string_view countPrefix = "after ", timeoutMarker = "retry canceled after ";

@@ -17,16 +17,16 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// Maximum number of members assumed to share one log stream. A larger number of simultaneous lines must have another
-/// cause.
+/// Maximum number of Alertmanagers assumed to write to one merged log. If more lines than this appear at the same time,
+/// they must have another cause.
 constexpr std::size_t streamMembersMax = 9;
-/// Flushes of a group within this time come from different members, since one member waits group_interval between
-/// flushes.
+/// Two flushes of one alert group within this time are attributed to different Alertmanagers. A single Alertmanager
+/// waits group_interval between flushes.
 constexpr Duration flushRoundWindow = milliseconds{900};
 /// The maximum time between a notification and its own notification log entry. An entry that is further away is assumed
 /// to come from another member.
 constexpr Duration ownEntryDelayMax = milliseconds{50};
-/// Delays up to this are too short to be a peer wait.
+/// A notification must be delayed by more than this to indicate that its Alertmanager waited for peers.
 constexpr Duration peerWaitMin = milliseconds{300};
 
 using SentTimes = std::map<NotificationTarget, Time>;
@@ -39,11 +39,12 @@ Duration distanceToSend(const HistoryEvent& entry, const SentTimes& sent)
     return found == sent.end() || !entry.entry ? Duration::max() : std::chrono::abs(entry.entry->at - found->second);
 }
 
-/// Estimates how many members wrote a stream, from patterns that a single member cannot produce.
+/// Estimates how many Alertmanagers wrote the lines of one log. The evidence is event patterns that a single
+/// Alertmanager cannot produce.
 class MemberCountEstimator {
 public:
-    /// Adds the next event of the stream. `otherSendTimes` holds the send times of members outside this stream, for the
-    /// event's target.
+    /// Adds the next event of the log being analyzed. `otherSendTimes` says when Alertmanagers in other logs sent a
+    /// notification for the same group and integration.
     void addEvent(const HistoryEvent& event, const SentTimes& otherSendTimes)
     {
         if (!event.target.group.empty() && !event.target.receiver.empty())
@@ -101,14 +102,17 @@ private:
     }
 
     SentTimes m_sendTimes;
-    std::map<std::string, std::vector<FlushRound>> m_rounds; ///< by group
-    std::map<std::string, std::set<std::string>> m_receivers; ///< by group
-    std::map<std::pair<NotificationTarget, Time>, std::size_t> m_entryCounts; ///< How often each entry was received.
+    /// The flush rounds of each alert group. A round is a series of flushes that were logged at nearly the same time.
+    std::map<std::string, std::vector<FlushRound>> m_rounds;
+    /// The receivers seen for each alert group, keyed by group key.
+    std::map<std::string, std::set<std::string>> m_receivers;
+    /// How often each notification log entry was received by gossip, keyed by the entry's target and timestamp.
+    std::map<std::pair<NotificationTarget, Time>, std::size_t> m_entryCounts;
     std::size_t m_countFromEntries = 1;
 };
 
-/// Distributes one group's events among the members that share a log stream. assignMembers() determines the members'
-/// cluster positions once all events have been added.
+/// Decides which Alertmanager wrote each event of one alert group, when several Alertmanagers share a log. After all
+/// events are added, assignMembers() determines the Alertmanagers' cluster positions.
 class GroupEventAssigner {
 public:
     explicit GroupEventAssigner(std::size_t memberCount)
@@ -141,7 +145,8 @@ public:
     /// Assigns a failed or skipped notification to its likely sender.
     void onFailureOrSkip(HistoryEvent& event) { senderOf(event).events.push_back(&event); }
 
-    /// Assigns a gossiped entry to the next member that has neither written nor received it.
+    /// Guesses which Alertmanager received the gossiped notification log entry in `event`, and assigns the event to
+    /// that Alertmanager. Picks the first one that has neither written nor already received the entry.
     void onEntryReceived(HistoryEvent& event)
     {
         const auto writer = std::ranges::min_element(
@@ -156,9 +161,9 @@ public:
         ++times;
     }
 
-    /// Sets the member and position of every event. The member with the shortest wait gets the first of `names`, and so
-    /// on. If several members notify without waiting, they evidently do not see each other, so all of them get position
-    /// 0.
+    /// Sets the Alertmanager name and cluster position of every event. The Alertmanagers get `names` in order of their
+    /// wait before notifying, shortest first. If several notify without waiting, they evidently do not see each other,
+    /// so each gets position 0.
     void assignMembers(const std::vector<std::string>& names)
     {
         std::vector<const MemberSlot*> order;
@@ -177,15 +182,16 @@ public:
 private:
     struct MemberSlot {
         std::optional<Time> flushedAt;
-        SentTimes sendTimes; ///< since the last flush
+        SentTimes sendTimes; ///< When this Alertmanager sent to each notification target since its last flush.
         Duration shortestWait = Duration::max(); ///< the shortest time from a flush to its notification
         std::vector<HistoryEvent*> events;
     };
 
     static Time attemptStart(const HistoryEvent& event) { return event.at - event.duration.value_or(Duration{}); }
 
-    /// Returns the likely sender of `event`. Candidates are the members that flushed before the attempt and have not
-    /// yet sent to its target. The most recent flush wins. Falls back to the first slot.
+    /// Guesses which Alertmanager made the send attempt `event`, in a log that mixes several Alertmanagers. Picks the
+    /// one that flushed most recently before the attempt. Skips Alertmanagers that have already sent to the same target
+    /// since their flush. Falls back to the first entry of m_slots.
     MemberSlot& senderOf(const HistoryEvent& event)
     {
         static constexpr Duration inaccuracy = milliseconds{5};
@@ -199,10 +205,12 @@ private:
     std::vector<MemberSlot> m_slots;
     std::size_t m_lastFlushSlot;
     bool m_flushTogether = false; ///< The members flush almost simultaneously.
-    std::map<std::pair<NotificationTarget, Time>, std::size_t> m_entryCounts; ///< How often each entry was received.
+    /// How often each notification log entry was received by gossip, keyed by the entry's target and timestamp.
+    std::map<std::pair<NotificationTarget, Time>, std::size_t> m_entryCounts;
 };
 
-/// Assigns the receipts of each alert to the members in rotation, because every member receives every alert.
+/// Guesses which Alertmanager logged each received alert, when several Alertmanagers share one log. Every Alertmanager
+/// receives every alert, so the lines about one alert are assigned to the Alertmanagers in rotation.
 class AlertRoundRobin {
 public:
     std::size_t nextMember(const HistoryEvent& event, std::size_t memberCount)
@@ -253,9 +261,9 @@ void splitStream(const std::string& stream, std::size_t memberCount, ClusterHist
         clusterHistory.members[name] = member;
 }
 
-/// Returns a member count estimator for each log stream without a member name. Each estimator has processed all events
-/// of its stream. It was also given the send times from other logs, so that entries written elsewhere do not inflate
-/// its count.
+/// Returns estimators for how many Alertmanagers wrote to each log, keyed by log name. Covers only logs that do not
+/// identify their Alertmanager. Each estimator has already processed its log's events. It also knows the send times
+/// from other logs, so that notification log entries written elsewhere do not inflate its count.
 std::map<std::string, MemberCountEstimator> estimateMemberCounts(const ClusterHistory& clusterHistory)
 {
     std::map<std::string, MemberCountEstimator> out;

@@ -26,8 +26,8 @@ bool endsFlush(const HistoryEvent& event)
         event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::Skipped;
 }
 
-/// Returns the notification that delivered the alerts of `flush` afterwards, or nullptr. Only the next notification is
-/// considered. Also returns nullptr if the same alerts had already been sent before the flush.
+/// Returns the first notification after `flush`, if it has the same alerts and was flushed within flushRoundMax of
+/// `flush`. Otherwise returns nullptr. Also returns nullptr if the previous notification already had these alerts.
 const SentNotification* findReplacementNotification(const GroupHistory& history, const HistoryEvent& flush)
 {
     const auto& notifications = history.notifications;
@@ -68,8 +68,8 @@ public:
     }
 
 private:
-    /// Records an interrupted send for a flush without an outcome. Only the member at position 0 is certain to have
-    /// sent.
+    /// Records an interrupted send attempt for `flush`, which has no logged outcome. Applies only to the Alertmanager
+    /// at cluster position 0, because no other is certain to have started sending.
     void addIfInterrupted(const HistoryEvent& flush, bool hasRestarted)
     {
         const auto member = m_clusterHistory.members.find(flush.member);

@@ -14,9 +14,9 @@ namespace halab::explain {
 /// failures.
 std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp);
 
-/// Infers sends that were cut short by a crash or by the end of a log. The evidence is a flush with no logged outcome,
-/// followed by a notification with the same alerts. Only members at position 0 count, because they send without
-/// waiting.
+/// Infers notification sends that were cut short by a crash or by the end of a log. The evidence is a flush with no
+/// logged outcome, followed by a notification with the same alerts. Considers only Alertmanagers at cluster position 0,
+/// because they send without waiting for peers.
 std::vector<SendOutcome> findInterruptedSends(
     const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history);
 

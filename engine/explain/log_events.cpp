@@ -12,7 +12,8 @@ namespace halab::explain {
 namespace {
 
 constexpr char resolvedStatus[] = "resolved", firingStatus[] = "firing";
-constexpr std::size_t trackedEntriesMax = 10'000; ///< The maps of flushes and peers are cleared at this size.
+/// Size limit for the maps that track flushes and peers. A map is cleared when it reaches this size.
+constexpr std::size_t trackedEntriesMax = 10'000;
 
 Event makeTraceEvent(const HistoryEvent& historyEvent, std::string_view kind, Fields fields)
 {
@@ -30,7 +31,8 @@ std::int64_t countFiring(const std::vector<AlertRef>& alerts)
     return std::ranges::count(alerts, true, &AlertRef::isFiring);
 }
 
-/// Returns false if there are no alerts or they lack fingerprints: 0.33 logs only counts by name, without states.
+/// Returns true if the log says whether each of `alerts` is firing or resolved. Returns false if the list is empty or
+/// an alert has no fingerprint. Alertmanager 0.33 logs only a count per alert name, without fingerprints or states.
 bool areStatesKnown(const std::vector<AlertRef>& alerts)
 {
     return !alerts.empty() &&
@@ -166,7 +168,8 @@ LogEventConverter::Flush& LogEventConverter::flushOf(const HistoryEvent& history
     return m_flushes[key];
 }
 
-/// Takes the receiver from the event, from an earlier event of the group, or from the lookup.
+/// Returns the name of the event's receiver. If the event names no receiver, uses the receiver of an earlier event of
+/// the same alert group. The last resort is the `m_lookups.receiver` callback.
 std::string LogEventConverter::receiverOf(const HistoryEvent& historyEvent)
 {
     auto& known = flushOf(historyEvent).receiver;

@@ -56,7 +56,7 @@ private:
     /// The latest flush of one group on one Alertmanager.
     struct Flush {
         std::vector<AlertRef> alerts;
-        std::string receiver; ///< Empty until known.
+        std::string receiver; ///< Name of the flushed group's receiver. Empty until it is known.
         std::string writer; ///< the peer that wrote the newest entry of the notification log, if it is known
         int alertCount = 0;
         bool isPending = false;
@@ -93,7 +93,8 @@ private:
 /// the sender's event.
 Fields inferredArrivalFields(const std::string& sender, const Fields& attempt);
 
-/// Returns "webhook" for "webhook[0]". Metrics identify a receiver only by this type.
+/// Returns the type of an integration, without its index: "webhook" for "webhook[0]". Alertmanager's metrics identify a
+/// receiver only by this type.
 std::string integrationKind(const std::string& integration);
 
 } // namespace halab::explain

@@ -19,7 +19,8 @@ namespace halab::explain {
 
 class LogSegmenter {
 public:
-    /// `prototype` holds the fields that all segments of the file share.
+    /// Creates a segmenter, which splits one log file into chronological runs of lines from one process. `prototype`
+    /// holds the fields that all these segments share.
     explicit LogSegmenter(LogSegment prototype)
         : m_prototype(std::move(prototype))
     {
@@ -49,7 +50,8 @@ private:
 
     LogSegment m_prototype;
     std::map<LogOrigin, std::uint32_t> m_originIds;
-    std::map<std::uint32_t, RepetitionFilter> m_repetitionFilters; ///< By origin id.
+    /// One filter for repetitive events per log source, such as a pod. Keyed by the source's ID in m_originIds.
+    std::map<std::uint32_t, RepetitionFilter> m_repetitionFilters;
     std::deque<LineInfo> m_lines;
     std::deque<StoredEvent> m_events;
     std::vector<std::uint32_t> m_freeSlots; ///< Reusable indexes in m_events.

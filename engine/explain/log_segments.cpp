@@ -17,11 +17,11 @@ namespace {
 /// overlap. For short segments, an overlap of more than half the shorter segment is enough.
 constexpr Duration segmentOverlapMin = std::chrono::seconds{10};
 
-/// The segments attributed to one server.
+/// The log of one server, assembled from segments. A segment is a chronological run of lines from one file.
 struct ProcessLog {
-    std::string folder; ///< The folder of the first segment.
+    std::string folder; ///< The parent folder of the file that holds the first part (LogSegment) of this log.
     std::vector<std::pair<Time, Time>> timeRanges;
-    std::vector<std::uint64_t> lineHashes; ///< sorted
+    std::vector<std::uint64_t> lineHashes; ///< Hashes of the server's log lines, sorted.
     std::vector<LogSegment*> segments;
 };
 
@@ -58,9 +58,9 @@ bool overlapsInTime(const LogSegment& segment, const std::pair<Time, Time>& rang
     return shared > std::min(segmentOverlapMin, shorter / 2);
 }
 
-/// Returns true if `process` could have written `segment`. That is the case if their times do not overlap. An
-/// overlapping segment must be another copy of the same log, so at least half of its overlapping events must already be
-/// known.
+/// Returns true if `process` could have written the log segment. This is always so if their times do not overlap. If
+/// they overlap, the segment must be another copy of the same log: `process` must already have at least half of the
+/// segment's overlapping events.
 bool mayBeSameProcess(const LogSegment& segment, const ProcessLog& process)
 {
     if (std::ranges::none_of(process.timeRanges, [&](const auto& range) { return overlapsInTime(segment, range); }))
@@ -75,7 +75,8 @@ bool mayBeSameProcess(const LogSegment& segment, const ProcessLog& process)
     return known > 0 && known * 2 >= inside;
 }
 
-/// Adds the segment to `process`, dropping the events that it already has.
+/// Adds `segment`, a part of a log file, to the log of `process`. Removes from `segment` the events that `process`
+/// already has.
 void mergeSegment(LogSegment& segment, ProcessLog& process)
 {
     std::deque<PackedEvent> events;
@@ -92,7 +93,8 @@ void mergeSegment(LogSegment& segment, ProcessLog& process)
         process.folder = segment.folder;
 }
 
-/// Disambiguates processes with the same name by folder ("mon1/am") or else by number ("all (2)").
+/// Returns a unique name for `processes[index]`, where all `processes` are called `name`. Adds the log's folder if that
+/// is unique ("mon1/am"), and otherwise a number ("all (2)"). A single process keeps `name`.
 std::string uniqueMemberName(const std::string& name, const std::vector<ProcessLog>& processes, std::size_t index)
 {
     if (processes.size() == 1)
@@ -127,7 +129,7 @@ void addMember(const std::string& name, ProcessLog& process, PackedLogs& logs)
     }
 }
 
-/// Moves the segments of Prometheus servers from `segments` to `logs`.
+/// Removes the log sections written by Prometheus servers from `segments`, and adds their events to `logs`.
 void extractPrometheusSegments(std::vector<LogSegment>& segments, PackedLogs& logs)
 {
     const auto isPrometheusSegment = [](const LogSegment& segment) {

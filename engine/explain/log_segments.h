@@ -15,21 +15,28 @@ namespace halab::explain {
 
 /// A chronological sequence of lines from one process in one file.
 struct LogSegment {
-    std::string name = {}; ///< The member name, from the file name or the user.
+    /// The name of the server that wrote the log, taken from the file name or given by the user.
+    std::string name = {};
     std::string folder = {}; ///< The name of the file's parent folder.
     std::string file = {};
-    LogOrigin origin = {}; ///< Derived from the lines' metadata.
+    /// The names that identify the source of the lines, such as pod and namespace. Derived from the lines' metadata.
+    LogOrigin origin = {};
     bool isNamedByUser = false;
-    bool isFromAlertmanager = false; ///< If false, the lines may be from another program with the same log format.
-    /// This flag and `isFromAlertmanager` are both set if the segment mixes lines of both programs.
+    /// True if at least one line was recognized as Alertmanager's. If false, the lines may be from another program with
+    /// the same log format.
+    bool isFromAlertmanager = false;
+    /// True if the segment contains Prometheus log lines. If it mixes lines of both programs, `isFromAlertmanager` is
+    /// also true.
     bool isFromPrometheus = false;
     bool isDebug = false;
     Time from = zeroTime, until = zeroTime;
-    std::deque<PackedEvent> events = {}; ///< in order of time
-    std::vector<std::uint64_t> lineHashes = {}; ///< Parallel to `events`. Used to detect lines that were saved twice.
+    std::deque<PackedEvent> events = {}; ///< The events parsed from this part of the log, in time order.
+    /// The hash of each event's log line, in the order of `events`. Used to detect lines that were saved twice.
+    std::vector<std::uint64_t> lineHashes = {};
 };
 
-/// Adds the segments' events and servers to `logs`. A line that appears in several files counts once.
+/// Adds the events and servers of `segments` to `logs`. A segment holds the lines of one process in one log file. A
+/// line that appears in several files counts once.
 void addSegments(std::vector<LogSegment> segments, PackedLogs& logs);
 
 } // namespace halab::explain

@@ -41,9 +41,9 @@ constexpr std::array joinErrors{
         "", I18n::trNoop("Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.")},
 };
 
-/// Returns true if the join failures stopped within ten seconds, as when a peer starts slightly later. Alertmanager
-/// retries every 15 seconds and logs each failure. The log must therefore show a peer afterwards, or continue past the
-/// next retry.
+/// Returns true if an Alertmanager's failures to join the cluster stopped within ten seconds, as when a peer starts
+/// slightly later. The log must prove that they stopped: it must show a peer afterwards, or continue past the next
+/// retry. Alertmanager retries every 15 seconds and logs each failure.
 bool isTransientJoinFailure(const Occurrences& failures, const ClusterHistory& clusterHistory)
 {
     constexpr Duration transientDurationMax = std::chrono::seconds{10}, nextAttempt = std::chrono::seconds{20};

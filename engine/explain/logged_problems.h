@@ -16,7 +16,7 @@ struct LoggedProblem {
     std::string cause = {}; ///< A name from the cause catalogue, e.g. "join-failed".
     std::string member = {}; ///< The server that logged the problem.
     std::string summary = {}, details = {}, advice = {};
-    std::size_t lineCount = 0; ///< Number of log lines that report it.
+    std::size_t lineCount = 0; ///< The number of log lines that report this problem.
     Time from = zeroTime, until = zeroTime;
     HistoryEventSource source = {}; ///< The last line that reports it.
 };

@@ -161,8 +161,8 @@ bool logCoversPeerWait(const UnnotifiedGroup& group, const HistoryEvent& flush)
         flush.at + peerTimeout * position + std::chrono::seconds{1};
 }
 
-/// Checks whether the logs end too early to show a notification. That is the case if no member's log continues past the
-/// peer wait of any of its flushes.
+/// Checks whether the logs end too early to show a notification. That is the case if, for every flush of the group, the
+/// Alertmanager's log ends before the peer wait is over.
 Diagnosis checkLogsEndEarly(const UnnotifiedGroup& group)
 {
     const auto* flush = lastUncancelledEvent(group.history, HistoryEventKind::Flushed);

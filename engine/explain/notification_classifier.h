@@ -20,7 +20,8 @@ struct ClassifiedNotification {
     NotificationKind kind = NotificationKind::Firing;
     EventId event = 0; ///< The arrival or failure event.
     Time at = zeroTime;
-    std::string receiver = {}, sender = {}; ///< Node names.
+    /// The node names of the notification's receiver and of the Alertmanager that sent it.
+    std::string receiver = {}, sender = {};
     int number = 0; ///< 1-based sequence number at the receiver, or 0 for a failure.
     bool saysResolved = false;
     Time originalAt = zeroTime; ///< Arrival time of the notification that this one repeats or contradicts, if any.
@@ -28,8 +29,9 @@ struct ClassifiedNotification {
 
 class NotificationClassifier {
 public:
-    static constexpr std::size_t retainedArrivalsMax = 200; ///< Per receiver.
-    /// Limits on the tracked state.
+    /// Maximum number of received notifications remembered for each receiver.
+    static constexpr std::size_t retainedArrivalsMax = 200;
+    /// The maximum numbers of receivers, alerts and alert groups that the classifier tracks.
     static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
 
     /// Processes a trace event. Returns the notification that the event adds or reclassifies, or std::nullopt. Before
@@ -46,7 +48,7 @@ private:
         std::size_t groupHash = 0, alertsHash = 0, contentHash = 0;
         Time flushedAt = zeroTime; ///< When the sender flushed the group, or zeroTime if unknown.
         NotificationFacts facts = {};
-        /// The sender's reason has been applied to the classification.
+        /// True once the classification takes into account why the Alertmanager sent this notification.
         bool hasReason = false;
         /// True for a firing notification whose alerts have since been resolved, even if no "resolved" was sent.
         bool hasEnded = false;
@@ -55,14 +57,15 @@ private:
     /// The state of an alert across the Prometheus servers.
     struct Alert {
         std::string name, instance;
-        bool isUnresolved = false; ///< it has fired, and no server has resolved it since
-        /// The servers on which it is pending or firing.
+        bool isUnresolved = false; ///< True if the alert has fired and no Prometheus has resolved it since.
+        /// The Prometheus servers on which the alert is pending or firing.
         std::set<std::string> activeOn = {};
     };
     /// The state of a group on one Alertmanager.
     struct Group {
         Time flushedAt = zeroTime;
-        Time peerEntryReceivedAt = zeroTime; ///< when the last log entry came from a peer
+        /// When this Alertmanager last received a notification log entry for the group from a peer.
+        Time peerEntryReceivedAt = zeroTime;
     };
 
     std::optional<ClassifiedNotification> onNotificationReceived(const Event& event);
@@ -75,9 +78,12 @@ private:
     bool isStillActive(const Event& notification) const;
     static void applySenderReason(Entry& entry, bool isReminder);
 
-    std::map<std::string, Entries> m_entries; ///< by receiver
-    std::map<std::string, Alert> m_alerts; ///< by fingerprint
-    std::map<std::pair<std::string, std::size_t>, Group> m_groups; ///< by sender and group
+    /// The notifications that each receiver got, by receiver name. Kept for comparison with later notifications.
+    std::map<std::string, Entries> m_entries;
+    std::map<std::string, Alert> m_alerts; ///< The tracked state of each alert, keyed by fingerprint.
+    /// The state of each alert group on each Alertmanager, keyed by the Alertmanager's name and a hash that identifies
+    /// the group.
+    std::map<std::pair<std::string, std::size_t>, Group> m_groups;
 };
 
 } // namespace halab::explain

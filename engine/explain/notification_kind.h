@@ -16,7 +16,9 @@ enum class NotificationKind {
     Reminder, ///< A repeat sent because repeat_interval has passed.
     Heartbeat, ///< Its alert has a conventional heartbeat name, such as Watchdog.
     Duplicate, ///< Has the same content as the previous notification, and no reminder was due.
-    Outdated, ///< Contradicts the previous notification, but was flushed earlier.
+    /// A notification that arrived out of order. It contradicts the previously received notification, which came from a
+    /// later flush.
+    Outdated,
     FalseResolved, ///< Says "resolved", but no Prometheus resolved the alert and one still has it pending or firing.
     Failed, ///< An attempt that the sender recorded as failed.
 };
@@ -32,12 +34,15 @@ struct NotificationFacts {
     bool saysResolved = false;
     bool isAlertStillActive = false;
     bool isHeartbeat = false;
-    bool isOvertaken = false; ///< It contradicts the previous notification, but was flushed earlier.
+    /// True if this notification arrived out of order: it contradicts the previous notification, but was flushed before
+    /// it.
+    bool isOvertaken = false;
     bool repeatsPrevious = false;
     bool senderSaysReminder = false;
     bool senderKnewPrevious = false;
     Duration sincePrevious{};
-    std::optional<Duration> sinceSameSender = {}; ///< The time since its sender's own last notification.
+    /// The time since the previous notification from the same Alertmanager.
+    std::optional<Duration> sinceSameSender = {};
     std::optional<Duration> repeatInterval = {};
 };
 

@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::string_view decimalDigits = "0123456789";
 
-/// Returns "kubernetespodname" for "kubernetes.pod_name".
+/// Lowercases `key` and removes everything but ASCII letters and digits: "kubernetes.pod_name" becomes
+/// "kubernetespodname".
 std::string normalizeLabelKey(std::string_view key)
 {
     std::string out;

@@ -20,8 +20,9 @@ public:
     /// Adds a label. Accepts the key spellings of various tools, such as pod, podName, kubernetes.pod_name and
     /// _HOSTNAME.
     void add(std::string_view key, std::string_view value);
-    /// Works like add(), but skips keys that are fields of the log line itself. Log tools may mix parsed fields into
-    /// the labels. For example, the field `node` names a gossip peer, not the host that wrote the line.
+    /// Adds a label that describes where a log line came from, unless `key` is a field of the line itself. Log tools
+    /// may mix parsed fields into the labels. For example, the field `node` names a gossip peer, not the host that
+    /// wrote the line.
     void addUnlessLogField(std::string_view key, std::string_view value);
     /// Copies from `outer` the values that are not set here.
     void fillMissingFrom(const OriginLabels& outer);

@@ -106,7 +106,7 @@ HistoryEvent PackedEvent::unpacked() const
     return out;
 }
 
-/// The estimate covers the event, its notification and its timeline entries.
+/// Estimates the bytes needed for the unpacked event, its notification and its timeline entries.
 std::size_t PackedEvent::estimatedMemory() const { return 1600 + 10 * m_bytes.size(); }
 
 } // namespace halab::explain

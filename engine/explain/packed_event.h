@@ -21,7 +21,8 @@ public:
 
     Time at = zeroTime;
     HistoryEventKind kind = HistoryEventKind::Started;
-    /// Index into PackedLogs::owners, which holds the member and file that many events share.
+    /// Identifies the server and log file that the event came from. It is an index into PackedLogs::owners, because
+    /// many events share these values.
     std::uint32_t ownerIndex = 0;
 
 private:

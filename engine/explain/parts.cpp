@@ -12,7 +12,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Returns the index of each part's first event, followed by the total event count.
+/// Splits the log's events into consecutive parts of similar size, so that each part fits into `memoryMax`. Returns the
+/// index of each part's first event, followed by the total event count.
 std::vector<std::size_t> findPartBoundaries(const PackedLogs& logs, std::size_t memoryMax)
 {
     std::size_t total = 0, sum = 0;
@@ -70,7 +71,8 @@ public:
     }
 
 private:
-    /// Returns a history with the metadata and the membership events before index `from`.
+    /// Returns a history that holds the logs' metadata and the cluster membership events before event index `from`.
+    /// Reserves space for `extraCapacity` more events.
     ClusterHistory historyBefore(std::size_t from, std::size_t extraCapacity)
     {
         for (; m_passedCount < from; ++m_passedCount)
@@ -87,9 +89,13 @@ private:
 
     const PackedLogs& m_logs;
     std::size_t m_overlapBytes;
-    std::size_t m_passedCount = 0; ///< Number of events before the current part and its overlap.
-    std::unordered_set<std::uint64_t> m_flushedGroupHashes; ///< The groups flushed before the current part.
-    std::vector<const PackedEvent*> m_membershipEvents; ///< Lifecycle and membership events before the current part.
+    /// Number of log events that historyBefore() has scanned. They precede both the chunk being analyzed and its
+    /// overlap with the previous chunk.
+    std::size_t m_passedCount = 0;
+    /// Hashes of the alert groups that were flushed before the current time slice of the log.
+    std::unordered_set<std::uint64_t> m_flushedGroupHashes;
+    /// The Alertmanagers' lifecycle and cluster membership events that precede the time slice being analyzed.
+    std::vector<const PackedEvent*> m_membershipEvents;
 };
 
 } // namespace

@@ -14,16 +14,19 @@ namespace halab::explain {
 
 struct DiagnosisReport;
 
-/// A ClusterHistory whose events are still packed.
+/// The parsed logs of a cluster, with the events in a compact encoding to save memory. unpackAll() converts them to a
+/// ClusterHistory.
 struct PackedLogs {
-    /// The member and file that a set of events came from.
+    /// The server and the log file that a set of events came from.
     struct Owner {
         std::string member, file;
     };
 
-    ClusterHistory metadata; ///< Everything except the events.
+    /// Everything read from the logs except the events, which are stored separately in packed form.
+    ClusterHistory metadata;
     std::deque<PackedEvent> events; ///< Alertmanager and Prometheus events, sorted by time.
-    std::vector<Owner> owners; ///< Indexed by PackedEvent::ownerIndex.
+    /// The server and log file combinations that the events came from, indexed by PackedEvent::ownerIndex.
+    std::vector<Owner> owners;
 
     /// Unpacks an event and appends it to the Alertmanager or Prometheus events of `clusterHistory`.
     void unpack(const PackedEvent& packed, ClusterHistory& clusterHistory) const;

@@ -34,7 +34,8 @@ bool hasSameSender(const RepeatedNotification& repeat);
 /// trace's.
 Duration gossipDelayTolerance(const SentNotification& notification);
 
-/// Returns true if the current sender had the previous notification's entry when it checked its notification log.
+/// Returns true if the sender of `repeat.current` already had the entry for `repeat.previous` when it checked its
+/// notification log.
 bool senderHadPreviousEntry(const RepeatedNotification& repeat);
 
 /// Returns when the notification's entry reached the notification log of `member`, or std::nullopt if no event shows
@@ -46,18 +47,20 @@ std::optional<Time> entryArrivalTime(
 struct PeerWaitEstimate {
     Duration duration{};
     Time logCheckedAt = zeroTime;
-    std::string qualifier; ///< "about " or "less than " if `duration` is not exact, otherwise empty.
+    /// The text to print before `duration`: "about " or "less than ". Empty if the duration is exact.
+    std::string qualifier;
     /// Describes how `duration` was determined.
     std::string evidence;
 };
-/// Estimates the second sender's peer wait. `arrived` is when the first sender's entry arrived, or a lower bound.
+/// Estimates how long the sender of `order.second` waited for its peers. `arrived` is when it received the notification
+/// log entry for `order.first`, or a lower bound for that time.
 PeerWaitEstimate estimatePeerWait(const SenderOrder& order, Time arrived);
 
 /// Returns the timeline event in which the second sender checks its log and finds no entry.
 InferredEvent makeMissedEntryEvent(const SenderOrder& order, const PeerWaitEstimate& wait);
 
-/// Returns true if the first sender was suspended when it had to notify. In logs, the signs are missed probes and a
-/// late notification.
+/// Returns true if the Alertmanager that should have notified first was suspended at that time. With logs as input,
+/// this is inferred from missed gossip probes and a late notification.
 bool wasFirstSenderPaused(const RepeatedNotification& repeat, const SenderOrder& order);
 
 } // namespace halab::explain

@@ -25,7 +25,7 @@ public:
     Updates updatesBefore(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the updates of `alert` that `event.member` received from `event` on, oldest first.
     Updates updatesAfter(const HistoryEvent& event, const AlertRef& alert) const;
-    /// Returns the member's latest update of `alert` before `event`, or nullptr.
+    /// Returns the last update of `alert` that the Alertmanager `event.member` received before `event`, or nullptr.
     const HistoryEvent* lastUpdateBefore(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the update that last changed the state of `alert` before `event`. Resends of the same state are skipped.
     /// Returns nullptr if there is no update, or if the change happened before `since`.
@@ -35,7 +35,8 @@ public:
 private:
     Updates updatesOf(const std::string& member, const AlertRef& alert) const;
 
-    std::map<std::pair<std::string, std::string>, std::vector<const HistoryEvent*>> m_updates; ///< by member and alert
+    /// The events in which an Alertmanager received an alert, keyed by Alertmanager name and alert.
+    std::map<std::pair<std::string, std::string>, std::vector<const HistoryEvent*>> m_updates;
 };
 
 } // namespace halab::explain

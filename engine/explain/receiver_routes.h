@@ -18,7 +18,7 @@ public:
     Certainty leadsTo(const std::string& group, const std::string& receiver) const;
 
 private:
-    std::map<std::string, std::set<std::string>> m_receivers; ///< by route
+    std::map<std::string, std::set<std::string>> m_receivers; ///< The known receivers of each route, keyed by route.
 };
 
 } // namespace halab::explain

@@ -46,8 +46,9 @@ RelatedGroups::RelatedGroups(const std::vector<GroupHistory>& histories)
         linkDuplicates(mergeNotifications(receiverHistories));
 }
 
-/// Links each duplicate notification to its original, and merges the sets of their group histories. An original and its
-/// duplicates (a "round") include at most one notification from each history.
+/// Finds notifications that duplicate a notification of another alert group. Links each duplicate to its original, and
+/// marks the two groups as related. An original and its duplicates form a "round", which has at most one notification
+/// per group.
 void RelatedGroups::linkDuplicates(const std::vector<NotificationRef>& arrivals)
 {
     std::vector<std::size_t> rounds(arrivals.size()); // for each notification, the first index of its round

@@ -12,20 +12,22 @@
 
 namespace halab::explain {
 
-/// Partitions group histories into sets that notified a receiver about the same alerts.
+/// Finds related alert groups. Two groups are related if they notified a receiver about the same alerts.
 class RelatedGroups {
 public:
-    /// `histories` must outlive this object.
+    /// Finds the alert groups in `histories` that notified the same receiver about the same alerts. `histories` must
+    /// outlive this object.
     explicit RelatedGroups(const std::vector<GroupHistory>& histories);
 
-    /// Returns the sets of related histories. Each history is in exactly one set, usually alone.
+    /// Returns the alert groups' histories, partitioned into sets that notified a receiver about the same alerts. Each
+    /// history is in exactly one set, usually alone.
     std::vector<std::vector<const GroupHistory*>> sets() const;
-    /// Returns the original if `notification` is a duplicate of a notification in another history. Otherwise returns
-    /// nullptr.
+    /// Returns the original notification that `notification` duplicates, if the original belongs to another
+    /// GroupHistory. Otherwise returns nullptr.
     const NotificationRef* findOriginal(const SentNotification& notification) const;
-    /// Finds an earlier notification that looks like the first notification of `history`, without being linked as its
-    /// original. The match has the same route and alert name, and was sent shortly before for another group. Returns
-    /// nullptr if there is no match.
+    /// Looks for a notification that another alert group sent shortly before the first notification of `history`, with
+    /// the same route and alert name. The two must not already be linked as original and duplicate. Returns nullptr if
+    /// there is none.
     const NotificationRef* findSameNameNotification(const GroupHistory& history) const;
 
 private:
@@ -37,11 +39,12 @@ private:
     std::size_t findRoot(std::size_t history) const;
 
     const std::vector<GroupHistory>& m_histories;
-    std::vector<ParsedGroupKey> m_keys; ///< Parallel to m_histories.
+    std::vector<ParsedGroupKey> m_keys; ///< The parsed group key of each entry of m_histories, at the same index.
     /// The union-find parent of each history. The parent is an earlier history in the same set, and a root is its own
     /// parent.
     std::vector<std::size_t> m_parents;
-    /// The results of findOriginal() and findSameNameNotification().
+    /// m_originals maps a duplicate notification to its original in another group history. m_sameNameNotifications maps
+    /// a notification to an earlier one of another group, with the same route and alert name.
     std::map<const SentNotification*, NotificationRef> m_originals, m_sameNameNotifications;
 };
 

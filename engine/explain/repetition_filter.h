@@ -24,24 +24,30 @@ private:
     struct Round {
         std::vector<std::size_t> eventIds;
         Time at = zeroTime;
-        /// A Round repeats the previous one only if `contentHash` and `epoch` are both equal. `epoch` changes with each
-        /// event that may affect any alert or group, such as a restart.
+        /// `contentHash` is the hash of the events' content. `epoch` changes with each event that may affect any alert
+        /// or group, such as a restart. A Round repeats the previous Round only if both values are unchanged.
         std::uint64_t contentHash = 0, epoch = 0;
-        bool isForward = true; ///< This round is later than the previous one.
+        /// True if these events are later than the previous events for the same alert or group. A change of direction
+        /// marks the start of another log.
+        bool isForward = true;
         bool repeatsPrevious = false;
-        /// True if a later event, such as a notification, has affected this round's alert or group.
+        /// True if a later event, such as a notification, has affected the same alert or group. The next Round then
+        /// does not count as a repetition of this one.
         bool isInterrupted = false;
     };
 
-    /// Adds an event to the series of one alert or group, identified by the hash `key`. Returns the ids of events that
-    /// can now be dropped. After three identical Rounds in a row, these are the events of the middle Round.
+    /// Records an event of the alert or group with the hash `key`, and returns the IDs of events that can now be
+    /// dropped. Identical, nearly simultaneous events form a Round. After three identical Rounds in a row, the events
+    /// of the middle Round can be dropped.
     std::vector<std::size_t> addToSeries(
         std::uint64_t key, std::uint64_t contentHash, std::uint64_t epoch, const HistoryEvent& event, std::size_t id);
     void interruptSeries(std::uint64_t key);
 
-    std::unordered_map<std::uint64_t, Round> m_lastRounds; ///< By hash of the alert or group.
+    /// The latest burst of identical events (Round) for each alert or group, keyed by a hash of the alert or group.
+    std::unordered_map<std::uint64_t, Round> m_lastRounds;
     std::uint64_t m_lifecycleEventCount = 0; ///< starts, stops and reloads so far
-    std::uint64_t m_grouplessOutcomeCount = 0; ///< Outcomes that name no group and so may affect any.
+    /// The number of notification outcomes so far that name no alert group. Such an outcome may belong to any group.
+    std::uint64_t m_grouplessOutcomeCount = 0;
 };
 
 } // namespace halab::explain

@@ -12,21 +12,22 @@ namespace halab::explain {
 
 /// Formats the report as lines of text. The caller must escape terminal control characters.
 std::vector<std::string> writeText(const DiagnosisReport& report);
-/// Formats one story in full, even if nothing in it is unexpected.
+/// Formats one alert group's notification history in full, even if it contains nothing unexpected.
 std::vector<std::string> writeText(const DiagnosisReport& report, const NotificationStory& story);
 
-/// Formats the problems that belong to no story, each preceded by an empty line.
+/// Formats the report's problems that concern no particular alert group. Each problem is preceded by an empty line.
 std::vector<std::string> writeProblems(const DiagnosisReport& report);
 
-/// Returns the heading lines of a part, or an empty list if it is the only part.
+/// Returns the heading lines for `part`, one time slice of a long log. Returns an empty list if the log was not split.
 std::vector<std::string> writeHeading(const LogPart& part);
 
 std::string writeJson(const DiagnosisReport& report);
 
-/// Streams the reports of all parts as a single JSON document.
+/// Streams a single JSON document that holds one report for each time slice (LogPart) of a long log.
 class MultipartJsonWriter {
 public:
-    /// Returns the next piece of the document. Parts must be added in order.
+    /// Adds the report for `part`, one time slice of a long log, and returns the JSON text to output next. Parts must
+    /// be added in order.
     std::string add(const DiagnosisReport& report, const LogPart& part);
 
 private:

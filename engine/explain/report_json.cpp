@@ -63,7 +63,7 @@ void writeStory(json::Writer& out, const NotificationStory& story)
     out.endArray().endObject();
 }
 
-/// Writes all top-level fields except the stories.
+/// Writes all top-level JSON fields of the report, except "stories" (the explanations for each alert group).
 void writeReportFields(json::Writer& out, const DiagnosisReport& report, const std::vector<LoggedProblem>& problems)
 {
     out.key("members").beginArray();

@@ -19,7 +19,8 @@ namespace {
 
 using TextLines = std::vector<std::string>;
 
-/// The maximum number of stories without anomalies to list.
+/// The maximum number of uneventful notification histories (NotificationStory without an anomaly) that the report
+/// lists.
 constexpr std::size_t normalStoriesMax = 20;
 
 std::size_t codePointCount(std::string_view text)
@@ -55,7 +56,8 @@ std::string formatTargetReceiver(const NotificationTarget& target)
     return target.receiver.empty() ? "Nobody" : target.receiver + " (" + target.integration + ")";
 }
 
-/// Returns the headline for a group without an accepted notification. Only some causes prove that none arrived.
+/// Returns the report headline for an alert group with no successful notification in the logs. The wording depends on
+/// the diagnosed cause, because some causes leave open whether a notification arrived.
 std::string undeliveredHeadline(const NotificationStory& story)
 {
     const auto about = " about " + formatTargetGroup(story.target);
@@ -163,7 +165,8 @@ void addDetailedStory(const NotificationStory& story, TextLines& lines)
         lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(before), std::string());
 }
 
-/// Returns e.g. "m1" or "m1 and m2". Omits senders whose logs are not available.
+/// Returns the names of the Alertmanagers that sent the notifications in `story`, such as "m1 and m2". Omits senders
+/// whose logs are not available.
 std::string formatSenders(const NotificationStory& story)
 {
     std::set<std::string> names;

@@ -238,7 +238,8 @@ private:
         return true;
     }
 
-    /// Advances the current offset and line number to `rest`. Must not move backwards.
+    /// Advances the current offset and line number to the start of `rest`. `rest` must be a view into m_text that
+    /// starts at or after the current offset.
     void moveTo(std::string_view rest)
     {
         const auto offset = static_cast<std::size_t>(rest.data() - m_text.data());
@@ -317,8 +318,9 @@ private:
         return count;
     }
 
-    /// Sets the default origin from "==> alertmanager-1.log <==" (tail) or "Common labels: {…}" (Grafana, logcli).
-    /// Returns false for other lines.
+    /// Parses a heading that names the source of the following log lines, and stores that source in m_defaultOrigin.
+    /// Accepts "==> alertmanager-1.log <==" (tail) and "Common labels: {…}" (Grafana, logcli). Returns false if `line`
+    /// is not such a heading.
     bool readHeading(std::string_view line)
     {
         static constexpr std::string_view common = "Common labels: ";
@@ -353,7 +355,8 @@ private:
     int m_lineNumber = 1;
     std::size_t m_offset = 0; ///< Byte offset of the current line.
     std::string_view m_json; ///< Text of the current JSON value.
-    LogOrigin m_defaultOrigin; ///< Used for lines without metadata of their own.
+    /// The source, such as a pod, that is assumed for log lines whose metadata names no source.
+    LogOrigin m_defaultOrigin;
     LineAssembler m_assembler;
 };
 

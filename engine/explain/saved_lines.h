@@ -15,7 +15,8 @@ namespace halab::explain {
 /// A parsed log line and its location in the saved file.
 struct SavedLine {
     LogLine line;
-    LogOrigin origin; ///< Empty if no metadata identifies the line's source.
+    /// The names that identify the line's source, such as pod and namespace. Empty if the line has no such metadata.
+    LogOrigin origin;
     int number = 0; ///< 1-based line number in the file.
     std::size_t offset = 0; ///< Byte offset of the line in the file.
     std::string_view text; ///< The original log line, without any prefix or wrapper.

@@ -8,7 +8,7 @@ namespace halab::explain {
 
 namespace {
 
-/// The joins that a member logs between starting and loading its configuration.
+/// The "peer joined" events that an Alertmanager logs between starting and loading its configuration.
 struct StartupJoins {
     HistoryEvent* earlyConnection = nullptr; ///< An incoming peer connection before the first join, if any.
     std::vector<const HistoryEvent*> joins;
@@ -22,8 +22,9 @@ struct StartupJoins {
             joins.push_back(&event);
     }
 
-    /// Overwrites `earlyConnection` with a copy of the member's self-join, if both exist. The time of `earlyConnection`
-    /// is kept.
+    /// Makes the Alertmanager's own join the first join of its startup. To do so, copies that join event over
+    /// `earlyConnection`, a peer connection logged before any join. The overwritten event keeps its timestamp. Does
+    /// nothing if either event is missing.
     void end() const
     {
         const auto selfJoin =

@@ -10,10 +10,12 @@
 
 namespace halab::explain {
 
-/// Ensures that the first PeerJoined event after a member starts names the member itself. If a PeerConnected event
-/// precedes the first join, that event is overwritten with a copy of the self-join. All other PeerConnected events are
-/// removed. The self-join is the first join whose name is logged only once during startup: a peer from `--cluster.peer`
-/// is logged twice, as joined and "rejoined". `events` must be sorted by time.
+/// Ensures that the first PeerJoined event after an Alertmanager starts is its self-join, the event that names the
+/// Alertmanager itself. `events` must be sorted by time.
+/// The self-join is the first join whose name is logged only once during startup. A peer from `--cluster.peer` is
+/// logged twice, as joined and "rejoined".
+/// A PeerConnected event before the first join is overwritten with a copy of the self-join. All other PeerConnected
+/// events are removed.
 void moveSelfJoinsFirst(std::vector<HistoryEvent>& events);
 
 } // namespace halab::explain

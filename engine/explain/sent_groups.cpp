@@ -19,7 +19,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// An index of one member's flushes so far.
+/// An index of the alert group flushes that one Alertmanager has logged so far.
 class MemberFlushes {
 public:
     void add(const HistoryEvent& event)
@@ -41,8 +41,9 @@ public:
         return nullptr;
     }
 
-    /// Returns the latest flush of any of `groups`, or nullptr. An empty set means all groups. A recent flush that is
-    /// not in `completed` takes priority; preferChanged() chooses among such flushes.
+    /// Returns the latest flush of any alert group in `groups`, or nullptr. An empty `groups` means all groups. Recent
+    /// flushes that are not in `completed` take priority. If several such flushes are nearly simultaneous, prefers a
+    /// flush whose alerts have changed.
     const HistoryEvent* findLatest(
         const std::set<std::string>& groups, const std::set<const HistoryEvent*>& completed = {}) const
     {
@@ -80,7 +81,8 @@ private:
         return *last;
     }
 
-    std::vector<const HistoryEvent*> m_allFlushes; ///< Sorted by time.
+    /// This Alertmanager's flush events for all alert groups, sorted by time.
+    std::vector<const HistoryEvent*> m_allFlushes;
     std::map<std::string, const HistoryEvent*> m_lastFlushByGroup;
     /// The groups that each alert was flushed in. The key is the alert's fingerprint, or its name if the log has no
     /// fingerprints.
@@ -89,7 +91,8 @@ private:
     std::set<const HistoryEvent*> m_changedFlushes;
 };
 
-/// The flushes that already have an outcome, by member and integration. A flush has one outcome per integration.
+/// Tracks which flushes already have a final outcome, such as a sent notification. They are tracked per Alertmanager
+/// and integration, because a flush has one outcome for each integration.
 class CompletedFlushes {
 public:
     const std::set<const HistoryEvent*>& forIntegrationOf(const HistoryEvent& outcome)
@@ -148,8 +151,9 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHist
     return out;
 }
 
-/// Narrows down which groups a receiver's notification may belong to, using the groups' routes. Events alone are not
-/// enough: they link a group to its receiver only after the first notification, and the log may end there.
+/// Uses the routes of alert groups to narrow down which group a logged notification belongs to. The log's events alone
+/// are not enough. They link a group to its receiver only after the group's first notification, and the log may end at
+/// that notification.
 class CandidateGroups {
 public:
     explicit CandidateGroups(const ClusterHistory& clusterHistory)
@@ -187,7 +191,8 @@ public:
     }
 
 private:
-    /// By receiver, then by whether the group's route leads to it.
+    /// The keys of the alert groups that a notification could belong to. The outer key is the receiver. The inner key
+    /// says whether the group's route leads to that receiver.
     std::map<std::string, std::map<Certainty, std::set<std::string>>> m_groups;
 };
 

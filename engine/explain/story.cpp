@@ -16,7 +16,8 @@
 
 namespace halab::explain {
 
-/// A correlated history and the indexes that point into it.
+/// The event history of an Alertmanager cluster after correlateEvents(), together with the lookup indexes that point
+/// into that history.
 struct HistoryAnalysis {
     explicit HistoryAnalysis(ClusterHistory correlated)
         : clusterHistory(std::move(correlated))
@@ -49,9 +50,11 @@ NotificationExplanation explainPair(
     return out;
 }
 
-/// Explains why `current` was sent. First compares `current` with the previous notification of its group. If that shows
-/// nothing unexpected and `current` duplicates another group's notification, compares those two instead. Also detects
-/// copies of one alert. Returns std::nullopt if there is nothing to explain.
+/// Explains why the notification `current` was sent. Returns std::nullopt if there is nothing to explain.
+/// 1. Compares `current` with the previous notification of its alert group.
+/// 2. If nothing is unexpected, looks for a notification of another group that `current` duplicates, and explains that
+/// pair instead.
+/// 3. If `current` seems to report new alerts, checks whether they are copies of one alert.
 std::optional<NotificationExplanation> explainNotification(
     const HistoryAnalysis& analysis, const NotificationRef& current, std::size_t index)
 {
@@ -73,9 +76,9 @@ std::optional<NotificationExplanation> explainNotification(
     return out;
 }
 
-/// Adds explanations for one group's failed attempts to `story`. They are attached to the first notification at or
-/// after the first failure, or else to the last notification. If the group never notified, explains the missing
-/// notification instead.
+/// Adds explanations for one alert group's failed send attempts to `story`. The explanations are attached to the first
+/// notification at or after the first failure, or else to the last notification. If the group sent no notification,
+/// adds an explanation for that instead.
 void addFailureExplanations(const HistoryAnalysis& analysis, const GroupHistory& history,
     const std::vector<NotificationRef>& arrivals, NotificationStory& story)
 {
@@ -154,8 +157,9 @@ NotificationStory buildStory(const HistoryAnalysis& analysis, const std::vector<
     return out;
 }
 
-/// Collapses repeated "two-alerts" stories, because a log can have hundreds. Keeps the first story per receiver,
-/// integration and route, and counts the rest in `similarGroupCount`. A story with any other anomaly is always kept.
+/// Collapses repeated report entries with the cause "two-alerts" (two alerts that differ in a label), because a log can
+/// have hundreds. Keeps the first entry per receiver, integration and route, and counts the rest in
+/// `similarGroupCount`. An entry with any other anomaly is always kept.
 void foldSimilarStories(std::vector<NotificationStory>& stories)
 {
     const auto isTwoAlertsCause = [](const NotificationExplanation& explanation) {

@@ -24,9 +24,11 @@ struct StoryTimelineEntry {
     std::string evidence = {}; ///< The source location, or how the event was inferred.
     // The remaining fields are for diagrams.
     HistoryEventKind kind = HistoryEventKind::Started;
-    std::string shortLabel = {}; ///< For a received alert: its sender if known, otherwise the alert names.
+    /// The diagram label of an AlertReceived entry: the sender if known, otherwise the alert names.
+    std::string shortLabel = {};
     bool isResolved = false; ///< For a received alert: whether it is resolved.
-    /// HistoryEvent::duration. For a flush, the time since the alert update that changed it.
+    /// The duration recorded with the event (HistoryEvent::duration). For a flush, this is the time since the alert
+    /// update that changed the flushed alerts.
     std::optional<Duration> duration = {};
     int attempt = 1; ///< For a notification: the attempt number.
     bool isAwaitingResponse = false; ///< For a notification: the receiver has not responded yet.
@@ -35,22 +37,27 @@ struct StoryTimelineEntry {
     HistoryEventSource source = {};
 };
 
-/// A summary of one delivered notification in a story.
+/// A summary of one notification that a receiver got, as listed in a diagnosis report.
 struct StoryNotification {
     Time at = zeroTime;
-    std::string member = {}; ///< The sender. Empty if its log is not available.
+    /// The Alertmanager that sent the notification. Empty if that Alertmanager's log is not available.
+    std::string member = {};
     std::string group = {};
-    /// Known only from an nflog snapshot, which holds the last notification of each group.
+    /// True if the only evidence of this notification is an nflog snapshot, which holds the last notification of each
+    /// group.
     bool isFromSnapshotOnly = false;
-    bool isAllResolved = false; ///< False if unknown.
-    std::optional<NotificationKind> kind = {}; ///< Set only for stories built from a trace.
+    bool isAllResolved = false; ///< True if all alerts in the notification are known to be resolved.
+    /// The notification's classification, such as firing or duplicate. Set only if the input was a lab's event trace
+    /// rather than logs.
+    std::optional<NotificationKind> kind = {};
 };
 
 /// The notifications that one receiver got for a group and its related groups, with explanations and a timeline.
 struct NotificationStory {
     NotificationTarget target = {};
     std::vector<std::string> relatedGroups = {}; ///< Keys of other groups that notified about the same alerts.
-    std::vector<StoryNotification> notifications = {}; ///< From all of the story's groups, in order of arrival.
+    /// The notifications that the receiver got for the alert group and its related groups, in order of arrival.
+    std::vector<StoryNotification> notifications = {};
     /// Explanations of repeated notifications, failed attempts or a missing notification.
     std::vector<NotificationExplanation> explanations = {};
     int possibleDeliveries = 0; ///< Number of failed attempts that may also have been delivered.
@@ -59,7 +66,8 @@ struct NotificationStory {
     std::vector<StoryTimelineEntry> timeline = {};
     std::map<std::string, int> positions = {}; ///< The members' cluster positions during the timeline, if known.
     std::size_t omittedCount = 0; ///< Number of timeline entries dropped because of the size limit.
-    std::size_t similarGroupCount = 0; ///< Number of further groups with the same diagnosis, folded into this story.
+    /// Number of other alert groups that have the same diagnosis and are therefore not reported separately.
+    std::size_t similarGroupCount = 0;
 
     /// Returns true if something is unexpected, such as a duplicate or missing notification.
     bool hasAnomaly() const;
@@ -73,14 +81,18 @@ struct HistoryAnalysis;
 
 /// The result of analyzing a ClusterHistory.
 struct DiagnosisReport {
-    std::vector<NotificationStory> stories = {}; ///< Stories with anomalies first, then sorted by time.
+    /// The explained notification histories, one per receiver and set of related alert groups. Entries with anomalies
+    /// come first; otherwise the order is chronological.
+    std::vector<NotificationStory> stories = {};
     std::map<std::string, HistoryMember> members = {};
     std::vector<std::string> files = {};
     std::shared_ptr<const HistoryAnalysis> analysis = {}; ///< Owns the data that the explanations point to.
-    std::vector<LoggedProblem> problems = {}; ///< Problems that belong to no group. Only for input from files.
+    /// Logged problems that concern no particular alert group. Filled only if the report was built from log files.
+    std::vector<LoggedProblem> problems = {};
     std::vector<std::string> prometheusServers = {}; ///< The Prometheus servers whose logs were read.
 
-    /// Returns a copy of `story` reduced to the explanation with this index and the timeline that supports it.
+    /// Returns a copy of `story` that keeps only story.explanations[explanation]. Its timeline is reduced to the events
+    /// that support that explanation.
     NotificationStory focusOnExplanation(const NotificationStory& story, std::size_t explanation) const;
 };
 

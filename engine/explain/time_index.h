@@ -14,10 +14,12 @@ template <class Key, class Value> class TimeIndex {
 public:
     void add(const Key& key, Time at, const Value* value) { m_valuesByKey[key].emplace(at, value); }
 
-    /// Returns the matching value closest to `at`, or nullptr if there is none within a second.
+    /// Returns the value under `key` that satisfies `matches` and is closest in time to `at`. Returns nullptr if there
+    /// is none within a second.
     template <class Fits> const Value* nearest(const Key& key, Time at, Fits matches) const
     {
-        /// An entry is written right after the receiver responds, but a busy machine can delay it.
+        /// Maximum time difference for a match. A notification log entry is written right after the receiver responds,
+        /// but a busy machine can delay the write.
         static constexpr Duration tolerance = std::chrono::seconds{1};
         const auto row = m_valuesByKey.find(key);
         if (row == m_valuesByKey.end())

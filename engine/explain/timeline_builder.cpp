@@ -14,8 +14,8 @@ namespace halab::explain {
 
 namespace {
 
-constexpr std::size_t timelineEntriesMax = 60; ///< Per story.
-/// Shorter response times are not mentioned.
+constexpr std::size_t timelineEntriesMax = 60; ///< Maximum number of events in the timeline of one NotificationStory.
+/// The timeline mentions a receiver's response time only if it is at least this long.
 constexpr Duration notableResponseTimeMin = std::chrono::milliseconds{100};
 
 std::string formatAlertNames(const std::vector<AlertRef>& alerts)
@@ -136,7 +136,8 @@ StoryTimelineEntry makeTimelineEntry(const HistoryEvent& event)
     return out;
 }
 
-/// Returns the integration, route or labels that distinguish the event's target from that of `other`.
+/// Returns a text that tells the event's notifications apart from those of `other`. For the same alert group, this is
+/// the integration. For another group on the same route, it is the group labels. Otherwise it is the route.
 std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& other)
 {
     const auto& target = event.target;
@@ -222,7 +223,7 @@ private:
 
     /// The selected time intervals, each from a flush to its delivery. Maps the end of each interval to its start.
     std::map<Time, Time> m_rounds;
-    /// File and time of the notifications known only from a snapshot.
+    /// The file name and time of each notification that is known only from a notification log snapshot.
     std::set<std::pair<std::string, Time>> m_snapshotEntries;
 };
 

@@ -6,7 +6,8 @@
 
 namespace halab::explain {
 
-/// Fills in a story's timeline (the events around its notifications) and the members' positions at that time.
+/// Adds a timeline to a NotificationStory, the report on one alert group's notifications. The timeline lists the events
+/// around those notifications. Also adds each Alertmanager's cluster position at that time.
 class TimelineBuilder {
 public:
     TimelineBuilder(
@@ -15,7 +16,7 @@ public:
     /// Builds the timeline around the unexpected notifications. If there are none, the timeline covers all
     /// notifications.
     void build(const std::vector<const GroupHistory*>& histories, NotificationStory& story) const;
-    /// Builds the timeline for a single explanation.
+    /// Fills `story.timeline` with only the events that are relevant to `explanation`.
     void buildForExplanation(const NotificationExplanation& explanation, NotificationStory& story) const;
 
 private:

@@ -22,7 +22,7 @@ namespace {
 /// logged.
 bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
 
-/// Returns std::nullopt if the event has no alert counts.
+/// Returns whether the event's count of firing alerts is 0, or std::nullopt if the event has no such count.
 std::optional<bool> hasNoFiringAlerts(const Event& event)
 {
     if (event.field("firing") == nullptr)
@@ -30,8 +30,8 @@ std::optional<bool> hasNoFiringAlerts(const Event& event)
     return event.fieldInteger("firing") == 0;
 }
 
-/// Finds the notification behind each gossiped nflog entry of one target. This has to be inferred, because an
-/// nflog.merged event has only the forwarding peer and the alert counts.
+/// Matches gossiped notification log entries to the notifications that created them, for one alert group and receiver.
+/// The match has to be inferred, because an nflog.merged event has only the forwarding peer and the alert counts.
 class NflogEntryMatcher {
 public:
     void addSent(const Event& sent)
@@ -57,7 +57,7 @@ public:
 
 private:
     std::vector<const Event*> m_sentEvents;
-    /// Index in m_sentEvents of the entry that each member holds.
+    /// Maps each Alertmanager to the notification log entry that it holds, given as an index into m_sentEvents.
     std::map<std::string, std::size_t> m_latestIndexByMember;
 };
 
@@ -113,19 +113,21 @@ public:
 private:
     // Handles one kind of trace event. Returns true if `historyEvent` should be added to the history.
     using Handler = bool (TraceHistoryBuilder::*)(const Event& event, HistoryEvent& historyEvent);
-    using SenderTarget = std::pair<std::string, NotificationTarget>; ///< A member and the target that it notifies.
+    /// The name of an Alertmanager, and the target of its notifications.
+    using SenderTarget = std::pair<std::string, NotificationTarget>;
 
     /// A delivery attempt and the history event that describes its content.
     struct TrackedAttempt {
         AttemptPtr attempt;
         HistoryEvent historyEvent;
-        bool isAbandoned = false; ///< its sender was killed
+        bool isAbandoned = false; ///< True if the sending Alertmanager was killed during the attempt.
     };
 
     /// When an alert fired on one Prometheus, as far as the trace shows.
     struct FiringPeriod {
         std::optional<Time> since = {}, until = {};
-        std::vector<std::size_t> updateIndexes = {}; ///< Indexes of its AlertReceived events in the history.
+        /// The indexes, in the cluster history, of the AlertReceived events that belong to this firing period.
+        std::vector<std::size_t> updateIndexes = {};
     };
 
     static HistoryEvent makeHistoryEvent(const Event& event)
@@ -146,8 +148,8 @@ private:
         return server + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
     }
 
-    /// Returns the event for an attempt that was delivered without confirmation: Unconfirmed, or Sent if the response
-    /// is still pending.
+    /// Returns the history event for a notification that reached the receiver but was not confirmed to the sender. The
+    /// kind is Sent while the response is pending. It is Unconfirmed if the attempt failed or the sender was killed.
     HistoryEvent makeUnconfirmedEvent(TrackedAttempt& tracked) const
     {
         auto historyEvent = std::move(tracked.historyEvent);
@@ -339,8 +341,8 @@ private:
         return false;
     }
 
-    /// Records the arrival of an attempt. After a pause, a receiver also processes requests that their senders have
-    /// abandoned.
+    /// Records when a notification attempt reached its receiver. The sender may already have abandoned the attempt,
+    /// because a paused receiver processes old requests when it resumes.
     bool onNotificationReceived(const Event& event, HistoryEvent& historyEvent)
     {
         const auto matchesArrival = [&](const TrackedAttempt& tracked) {
@@ -402,14 +404,20 @@ private:
     ClusterHistory m_clusterHistory;
     Time m_now = zeroTime; ///< The time of the latest event.
     std::set<std::string> m_alertmanagers, m_alertSenders;
-    std::map<std::string, const Event*> m_pauses; ///< by node
-    std::map<std::string, FiringPeriod> m_firingPeriods; ///< by server and alert
-    std::map<std::string, FlushedAlertTracker> m_alerts; ///< by member
-    std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts; ///< By member and group.
+    /// The pause event of each node that is currently paused, keyed by node name.
+    std::map<std::string, const Event*> m_pauses;
+    /// The period during which each alert fired on a Prometheus, keyed by server and alert.
+    std::map<std::string, FiringPeriod> m_firingPeriods;
+    /// Tracks the alerts that each Alertmanager holds, keyed by Alertmanager name.
+    std::map<std::string, FlushedAlertTracker> m_alerts;
+    /// The alerts in each group's latest flush, keyed by Alertmanager and group.
+    std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts;
     DeliveryTracker m_deliveries;
     AttemptPtr m_currentAttempt; ///< The attempt that the current event belongs to, if any.
     std::vector<TrackedAttempt> m_attempts;
-    std::map<SenderTarget, Time> m_logCheckTimes; ///< when the first attempt of the last notification began
+    /// When each sender last checked its notification log before notifying, per alert group and receiver. This is the
+    /// start of the first send attempt of its latest notification.
+    std::map<SenderTarget, Time> m_logCheckTimes;
     std::map<NotificationTarget, NflogEntryMatcher> m_entryMatchers;
 };
 

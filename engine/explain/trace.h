@@ -19,11 +19,15 @@ DiagnosisReport explainTrace(std::span<const Event> events);
 /// Returns the kinds of events that readTrace() uses. A caller may omit all others.
 std::vector<std::string_view> traceKinds();
 
-/// The cause of one notification. It holds no pointers into the trace, and so can outlive it.
+/// The cause of one notification. This struct holds no pointers into the trace, so it stays valid after the trace is
+/// destroyed.
 struct NotificationCause {
     std::string name; ///< A name or alias from the catalogue of causes.
-    std::string summary, brief, advice; ///< See Diagnosis.
-    std::string previousSender; ///< The sender of the notification that it repeats, if any.
+    /// Texts for the user. `summary` names the cause in one sentence. `brief` says why the sender had no notification
+    /// log entry, and may be empty. `advice` says what to do about the cause.
+    std::string summary, brief, advice;
+    /// If the notification is a repeat, the Alertmanager that sent the earlier notification.
+    std::string previousSender;
 };
 
 /// Returns the cause that the “Why?” page gives for one notification. The notification is identified by its `sender`,

@@ -15,15 +15,17 @@ namespace {
 
 using std::string_view_literals::operator""sv;
 
-constexpr int compressionLayersMax = 2; ///< Allows a file that was compressed twice.
+/// Maximum number of nested compression layers to unpack. 2 allows a file that was compressed twice.
+constexpr int compressionLayersMax = 2;
 /// Maximum ratio of decompressed to compressed size. Logs that repeat a single line come close to it.
 constexpr std::size_t compressionRatioMax = 1000;
-/// Output up to this size is accepted at any compression ratio.
+/// Decompressed data up to this size is accepted at any compression ratio.
 constexpr std::size_t ratioExemptBytes = std::size_t{16} * 1024 * 1024;
 
 struct CompressionFormat {
     std::string_view magic; ///< The first bytes of a file in this format.
-    Result<std::string> (*decompress)(std::string_view bytes, std::size_t bytesMax); ///< nullptr if unsupported.
+    /// The function that decompresses this format, or nullptr if HA Lab cannot decompress it.
+    Result<std::string> (*decompress)(std::string_view bytes, std::size_t bytesMax);
     std::string_view command = {}; ///< The shell command to suggest for decompressing such a file.
 };
 

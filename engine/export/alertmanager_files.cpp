@@ -75,8 +75,9 @@ bool yamlContainsText(const yaml::Node& node, std::string_view word)
             node.members, [&](const yaml::Member& member) { return yamlContainsText(member.value, word); });
 }
 
-/// Raises group_interval in `route` and its descendants if it is at most `peerWaitMax`, the last member's peer wait. A
-/// user's heartbeat route is left unchanged, because an external service relies on its interval.
+/// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
+/// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
+/// because an external service relies on its interval.
 Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlPath& route, Duration peerWaitMax)
 {
     const YamlPath interval = route / "group_interval", list = route / "routes";
@@ -213,7 +214,8 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
     return out;
 }
 
-/// Returns true for a lab node or its exported stand-in, and false for a user's own service.
+/// Returns true if `server` is a lab node, or the busybox container that replaces such a node in an export. Returns
+/// false for a user's own service.
 bool isStandIn(const DeployedServer& server) { return server.image.empty() || server.image.starts_with("busybox:"); }
 
 /// Returns the name of the lab node that receives notifications, or "webhook" by default.

@@ -18,14 +18,17 @@ namespace {
 struct FlagRule {
     enum class Action {
         SetByTarget, ///< The export target writes its own value.
-        DropIfLab, ///< A cluster timing. Dropped from a lab, because the defaults suit real networks.
+        /// The flag sets a gossip cluster timing. It is dropped when a lab is exported, because the defaults suit real
+        /// networks.
+        DropIfLab,
         Keep,
         NeedsDebian13, ///< Supported by Debian 13 but not 12, so omitted from Debian exports.
-        NotInDebian, ///< Supported only by the container images.
-        RefersToSecretFile, ///< Dropped, because the file is not exported.
+        NotInDebian, ///< Only the container images support the flag, so Debian exports omit it.
+        /// The flag names a file with secrets. The flag is dropped, because that file is not exported.
+        RefersToSecretFile,
         Obsolete, ///< Current releases do not need the flag and reject it.
-        AgentOnly, ///< Dropped, because the export runs full servers.
-        HaLabOnly, ///< Only HA Lab's own nodes have the flag.
+        AgentOnly, ///< The flag is for Prometheus' agent mode. It is dropped, because the export runs full servers.
+        HaLabOnly, ///< The flag is dropped from the export, because only HA Lab's emulated servers support it.
     };
     std::string_view name;
     Action action = Action::Keep;
@@ -96,7 +99,8 @@ FlagRule findFlagRule(ServerKind kind, std::string_view flag)
     return kind == ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
 }
 
-/// Values of --enable-feature that are dropped silently: empty, specific to HA Lab, set by the target, or always on.
+/// Values of --enable-feature that the export drops without a warning. Each is empty, specific to HA Lab, set by the
+/// export target itself, or always enabled.
 constexpr std::array<std::string_view, 7> ignoredFeatures{
     "", "agent", "expand-external-labels", "pass-over-unsupported", "promql-3", "utf8-mode", "utf8-names"};
 

@@ -34,8 +34,8 @@ constexpr auto debianDiscoveryKeys =
 constexpr auto debianIntegrationKeys = std::to_array<std::string_view>(
     {"discord_configs", "email_configs", "opsgenie_configs", "pagerduty_configs", "pushover_configs", "slack_configs",
         "sns_configs", "telegram_configs", "victorops_configs", "webex_configs", "webhook_configs", "wechat_configs"});
-/// Further keys that Debian's builds lack, which the two allowlists above do not catch. Includes service discovery keys
-/// that our own parser skips.
+/// Configuration keys that Debian's builds do not support. This list complements the allowlists of service discovery
+/// types and of integrations. It includes service discovery keys that our own parser skips.
 constexpr auto otherUnsupportedKeys = std::to_array<std::string_view>({"azuread", "google_iam", "label_selector",
     "health_filter", "proxy_from_environment", "no_proxy", "http_headers", "proxy_connect_header", "jira_api_url",
     "mattermost_webhook_url", "mattermost_webhook_url_file", "rocketchat_api_url", "rocketchat_token",
@@ -47,13 +47,14 @@ constexpr auto debian13OnlyKeys = std::to_array<std::string_view>(
 
 bool containsKeyName(KeyNames names, std::string_view name) { return std::ranges::find(names, name) != names.end(); }
 
-/// Maps with user-defined keys, which must not be mistaken for settings.
+/// The names of YAML maps whose keys the user chooses freely. A key inside such a map must not be mistaken for a
+/// setting.
 constexpr auto freeFormMapKeys = std::to_array<std::string_view>({"labels", "external_labels", "annotations", "details",
     "headers", "params", "match", "match_re", "source_match", "source_match_re", "target_match", "target_match_re"});
 
 /// A map entry or list item, and its parent.
 struct YamlElement {
-    const yaml::Node* key = nullptr; ///< nullptr for a list item.
+    const yaml::Node* key = nullptr; ///< The key of the map entry, or nullptr if the element is a list item.
     const yaml::Node* value = nullptr;
     const yaml::Node* parent = nullptr;
 };

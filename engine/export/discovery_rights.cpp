@@ -30,7 +30,8 @@ subjects:
 )yaml";
 
 struct DiscoveryPermissions {
-    /// Core resources are plain names, such as "pods". Resources of other API groups have the form "group/resource".
+    /// The Kubernetes resources that service discovery needs permission to read. `coreResources` has plain names, such
+    /// as "pods". `groupedResources` has the resources of other API groups, as "group/resource".
     std::set<std::string> coreResources, groupedResources;
     /// The service account token is used, presumably to scrape kubelets or the API server.
     bool scrapesClusterComponents = false;

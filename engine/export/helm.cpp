@@ -66,7 +66,7 @@ constexpr std::string_view alertmanagerValuesTemplate = R"yaml(alertmanager:
   config:
 )yaml";
 
-/// Disables Prometheus or Alertmanager. The chart starts both by default.
+/// A Helm values template that disables Prometheus or Alertmanager. The chart starts both by default.
 constexpr std::string_view disabledProgramTemplate = R"yaml(# The chart starts one by default.
 @PROGRAM@:
   enabled: false

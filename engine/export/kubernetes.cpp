@@ -326,8 +326,9 @@ std::string configVolumeSource(const std::vector<std::string>& secrets, bool isP
     return out;
 }
 
-/// Returns the --web.external-url value for the pods, or an empty string if the flag is not needed. Prefers the user's
-/// shared URL. Without that URL, servers under a path prefix get a per-pod URL, because the prefix requires the flag.
+/// Returns the --web.external-url value for the pods. This is the user's own URL if all servers share one. Otherwise,
+/// servers with a path prefix get a per-pod URL, because the prefix requires the flag. Returns an empty string if the
+/// flag is not needed.
 std::string podExternalUrl(const ServerGroup& group)
 {
     std::string url = sharedExternalUrl(group);

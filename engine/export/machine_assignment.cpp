@@ -12,9 +12,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns the machine and zone that a lab's design gives this server, with sanitized names. Returns an empty placement
-/// if the server is not placed by a design. Placements in other deployments are ignored, because the export is meant to
-/// improve on them.
+/// Returns the machine and zone that the server has in a cluster designed in HA Lab, with sanitized names. Returns an
+/// empty placement for any other server, because the export is meant to improve on an existing deployment's placement.
 ServerPlacement designedPlacement(const PlannedServer& member)
 {
     const bool isDesigned =

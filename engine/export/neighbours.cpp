@@ -12,7 +12,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns all tokens in the group's files, excluding comments. A "host:port" address is one token.
+/// Returns all words in the configuration files of the servers in `group`, excluding comments. A "host:port" address
+/// counts as one word.
 std::set<std::string> collectConfigTokens(const ServerGroup& group)
 {
     const auto isTokenCharacter = [](char c) {

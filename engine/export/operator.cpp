@@ -123,7 +123,8 @@ spec:
 ---
 )yaml";
 
-/// Makes new volumes writable: they belong to root, and both programs run as a non-root user.
+/// The pods' securityContext as YAML. It makes new volumes writable: they belong to root, but Prometheus and
+/// Alertmanager run as a non-root user.
 constexpr std::string_view podSecurityContext =
     R"yaml(  # Makes the volumes writable for the server, which does not run as root.
   securityContext:

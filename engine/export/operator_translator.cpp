@@ -13,7 +13,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// A job that has only these keys can be written as a ScrapeConfig.
+/// The scrape job keys that the export can convert to the operator's ScrapeConfig resource. A job is convertible if it
+/// has no other keys.
 constexpr std::array<std::string_view, 6> simpleJobKeys{
     "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "scheme"};
 /// Keys of prometheus.yml that are translated, or that the operator generates itself.

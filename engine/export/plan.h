@@ -25,11 +25,12 @@ struct PlatformTraits {
     /// Returns a server's host name in the exported configuration files. `number` starts at 1.
     std::function<std::string(ServerKind kind, const std::string& name, std::size_t number)> makeHostName;
     bool isKubernetes = false; ///< Servers are numbered pods, and all pods of a kind share their files.
-    /// A smaller Alertmanager cluster is enlarged to this size, if its timings allow it. A single Alertmanager stays
-    /// single.
+    /// The minimum size of an exported Alertmanager cluster. A smaller cluster is enlarged if it comes from a lab, or
+    /// if the longest peer wait stays below every group_interval. A single Alertmanager is never turned into a cluster.
     std::size_t minAlertmanagers = 0;
     std::string alertmanagerFolder = "/etc/alertmanager"; ///< Alertmanager's configuration folder.
-    std::string secretsFolder = "secrets/"; ///< Relative to each program's configuration folder.
+    /// The folder from which the exported servers read secret files, relative to each server's configuration folder.
+    std::string secretsFolder = "secrets/";
     std::string secretsSourceFolder = "conf/secrets/"; ///< Where the user must create the secret files.
     /// Path prefix of notification templates. Empty if they are next to the configuration.
     std::string templatesFolder = {};
@@ -44,7 +45,7 @@ struct PlatformTraits {
 /// One Prometheus or Alertmanager in the export.
 struct PlannedServer {
     const DeployedServer* server = nullptr; ///< The original server, or nullptr if the export adds this one.
-    std::string name; ///< For example "prometheus-1".
+    std::string name; ///< The server's name in the export, such as "prometheus-1".
     std::string host; ///< Host name under which the other servers reach it.
     /// Index into ExportPlan::machineAddresses. A machine has at most one server of each kind.
     std::size_t machineIndex = 0;
@@ -58,9 +59,11 @@ using ConfigFiles = std::vector<ExportedFile>;
 struct ServerGroup {
     ServerKind kind = ServerKind::Other;
     std::vector<PlannedServer> members = {};
-    /// The user's flags, such as "--log.level=debug", in addition to those that the target sets.
+    /// The user's own flags, such as "--log.level=debug". They are added to the flags that the export sets for the
+    /// chosen platform.
     std::vector<std::string> arguments = {};
-    std::vector<ConfigFiles> files = {}; ///< One shared set of files, or one set per member if they differ.
+    /// The servers' configuration files. Holds one shared set, or one set per server if their files differ.
+    std::vector<ConfigFiles> files = {};
 
     std::size_t size() const { return members.size(); }
     bool empty() const { return members.empty(); }
@@ -80,7 +83,8 @@ inline constexpr std::string_view secretPlaceholder = "REPLACE-ME";
 struct ExportPlan {
     const ExportOptions* options = nullptr;
     PlatformTraits platform;
-    redact::Redactor redactor; ///< Knows the secrets of the entire deployment.
+    /// Removes secrets from the exported files. It knows the secrets of the entire deployment.
+    redact::Redactor redactor;
     ServerGroup prometheus{.kind = ServerKind::Prometheus}, alertmanager{.kind = ServerKind::Alertmanager};
     bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
     std::string labReceiverHost; ///< Host name of the lab's notification receiver.
@@ -96,7 +100,8 @@ struct ExportPlan {
     std::vector<std::string> omissionNotes, changeNotes, secretNotes;
     /// Names of the secret files that each program reads.
     std::vector<std::string> prometheusSecrets, alertmanagerSecrets;
-    std::string heartbeatAlert = "Watchdog"; ///< The name of the user's heartbeat, or of the one that the export adds.
+    /// The name of the always-firing heartbeat alert. The alert is either the user's own or added by the export.
+    std::string heartbeatAlert = "Watchdog";
     bool hasOwnHeartbeat = false; ///< One of the user's exported rule files defines `heartbeatAlert`.
     std::string severity = "page"; ///< Severity label of generated alerts, chosen to match the user's routes.
     /// Name of the alert that fires when a Prometheus stops. Empty if nobody would be notified.
@@ -151,12 +156,14 @@ void commentOutKeysUnknownToDebian(
     AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& displayName);
 /// Names of the external labels whose values differ between the Prometheus servers.
 struct DistinguishingLabels {
-    std::set<std::string> replicas; ///< Distinguish servers that scrape the same targets. Must be dropped from alerts.
-    std::set<std::string> sites; ///< Distinguish sites. Alerts keep these labels.
+    /// Names of the external labels that tell apart servers with the same scrape targets. These labels must be dropped
+    /// from alerts.
+    std::set<std::string> replicas;
+    std::set<std::string> sites; ///< Names of the external labels that tell sites apart. Alerts keep these labels.
 };
 DistinguishingLabels findDistinguishingLabels(
     const Deployment& deployment, const std::vector<const DeployedServer*>& servers);
-/// Returns the servers that have the same site labels as the first one.
+/// Returns the `servers` that are at the same site as the first server. Sites are told apart by external labels.
 std::vector<const DeployedServer*> serversOfFirstSite(
     const Deployment& deployment, const std::vector<const DeployedServer*>& servers);
 /// Returns the name of an alert in `files` that notifies somebody when a Prometheus stops. Simulates the outage of each
@@ -167,7 +174,9 @@ std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& confi
 /// Parameters of the generated self-monitoring rules.
 struct HaRuleOptions {
     std::size_t alertmanagerCount = 0; ///< Number of Alertmanagers that the servers send alerts to.
-    std::string upSelector = {}; ///< Result of prometheusUpSelector(). Empty if no PrometheusDown alert is needed.
+    /// The PromQL selector for the `up` series of the Prometheus servers, from prometheusUpSelector(). Empty if no
+    /// PrometheusDown alert is needed.
+    std::string upSelector = {};
     Duration forDuration{}; ///< How long a Prometheus must be down before the alert fires.
 };
 /// Returns the rule file with which the servers monitor each other. Omits the Watchdog if the user has a heartbeat.

@@ -75,8 +75,9 @@ const YamlPath externalLabelsPath{"global", "external_labels"};
 
 } // namespace
 
-/// Loopback addresses need translating too. In a container, a loopback address reaches no other server. On a machine,
-/// the exported servers listen only on the machine's own address.
+/// Converts an address from the original configuration to its equivalent in the export. Loopback addresses are
+/// converted too. In a container they reach no other server, and on a machine the exported servers listen only on the
+/// machine's own address.
 std::string PrometheusConfigEditor::translateAddress(const std::string& address) const
 {
     const auto [host, port] = lint::parseHostAndPort(address);

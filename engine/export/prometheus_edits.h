@@ -19,7 +19,8 @@ struct PrometheusConfigEditor {
     const DeployedServer& server; ///< The server that owns the file.
     YamlEditor file;
     std::set<std::string> replicaLabelNames; ///< External labels that differ between servers with the same targets.
-    bool hasUniqueSiteLabels = false; ///< Site labels already distinguish all servers.
+    /// True if the external labels that identify a site already differ between all servers.
+    bool hasUniqueSiteLabels = false;
     std::vector<std::string> missingTargetFiles = {}; ///< Output: file_sd files that are referenced but unavailable.
     /// Output: external labels that use a variable with an unknown value.
     std::vector<std::string> unresolvedLabels = {};
@@ -46,8 +47,9 @@ private:
     /// Returns the addresses of the group's members that are not in `listedAddresses`.
     std::vector<std::string> missingAddresses(
         const ServerGroup& group, const std::set<std::string>& listedAddresses) const;
-    /// Chooses the target list that missing exported servers should be added to. Considers only plain jobs that scrape
-    /// `metricsPath`. Returns the list that already has the most exported servers, or nullptr if no list has any.
+    /// Chooses the list of scrape targets to extend with the missing exported servers. Returns the list that already
+    /// has the most exported servers, or nullptr if no list has any. A list qualifies only if its job scrapes
+    /// `metricsPath` without extra labels, relabelling, TLS or authentication.
     const YamlPath* findListWithMostServers(const std::vector<YamlPath>& lists, const std::string& metricsPath) const;
     /// Returns whether an external label uses variables to distinguish replicas.
     bool isReplicaLabel(const std::string& label, const std::string& value) const;

@@ -16,8 +16,8 @@
 
 namespace halab::deploy {
 
-/// An absolute glob is replaced with individual file names if its files end up next to prometheus.yml. In that folder,
-/// the glob would also match prometheus.yml.
+/// Rewrites the rule_files entries to their exported paths. An absolute glob is replaced with individual file names if
+/// its files end up next to prometheus.yml. In that folder, the glob would also match prometheus.yml.
 Status PrometheusConfigEditor::rewriteRuleFilePaths(const ServerFile& main)
 {
     const YamlPath ruleFilesPath{"rule_files"};

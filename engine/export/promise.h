@@ -9,19 +9,20 @@
 
 namespace halab::deploy {
 
-/// A behaviour that the trial of an export verifies. Listed in the order of testing.
+/// An expected behaviour of an exported deployment, which a simulated test run verifies. Listed in the order of
+/// testing.
 enum class ExportPromise {
     ServersStart,
     ClusterForms, ///< The Alertmanagers find each other.
     AllServersScraped,
     TestAlert, ///< A test alert causes exactly one notification.
     PrometheusStops, ///< Stopping a Prometheus causes exactly one notification.
-    PrometheusReturns, ///< Restarting that Prometheus causes exactly one resolved notification.
+    PrometheusReturns, ///< Restarting a stopped Prometheus causes exactly one resolved notification.
     AlertmanagerStops, ///< With one Alertmanager stopped, a test alert still causes exactly one notification.
     HeartbeatArrives,
 };
 
-/// The promises to test for an export, and the alerts to test them with.
+/// Describes the simulated test of an export: the guarantees to verify (ExportPromise), and the alerts to use for that.
 struct TrialPlan {
     std::set<ExportPromise> promises;
     std::string prometheusDownAlert; ///< Name of the alert that fires when a Prometheus stops.
@@ -29,7 +30,7 @@ struct TrialPlan {
     std::string heartbeatAlert = {};
 };
 
-/// The result of testing one promise.
+/// The result of testing one expected behaviour of an exported deployment (an ExportPromise).
 struct PromiseOutcome {
     enum class Verdict { Held, Failed, NotTried };
 
@@ -42,8 +43,8 @@ struct PromiseOutcome {
 
 /// Returns a translated sentence such as "A test alert gives one notification."
 std::string describePromise(ExportPromise promise);
-/// Returns a translated text such as "Holds after 35s: A test alert gives one notification. It goes to the receiver
-/// pager."
+/// Describes, in the user's language, the result of testing one guarantee of an export. Example: "Holds after 35s: A
+/// test alert gives one notification. It goes to the receiver pager."
 std::string describeOutcome(const PromiseOutcome& outcome);
 
 } // namespace halab::deploy

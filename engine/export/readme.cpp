@@ -23,8 +23,8 @@ std::string markdownBulletList(const std::vector<std::string>& items)
     return out;
 }
 
-/// Describes a change by file and line number, for use when the changed line cannot be quoted. The line is matched by
-/// suffix, because a manifest indents it further.
+/// Returns a note such as "Line 12 of `values.yaml` has changed". Used when the changed line cannot be quoted. Searches
+/// the exported files for a line that ends with the text of `line`, because a manifest adds indentation.
 std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult& exported)
 {
     const auto isSameLine = [&](const AnnotatedLine& candidate) { return candidate.text.ends_with(line.text); };

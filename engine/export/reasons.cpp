@@ -14,7 +14,8 @@ struct SettingExplanation {
     EditReason reason;
 };
 
-/// The first matching entry wins.
+/// Explains to the user why each exported setting is needed. A line of an exported file gets the first entry whose
+/// substring occurs in that line.
 constexpr std::array<SettingExplanation, 25> settingExplanations{{
     {"cluster.advertise-address",
         {I18n::trNoop("Without it, the Alertmanagers lose each other or do not start."), true}},

@@ -17,7 +17,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns whether Alertmanager has the setting KEY_file. Debian 12 has Alertmanager 0.25.
+/// Returns true if Alertmanager can read the setting `key` from a file, as with api_key_file for api_key. If
+/// `isForDebian` is true, only the settings of Debian 12's Alertmanager 0.25 count.
 bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
 {
     static constexpr auto inDebian = std::to_array<std::string_view>({"api_key", "api_url", "bearer_token", "ca",
@@ -31,8 +32,8 @@ bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
         (!isForDebian && std::ranges::any_of(inLaterReleases, isSuffix));
 }
 
-/// Returns whether all Prometheus releases have the setting KEY_file under `parent`. The other secrets belong to
-/// vendor-specific discovery and remote write settings.
+/// Returns true if every Prometheus release can read the secret `key` of the block `parent` from a file, through a
+/// KEY_file setting. Secrets without such a setting belong to vendor-specific discovery and remote write options.
 bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
 {
     constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>(
@@ -63,7 +64,8 @@ std::string mappingKeyOf(const YamlPath& path, std::size_t levelsUp = 0)
     return {};
 }
 
-/// Returns whether `key` names a file that is not secret, but is not exported with the configuration either.
+/// Returns true for configuration keys such as `ca_file`. Their files are not secret, but the export does not include
+/// them.
 bool isNonSecretFileKey(std::string_view key)
 {
     constexpr auto known = std::to_array<std::string_view>({"ca_file", "cert_file", "username_file", "chat_id_file"});

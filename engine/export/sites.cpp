@@ -21,7 +21,7 @@ enum class SameTargets { Yes, No, Unknown };
 struct ScrapeProfile {
     const DeployedServer* server = nullptr;
     std::map<std::string, std::string> labels;
-    std::set<std::string> targets; ///< Excludes the Prometheus servers and Alertmanagers.
+    std::set<std::string> targets; ///< The server's scrape targets, other than Prometheus servers and Alertmanagers.
 };
 
 ScrapeProfile scrapeProfileOf(const Deployment& deployment, const DeployedServer& server)
@@ -52,7 +52,8 @@ ScrapeProfile scrapeProfileOf(const Deployment& deployment, const DeployedServer
     return out;
 }
 
-/// Returns Yes if more than half of the larger target set is shared, and Unknown if either set is empty.
+/// Decides whether two servers scrape the same targets. Returns Yes if they share more than half of the larger target
+/// set, Unknown if either set is empty, and No otherwise.
 SameTargets compareTargets(const ScrapeProfile& a, const ScrapeProfile& b)
 {
     if (a.targets.empty() || b.targets.empty())

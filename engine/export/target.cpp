@@ -47,8 +47,9 @@ std::vector<lint::CheckFinding> lintExport(const ExportResult& exported)
     return lint::checkDeployment(readDeployment(std::move(texts)));
 }
 
-/// Chooses the promises that the trial will test, and adds them to `out.trialPlan`. Includes the promise of each
-/// verification step. Further promises depend on which servers are exported.
+/// Chooses the guarantees (ExportPromise) to test in a simulated run of the exported files, and adds them to
+/// `out.trialPlan`. Includes the guarantee of each verification step. The other guarantees depend on which servers are
+/// exported.
 void addPromises(const ExportPlan& plan, ExportResult& out)
 {
     auto& promises = out.trialPlan.promises;

@@ -46,21 +46,24 @@ std::string summarizeChanges(const ExportedFile& file);
 /// A shell command that starts or verifies the exported deployment, and what the user should see.
 struct VerificationStep {
     std::string command, expectedResult;
-    /// The promise that the command demonstrates, if a trial can confirm it.
+    /// The behaviour that the command demonstrates. Set only if a simulated test run of the export can confirm that
+    /// behaviour.
     std::optional<ExportPromise> promise = {};
 };
 
 /// The files of an export, with notes and instructions for the user.
 struct ExportResult {
-    std::vector<ExportedFile> files; ///< Sorted by path.
+    std::vector<ExportedFile> files; ///< The generated files, sorted by path.
     std::vector<VerificationStep> verificationSteps;
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
     std::vector<std::string> changeNotes; ///< Settings that the export changed, and why.
     std::vector<std::string> secretNotes; ///< Secret files to create, and placeholders to replace.
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     std::size_t serverCount = 0;
-    TrialPlan trialPlan; ///< The promises to test.
-    std::vector<PromiseOutcome> outcomes; ///< Results of the trial. Empty if no trial has run.
+    TrialPlan trialPlan; ///< The expected behaviours to verify in a simulated test run of the export.
+    /// The result of testing each high-availability guarantee on the exported files. Empty if they have not been
+    /// tested.
+    std::vector<PromiseOutcome> outcomes;
 
     /// Returns the file with this path, or nullptr.
     const ExportedFile* file(std::string_view path) const;
@@ -71,7 +74,7 @@ struct ExportPlan;
 /// A platform that a deployment can be exported to.
 struct ExportTarget {
     std::string_view name; ///< Value of --target, such as "compose-two-machines".
-    std::string_view description; ///< A few words, untranslated.
+    std::string_view description; ///< Describes the platform in a few words. Not translated.
     bool needsMachineAddresses = false;
     /// Adds the target's files and verification steps to `out`.
     void (*write)(const ExportPlan& plan, ExportResult& out) = nullptr;
@@ -84,7 +87,7 @@ const ExportTarget* findExportTarget(std::string_view name);
 /// Returns the number of addresses that ExportOptions::machineAddresses needs for this deployment.
 std::size_t machinesNeeded(const Deployment& deployment);
 
-/// Builds the export in memory, without running a trial. The same inputs produce identical files.
+/// Builds the exported files in memory, without testing them in a simulation. The same inputs produce identical files.
 Result<ExportResult> exportDeployment(
     const Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 

@@ -34,7 +34,8 @@ std::string discoveryRbacManifests(const ExportPlan& plan, const std::string& ac
 /// Adds a file that the export generates entirely, with explanations attached to its important lines.
 void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript = false);
 
-/// Returns the port on 127.0.0.1 at which a single-machine export publishes the member.
+/// Returns the port on 127.0.0.1 at which a single-machine export publishes a server. `member` is the server's index in
+/// `group`.
 std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::size_t member);
 /// Returns the path of the first member's --web.external-url, such as "/alertmanager", or an empty string.
 std::string externalUrlPath(const ServerGroup& group);
@@ -42,38 +43,44 @@ std::string externalUrlPath(const ServerGroup& group);
 std::string routePrefixOf(const ServerGroup& group);
 /// Returns the value for --storage.tsdb.retention.time. Defaults to "15d", or to "0" if only a size limit is set.
 std::string retentionTime(const ServerGroup& group);
-/// Returns the member's --web.external-url, for example that of a proxy. Returns an empty string if it is unset or only
-/// names the server's own host.
+/// Returns the --web.external-url of the server at index `member`, for example the URL of a proxy. Returns an empty
+/// string if the flag is unset or only names the server's own host.
 std::string customExternalUrl(const ServerGroup& group, std::size_t member);
-/// Returns the customExternalUrl() that all members share, or an empty string if their URLs differ.
+/// Returns the --web.external-url that all servers of `group` share. Returns an empty string if the URLs differ, are
+/// unset, or only name the server's own host.
 std::string sharedExternalUrl(const ServerGroup& group);
 /// Adds an omission note for each --web.external-url that the servers do not share. Called by targets that give all
 /// servers of a kind the same flags.
 void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out);
-/// Formats the group's flags, except those that the target writes itself. Each quoted flag replaces @A@ in a copy of
-/// `lineTemplate`.
+/// Formats the command-line flags of the servers in `group`. Each flag is quoted with `quote` and replaces @A@ in a
+/// copy of `lineTemplate`. Omits the flags that the export target, such as Compose, writes itself.
 std::string formatExtraFlags(
     const ServerGroup& group, std::string_view lineTemplate, std::string (*quote)(std::string_view));
 
 /// Quotes `text` as a YAML scalar if necessary.
 std::string quotedForYaml(std::string_view text);
-/// Quotes like quotedForYaml(), and doubles each `$` so that Compose does not expand it.
+/// Quotes `text` as a YAML scalar if necessary, and doubles each `$` so that Compose does not expand it.
 std::string quotedForCompose(std::string_view text);
 std::string quotedForShell(std::string_view text);
 
 /// Returns a text such as "Two Prometheus servers and two Alertmanagers".
 std::string describeServerCounts(const ExportPlan& plan);
-/// Returns a text such as "On the other machine: machine-2.env.", or an empty string if there is only one machine.
+/// Returns a sentence that names the file for each machine except the first, such as "On the other machine:
+/// machine-2.env.". `suffix` is appended to each machine's name. Returns an empty string if there is only one machine.
 std::string otherMachinesHint(const ExportPlan& plan, const std::string& suffix);
 /// Returns the names separated by spaces: "prometheus-1 prometheus-2".
 std::string joinMemberNames(const ServerGroup& group);
 std::string joinAllServerNames(const ExportPlan& plan);
 
-/// A target's shell command templates for the verification steps. @NAME@ is a server's name, and @N@ its number.
+/// Templates of the shell commands with which a user verifies an export on one platform. @NAME@ stands for a server's
+/// name, and @N@ for its number.
 struct PlatformCommands {
-    std::string deployCommand, execPrefix; ///< `execPrefix` runs the command that follows it inside a server.
-    std::string logs; ///< Shows the notifications. Empty if they go to the user's own receiver.
-    /// The commands that stop one Prometheus, start it again, and reload the files on all servers.
+    /// `deployCommand` deploys the servers. `execPrefix` is prepended to a command to run that command inside a server.
+    std::string deployCommand, execPrefix;
+    /// The shell command that shows the received notifications. Empty if notifications go to the user's own receiver.
+    std::string logs;
+    /// Shell command templates. `stop` stops one Prometheus, and `start` starts it again. `reload` makes all servers
+    /// reload their files.
     std::string stop, start, reload;
     bool hasNumberedNames = true; ///< Server names end in numbers, so a shell loop can generate them.
 };

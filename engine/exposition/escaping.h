@@ -12,9 +12,9 @@ namespace halab::exposition {
 
 enum class EscapingScheme : std::uint8_t {
     AllowUtf8, ///< Names are quoted, not escaped.
-    Underscores, ///< a.b → a_b
-    Dots, ///< a.b → a_dot_b
-    Values, ///< a.b → U__a_2e_b
+    Underscores, ///< Replaces each invalid character of a name with an underscore: a.b → a_b.
+    Dots, ///< Replaces each dot in a name with "_dot_": a.b → a_dot_b
+    Values, ///< Adds the prefix "U__" and writes each invalid character as its hexadecimal code point: a.b → U__a_2e_b.
 };
 
 /// Parses "allow-utf-8", "underscores", "dots" or "values". Returns std::nullopt for anything else.

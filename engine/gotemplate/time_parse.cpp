@@ -17,7 +17,7 @@ struct DateTimeFields {
     int year = 0, month = 1, day = 1, yearDay = 0, hour = 0, minute = 0, second = 0;
 };
 
-/// A layout element that stands for a number, such as "2006".
+/// A numeric element of a Go time layout, such as "2006" for the year.
 struct NumericLayoutElement {
     std::string_view layout;
     std::size_t digitsMin, digitsMax;

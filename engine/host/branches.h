@@ -16,24 +16,26 @@
 
 namespace halab {
 
-/// The common simulation from which the branches diverge. It is created, used and destroyed on one thread.
+/// A simulation that several variant runs (branches) share up to the point at which each diverges. It is created, used
+/// and destroyed on one thread.
 class SimulationTrunk {
 public:
     virtual ~SimulationTrunk() = default;
     /// Advances to the point at which `branch` diverges. Called with increasing numbers. The resulting state must not
     /// depend on which earlier branches were visited.
     virtual void advanceToBranch(std::size_t branch) = 0;
-    /// Runs the branch to its end and returns its serialized result. The trunk must not be used afterwards. Side
-    /// effects may be lost, because the call can run in a forked process.
+    /// Continues this simulation as the variant `branch` until it ends, and returns the serialized result. This object
+    /// must not be used afterwards. Side effects may be lost, because the call can run in a forked process.
     virtual std::string finishBranch(std::size_t branch) = 0;
 };
 
 inline constexpr std::size_t maxConcurrentBranches = 64;
 
-/// The branches that runBranches() runs, and its callbacks.
+/// The input of runBranches(): the variants (branches) to run from one shared simulation, and the callbacks.
 struct BranchRunSpec {
     std::size_t count = 0; ///< Number of branches. They are numbered from 0, in the order in which they diverge.
-    /// Creates a trunk in its initial state. May be called on several threads at once.
+    /// Creates the shared simulation from which the branches diverge, in its initial state. May be called on several
+    /// threads at once.
     std::function<std::unique_ptr<SimulationTrunk>()> makeTrunk = {};
     /// Receives each branch's result, or an error if the branch's process ended without a result. Called on the
     /// caller's thread, in any order.
@@ -48,7 +50,8 @@ struct BranchRunSpec {
 /// The callbacks must not leave a thread running either.
 void runBranches(const BranchRunSpec& branches);
 
-/// Runs one branch from the start on the calling thread, and returns its result.
+/// Runs one of several simulations (branches) that share a common beginning, and returns its result. The whole
+/// simulation, including the common beginning, runs on the calling thread.
 inline std::string runSingleBranch(const BranchRunSpec& branches, std::size_t branch)
 {
     const auto trunk = branches.makeTrunk();

@@ -29,7 +29,7 @@ private:
     struct FamilyAttempt {
         std::vector<SocketAddress> remaining; ///< Untried addresses in reverse order.
         Call call;
-        std::optional<Error> error; ///< The first failure.
+        std::optional<Error> error; ///< The error of the first address in this IP family that failed to connect.
         bool isDialling = false;
     };
 

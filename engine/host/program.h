@@ -17,7 +17,7 @@ namespace halab {
 /// Describes how to start an executable on a lab host.
 struct ProgramSpec {
     std::string path; ///< Path of the executable on the real machine.
-    std::vector<std::string> arguments{}; ///< Excludes the program name.
+    std::vector<std::string> arguments{}; ///< The command-line arguments, without the program name.
     std::map<std::string, std::string> environment{};
     std::string diskHost{}; ///< The host whose disk the program uses. Empty means its own host.
     /// Folders that `diskHost` does not apply to, such as "/etc/prometheus". They always come from the program's own

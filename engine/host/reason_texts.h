@@ -11,15 +11,16 @@ namespace halab {
 
 /// The untranslated wordings of one reason for sending or not sending a notification.
 struct ReasonTexts {
-    std::string_view label; ///< Short form: "first notification".
-    std::string_view sentence; ///< Long form: "the first notification of this group".
+    std::string_view label; ///< The short wording of the reason, such as "first notification".
+    std::string_view sentence; ///< The long wording of the reason, such as "the first notification of this group".
     std::string_view cause = {}; ///< Why nobody was notified, worded to follow "because of": "a silence".
 };
 
-/// Returns the texts by reason code.
+/// Returns the user-facing texts that say why a notification was or was not sent, keyed by reason code.
 const std::map<std::string_view, ReasonTexts>& reasonTexts();
 
-/// These return one translated field of ReasonTexts, or `reason` itself if there is no such text.
+/// Each of these functions returns a translated text for the reason code `reason`: a short label, a long form, or a
+/// phrase to follow "because of". If there is no such text, it returns `reason` itself.
 std::string reasonLabel(std::string_view reason);
 std::string reasonSentence(std::string_view reason);
 std::string reasonAsCause(std::string_view reason);

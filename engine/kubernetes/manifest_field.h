@@ -13,9 +13,9 @@ namespace halab::k8s {
 inline constexpr int maxPort = 65535, maxCount = 1'000'000;
 
 struct ManifestError {
-    int line = 0, column = 0; ///< 1-based.
+    int line = 0, column = 0; ///< The 1-based position of the error in the manifest.
     std::string message;
-    std::string unknownKey = {}; ///< Set only for an "unknown field" error.
+    std::string unknownKey = {}; ///< The offending key of an "unknown field" error. Empty for other errors.
     std::vector<std::string> allowedKeys = {}; ///< The valid alternatives to `unknownKey`.
 };
 
@@ -64,10 +64,10 @@ private:
     /// Returns whether the value has this YAML tag. Reports an error if the value is set but has a different tag.
     bool expectTag(std::string_view tag, const std::string& typeDescription) const;
 
-    /// nullptr if the field is missing.
+    /// The YAML node that holds the field's value, or nullptr if the field is missing.
     const yaml::Node* m_node;
     const yaml::Node* m_location; ///< The field's key, or that of its nearest existing ancestor.
-    /// For error messages, such as "spec.ports[0]".
+    /// The field's path in the manifest, such as "spec.ports[0]". Used in error messages.
     std::string m_path;
     std::vector<ManifestError>* m_errors;
     bool m_isForLab = true;

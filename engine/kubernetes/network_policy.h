@@ -13,9 +13,12 @@ namespace halab::k8s {
 struct NetworkPolicy {
     struct Peer {
         KubernetesSelector pods = {}, namespaces = {};
-        bool isIpBlock = false; ///< Matches nothing here, because the model has no addresses.
+        /// True if the peer is an `ipBlock`. Such a peer matches no pod, because HA Lab's Kubernetes model has no IP
+        /// addresses.
+        bool isIpBlock = false;
     };
-    /// A range of ports, or the destination pod's port with this name and protocol.
+    /// One entry of a rule's `ports` list. It is either a numeric range, or a named port that is looked up on the
+    /// destination pod by name and protocol.
     struct Port {
         std::string protocol, name;
         int first = 1, last = maxPort;
@@ -24,10 +27,13 @@ struct NetworkPolicy {
         bool covers(const Pod& destination, int number) const;
     };
     struct Rule {
-        std::vector<Peer> peers; ///< If empty, all peers match.
-        std::vector<Port> ports; ///< If empty, all ports match.
+        /// The sources or destinations whose traffic the rule allows. If empty, all peers match.
+        std::vector<Peer> peers;
+        std::vector<Port> ports; ///< The destination ports that the rule allows. If empty, all ports are allowed.
     };
-    using Rules = std::optional<std::vector<Rule>>; ///< std::nullopt if the policy does not restrict that direction.
+    /// The rules for one traffic direction, ingress or egress. std::nullopt if the policy does not restrict that
+    /// direction.
+    using Rules = std::optional<std::vector<Rule>>;
 
     std::string nameSpace;
     KubernetesSelector pods;

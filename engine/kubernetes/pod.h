@@ -39,7 +39,8 @@ struct SchedulingRules {
     /// The nodeSelector and the required nodeAffinity. A node must match at least one term. An empty list allows every
     /// node.
     std::vector<KubernetesSelector> nodeTerms = {};
-    std::string nodeName = {}; ///< Bypasses the scheduler.
+    /// The pod's spec.nodeName. If set, the pod goes to this node and bypasses the scheduler.
+    std::string nodeName = {};
     std::vector<int> hostPorts = {};
 
     bool operator==(const SchedulingRules&) const = default;
@@ -50,7 +51,7 @@ struct Pod {
     Labels labels = {};
     std::vector<ContainerPortSpec> ports = {};
     SchedulingRules scheduling = {};
-    std::string node = {}; ///< Empty while the pod is pending.
+    std::string node = {}; ///< The Kubernetes node that the pod is bound to. Empty while the pod is pending.
     bool isReady = true;
 };
 

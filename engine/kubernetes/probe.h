@@ -18,7 +18,7 @@ struct ProbeTiming {
     Duration firstRun() const;
     /// Returns the first run of a liveness or readiness probe that had to wait for the startup probe.
     Duration firstRunAfterStartup(Duration startupPassed) const;
-    /// Returns when a probe that always fails reaches its threshold.
+    /// Returns the time at which a probe reaches failureThreshold, if it first runs at `first` and fails every time.
     Duration lastFailure(Duration first) const { return first + (failureThreshold - 1) * period; }
 
     bool operator==(const ProbeTiming&) const = default;

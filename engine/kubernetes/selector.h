@@ -17,7 +17,8 @@ using Labels = std::map<std::string, std::string>;
 struct KubernetesSelector {
     struct Requirement {
         std::string key;
-        std::vector<std::string> values; ///< If empty, the label only has to exist.
+        /// The label values that match. If empty, any value matches, as long as the label exists.
+        std::vector<std::string> values;
         bool isNegated = false;
 
         bool operator==(const Requirement&) const = default;
@@ -30,7 +31,8 @@ struct KubernetesSelector {
     static KubernetesSelector fromLabels(const Labels& labels);
 
     bool matches(const Labels& labels) const;
-    /// Treats this as a namespaceSelector. The model knows only the label that holds the namespace's name.
+    /// Returns whether this selector, used as a namespaceSelector, matches the namespace `name`. Only the label that
+    /// holds the namespace's name is known, so a selector that tests other labels never matches.
     bool matchesNamespace(const std::string& name) const;
     /// Returns whether the result of matchesNamespace() is reliable. Returns false if the selector tests any label
     /// other than the namespace's name. Also returns false if the selector tests the name but `name` is empty

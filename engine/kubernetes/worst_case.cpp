@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t assumedZoneCount = 3, maxZoneCount = 26, maxNamedValues = 50;
 
-/// Reduces a pod's rules to hostnames and zones. Other topology keys count as hostnames, because a different rack or
-/// region implies a different node.
+/// Simplifies the pod's scheduling rules so that they use only the hostname and zone labels. Any other topology key is
+/// treated as the hostname, because a different rack or region implies a different node.
 void normalizeTopology(Pod& pod)
 {
     const auto isZone = [](const std::string& key) {
@@ -177,7 +177,8 @@ private:
             .isPending = bound == candidates.end()};
     }
 
-    /// Returns the display name of a spare node, numbered in order of first use. On first use, adds a new spare node.
+    /// Returns the display name, such as "node-1", of a spare (initially empty) Kubernetes node. Nodes are numbered in
+    /// order of first use. The first call for `node` also adds a new spare node to its zone.
     std::string nameSpareNode(const std::string& node)
     {
         auto& name = m_displayNames[node];

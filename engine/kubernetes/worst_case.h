@@ -12,15 +12,17 @@
 namespace halab::k8s {
 
 struct PodPlacement {
-    std::string node, zone; ///< The zone is empty if no rule depends on it.
+    /// The Kubernetes node and zone chosen for the pod. The zone is empty if no scheduling rule depends on it.
+    std::string node, zone;
     bool isNodePinned = false, isZonePinned = false; ///< The pod's rules allow only this node, or only this zone.
     bool isPending = false; ///< The pod cannot be scheduled. `node` is where it would run without the other pods.
 };
 
-/// Places the pods in order, each as close to the earlier ones as its required rules allow.
+/// Computes the worst placement for availability. Places the pods in order, each as close to the earlier pods (same
+/// node or zone) as its hard scheduling constraints allow.
 std::vector<PodPlacement> placeTogether(std::vector<Pod> pods);
 
-/// Returns whether the required rules allow all of the pods on one node.
+/// Returns whether the pods' hard scheduling constraints allow all of them to run on the same Kubernetes node.
 bool canShareNode(std::vector<Pod> pods);
 
 } // namespace halab::k8s

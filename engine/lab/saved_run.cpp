@@ -10,7 +10,8 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t savedStepsMax = 200, savedHintsMax = 50, savedRunBytesMax = 256 * 1024;
-constexpr double savedSeedMax = 1e15; ///< Small enough to be exact as a JSON number.
+/// The largest random seed in a saved run. It is small enough for a JSON number to represent exactly.
+constexpr double savedSeedMax = 1e15;
 
 SavedStep parseSavedStep(const json::Value& value)
 {

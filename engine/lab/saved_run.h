@@ -17,13 +17,15 @@ struct GuideView;
 struct SavedStep {
     std::string id;
     bool solved = false, skipped = false;
-    std::map<std::string, int> points; ///< By check ID.
-    std::map<std::string, std::string> answers; ///< By question ID.
+    std::map<std::string, int> points; ///< The points earned for each check, keyed by check ID.
+    std::map<std::string, std::string> answers; ///< The student's answers, keyed by question ID.
 };
 
 struct SavedRun {
     std::string timing;
-    std::uint64_t seed = 0; ///< Random seed that selects what the student has to find. 0 means the lab's own seed.
+    /// The run's random seed, which selects what the exercise hides from the student, such as a fault. 0 means the
+    /// lab's default seed.
+    std::uint64_t seed = 0;
     std::vector<SavedStep> steps; ///< The finished steps, in order.
     /// Points deducted for hints.
     int hintCost = 0;
@@ -33,8 +35,8 @@ struct SavedRun {
     int score() const;
 };
 
-/// Captures the progress of a running lab. The result has no steps if there is nothing to resume: no step is finished
-/// yet, or the whole exercise is.
+/// Captures the progress of a running lab, so that it can be resumed. The result has no steps if no step is finished
+/// yet, or if the whole exercise is finished.
 SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
 
 std::string toJson(const SavedRun& run);

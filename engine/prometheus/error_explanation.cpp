@@ -12,7 +12,7 @@ struct ErrorExplanation {
     std::string_view explanation;
 };
 
-/// The first matching entry is used.
+/// Maps substrings of error messages to plain-language explanations. The first matching entry is used.
 constexpr std::array errorExplanations{
     ErrorExplanation{
         "connection refused", "nothing listens there: the program is not running, or it uses another port"},

@@ -16,8 +16,8 @@ namespace halab::prometheus {
 
 /// The client or rule group that issued a query, as a JSON member of the log line.
 struct QueryOrigin {
-    std::string name; ///< the member's key: "httpRequest" or "ruleGroup"
-    std::string json; ///< the member's value
+    std::string name; ///< The JSON key under which the query log writes the origin: "httpRequest" or "ruleGroup".
+    std::string json; ///< The client or rule group as JSON. It is written to the query log under the key `name`.
 
     static QueryOrigin forClient(const std::string& ip, const std::string& method, const std::string& path);
     static QueryOrigin forRuleGroup(const std::string& file, const std::string& group);
@@ -25,7 +25,8 @@ struct QueryOrigin {
 
 struct LoggedQuery {
     std::string text;
-    std::int64_t start = 0, end = 0, step = 0; ///< milliseconds; a step of 0 is an instant query
+    /// The query's time range and step, in milliseconds. A step of 0 means an instant query.
+    std::int64_t start = 0, end = 0, step = 0;
     QueryOrigin origin;
 };
 

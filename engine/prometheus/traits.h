@@ -24,7 +24,7 @@ inline constexpr int v2_43 = 243, v2_44 = 244, v2_45 = 245, v2_46 = 246, v2_47 =
 struct Traits {
     std::string_view name; ///< the value of --like, such as "3.5"
     std::string_view version; ///< the version that the API reports, such as "3.5.3"
-    int number; ///< major * 100 + minor, so 305 for 3.5
+    int number; ///< The release as a number: major * 100 + minor, so 305 for 3.5.
 
     const promql::Semantics* semantics; ///< the release's PromQL semantics
     bool isVerified; ///< whether the emulation was compared with the real program

@@ -15,7 +15,8 @@ struct Semantics {
     int number = 242; ///< the release number (305 for 3.5), which selects the available functions
 
     // Grammar
-    bool allowsQuotedNames = false; ///< Since 2.53: {"a.b"} and {"a.b"="c"}.
+    /// Since 2.53: metric and label names in a selector may be quoted, as in {"a.b"} and {"a.b"="c"}.
+    bool allowsQuotedNames = false;
     bool allowsQuotedGroupingLabels = false; ///< Since 2.55: by ("a.b") and on ("a.b").
     /// Since 3.0: numbers and durations are interchangeable, so 5m is 300 and x[300] is x[5m]. Numbers may contain
     /// underscores: 1_000.
@@ -27,8 +28,11 @@ struct Semantics {
     int atTokenNumber = 57385;
 
     // Enabled with --enable-feature
-    bool hasExperimentalFunctions = false; ///< promql-experimental-functions, available since 2.49
-    bool allowsDurationExpressions = false; ///< promql-duration-expr, available since 3.4: x[5m * 2]
+    /// Whether experimental PromQL functions are enabled (--enable-feature=promql-experimental-functions, since 2.49).
+    bool hasExperimentalFunctions = false;
+    /// True if durations may contain arithmetic, as in x[5m * 2]. Enabled by the feature promql-duration-expr,
+    /// available since 3.4.
+    bool allowsDurationExpressions = false;
 
     // Selection
     /// Since 3.0: a sample that is exactly as old as the range or the lookback delta is excluded.
@@ -58,7 +62,8 @@ struct Semantics {
     /// Since 3.0: in stdvar_over_time and stddev_over_time, a sum that overflows stays infinite. In earlier releases,
     /// the compensation for rounding errors turns such a sum into NaN.
     bool preservesInfiniteSums = false;
-    bool validatesTopkLazily = false; ///< Only 3.5: topk(NaN, x) is an error only at steps at which x has elements.
+    /// Only in Prometheus 3.5: topk(NaN, x) fails only at evaluation steps where x is not empty.
+    bool validatesTopkLazily = false;
 
     // Annotations and messages
     bool hasAnnotations = false; ///< Since 2.48: queries return warnings and infos.
@@ -67,7 +72,7 @@ struct Semantics {
     bool annotatesWithoutResult = false;
     bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
     bool separatesInfos = false; ///< Since 2.54: infos are returned separately from warnings.
-    /// Since 2.54: the info about repaired non-monotonic buckets includes the metric name.
+    /// Since 2.54: the PromQL info annotation about repaired non-monotonic histogram buckets includes the metric name.
     bool namesRepairedHistograms = false;
 
     // After 3.5
@@ -84,7 +89,8 @@ struct Semantics {
 
     static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;
     static const Semantics& newest();
-    /// --enable-feature=promql-3: the grammar and the functions of 2.42, evaluated as the newest versions do.
+    /// The PromQL semantics selected by --enable-feature=promql-3. They combine the grammar and functions of Prometheus
+    /// 2.42 with the evaluation rules of the newest releases.
     static const Semantics v3;
 
     // The step and the length of a range query in seconds: the values of step() and range() in a duration expression.

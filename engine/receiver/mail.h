@@ -14,8 +14,8 @@
 namespace halab::receiver {
 
 struct Mail {
-    std::string subject; ///< with RFC 2047 encoded words decoded
-    std::string recipients; ///< "team@example.org, boss@example.org"
+    std::string subject; ///< The Subject header, after decoding any RFC 2047 encoded words.
+    std::string recipients; ///< The recipients' addresses, separated by commas: "team@example.org, boss@example.org".
     std::string text; ///< the complete message, including its headers
 };
 

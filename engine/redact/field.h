@@ -35,13 +35,15 @@ private:
     /// How certain it is that the field's value is a secret. With IfDistinctive, the value counts as a secret unless it
     /// is short or made of ordinary words.
     enum class Secrecy { None, Suspected, IfDistinctive, Certain };
-    /// What the keys below this field are. With Inherit, they get this field's secrecy.
+    /// How the keys nested under this field are interpreted when looking for secrets. Inherit means that they are as
+    /// secret as this field.
     enum class ChildKind { Settings, Labels, Parameters, Headers, Inherit };
 
     Secrecy secrecyOfChild(const std::string& key) const;
 
     std::string m_key;
-    std::string m_integration; ///< The closest key that ends in "_configs".
+    /// The nearest key on this field's path that ends in "_configs", such as "slack_configs".
+    std::string m_integration;
     Secrecy m_secrecy = Secrecy::None;
     ChildKind m_childKind = ChildKind::Settings;
 };

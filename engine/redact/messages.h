@@ -11,7 +11,8 @@
 
 namespace halab::redact {
 
-/// Returns the policy with which a Redactor collects the secrets for the functions below.
+/// Returns the redaction policy for error messages and warnings. Use it for a Redactor that collects the secrets to
+/// pass to redactMessage().
 RedactionPolicy messagePolicy();
 
 /// Returns the secrets in `files`, which maps file names to their contents.

@@ -18,7 +18,8 @@ bool isListed(std::string_view list, std::string_view word);
 /// Returns whether a setting, flag or variable of this name holds a secret: "smtp_auth_password", "api-token".
 bool isSecretName(std::string_view name);
 
-/// A looser test than isSecretName(), for names that users choose: "X-Auth", "sig".
+/// Returns true if a user-chosen name, such as "X-Auth" or "sig", suggests a secret value. Accepts more names than
+/// isSecretName().
 bool suggestsSecret(std::string_view name);
 
 /// Returns whether the text starts like the tokens of a well-known service, such as "xoxb-".

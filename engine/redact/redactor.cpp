@@ -15,7 +15,7 @@ namespace {
 
 enum class FileFormat {
     Yaml, ///< A YAML or JSON file.
-    Text, ///< Templates, PEM, metrics and notes.
+    Text, ///< A plain text file, such as a template, a PEM file, metrics or notes.
     Url, ///< The file of a url_file setting.
     Opaque, ///< The file of a password_file setting, or anything else that may be a secret as a whole.
 };

@@ -27,8 +27,8 @@ std::size_t hashPrefix(const char* text)
     return (prefix * 2654435761U) >> 16U;
 }
 
-/// Returns whether the value consists only of short numbers and reserved words, such as "firing". Replacing those would
-/// break the servers' APIs and HA Lab's own formats.
+/// Returns true if `value` consists only of short numbers and reserved words, such as "firing". Redacting such a value
+/// would break the servers' APIs and HA Lab's own formats.
 bool isReservedName(std::string_view value)
 {
     constexpr std::size_t maxNumberLength = 5; // ports, years, status codes

@@ -21,7 +21,8 @@ public:
     /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node
     /// for error messages.
     void add(std::string_view value, const std::string& replacement, const std::string& source);
-    /// Stops searching for the non-distinctive values that occur in `publicText`.
+    /// Stops redacting secrets that are short or ordinary words and also occur in `publicText`. Such a value is in use
+    /// as a name.
     void ignoreNamesIn(std::string_view publicText);
 
     bool empty() const { return m_values.empty(); }
@@ -30,17 +31,20 @@ public:
 
     /// Returns `text` with all secrets replaced.
     std::string replaceIn(std::string_view text) const { return replace(text, Search::All); }
-    /// Returns `text` with only the distinctive secrets replaced.
+    /// Returns `text` with secrets replaced, except secrets that could occur by chance: short values and ordinary
+    /// words.
     std::string replaceDistinctiveIn(std::string_view text) const { return replace(text, Search::Distinctive); }
-    /// Replaces only within the string values of a JSON text, so that its structure stays valid.
+    /// Returns the JSON `text` with its secrets replaced. Only string values are changed, so that the JSON stays valid.
     std::string replaceInJson(std::string_view text) const;
 
-    /// The last check before an output is written. Returns an error if `output` contains a distinctive value.
-    /// The message names `outputName` and the source of the value, but not the value.
+    /// Returns an error if `output` still contains a secret. This is the last check before an output is written. Only
+    /// secrets that cannot be mistaken for ordinary names are searched for (see isDistinctive()). The message names
+    /// `outputName` and the source of the secret, but not the secret itself.
     Status verifyAbsent(std::string_view output, const std::string& outputName) const;
 
 private:
-    /// Selects whether a search covers all secrets or only the distinctive ones.
+    /// Selects which secrets to search for. `Distinctive` skips values that could also be ordinary names, such as
+    /// "monitoring".
     enum class Search { All, Distinctive };
 
     /// Describes one encoding of a secret. The text to search for is its key in m_patterns.
@@ -59,7 +63,8 @@ private:
 
     /// The secrets, without any encoding.
     std::set<std::string, std::less<>> m_values;
-    /// Has one entry for each encoding of each secret, keyed by the encoded text.
+    /// The search patterns for finding secrets, keyed by the text to search for. Each secret has one pattern per
+    /// encoding.
     std::map<std::string, Pattern, std::less<>> m_patterns;
     std::set<std::size_t, std::greater<>> m_lengths; ///< The lengths of the keys of m_patterns, longest first.
     /// Has a bit set for the hash of each pattern's first four bytes. Rules out most offsets of a text without a map

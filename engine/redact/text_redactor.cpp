@@ -96,8 +96,9 @@ TextRange findAssignedValue(std::string_view text, TextRange name)
     return {begin, std::min(text.substr(0, end).find("{{", begin), end)}; // template actions must stay complete
 }
 
-/// Returns the part of an assigned value that is a recognized secret, or an empty range. The name alone is not enough,
-/// because sentences and PromQL also contain "token: expired" and `secret="tls"`.
+/// Finds the secret in an assignment of `value` to `name`. Returns the whole value for a YAML key or a parameter.
+/// Otherwise returns the value's first word if it looks like a secret, or else an empty range. The name alone proves
+/// nothing, because sentences and PromQL also contain "token: expired" and `secret="tls"`.
 TextRange confirmAssignedSecret(std::string_view text, TextRange name, TextRange value)
 {
     const auto before = lineBefore(text, name.begin);

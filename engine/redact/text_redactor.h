@@ -16,11 +16,12 @@ class TextRedactor {
 public:
     /// Controls how aggressively parts of a text are classified as secrets.
     enum class Strictness {
-        Recognized, ///< See RedactionScope::Recognized.
-        /// See RedactionScope::Suspected.
+        Recognized, ///< Redacts only values that are known to be secret from their field or their format.
+        /// Redacts known secrets, and also values that might be secret: unknown headers, and words or URL parts that
+        /// look generated.
         Suspected,
-        /// For YAML with a syntax error. Like Suspected, but also redacts every URL path, every value with a YAML
-        /// anchor, and every value whose key suggests a secret.
+        /// The strictest level, for YAML with a syntax error. Redacts known and suspected secrets. Also redacts every
+        /// URL path, every value with a YAML anchor, and every value whose key suggests a secret.
         Unparsed,
     };
 

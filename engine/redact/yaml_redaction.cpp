@@ -26,7 +26,7 @@ std::string stripComment(std::string_view comment)
     return std::string(comment.starts_with(directive) ? comment.substr(0, end) : "#");
 }
 
-/// Converts ascending line and column numbers to byte offsets.
+/// Converts line and column positions in a text to byte offsets. The positions must be queried in ascending order.
 class OffsetCursor {
 public:
     explicit OffsetCursor(std::string_view text)
@@ -287,7 +287,8 @@ private:
     /// The YAML nodes still to visit. They are kept in a list because alias chains can be too deep for recursion.
     std::vector<std::pair<std::size_t, ConfigField>> m_pending;
     std::set<std::pair<std::size_t, ConfigField>> m_visitedAliases;
-    std::map<std::size_t, Replacement> m_replacements; ///< Keyed by the scalar's index in m_tree.
+    /// The replacements for the scalars to redact, keyed by each scalar's index in m_tree.
+    std::map<std::size_t, Replacement> m_replacements;
     bool m_hasSecrets = false, m_lineHasSecret = false;
     RedactedDocument m_result;
 };

@@ -224,8 +224,8 @@ private:
                 {m_routing.describeRoute(*actual.route), m_routing.describeGroupBy(*actual.route)});
     }
 
-    /// Reports a case that needs `at` but does not set it. A case needs `at` if a firing alert takes a route with time
-    /// intervals. Returns true if a failure was recorded.
+    /// Records a failure if the test case needs a start time (the `at` key) but has none. A start time is needed if a
+    /// firing alert takes a route with time intervals. Returns true if a failure was recorded.
     bool reportMissingStartTime()
     {
         return std::ranges::any_of(m_simulation.alerts, [&](const auto& alert) {
@@ -363,7 +363,8 @@ private:
     SuppressionExplainer m_suppression;
     CaseSimulationResult m_simulation;
     StringList m_failures;
-    std::size_t m_failureCount = 0; ///< Includes the failures beyond failuresMax, which are not printed.
+    /// Total number of failures. Includes the failures beyond failuresMax, which are not printed.
+    std::size_t m_failureCount = 0;
 };
 
 } // namespace

@@ -17,7 +17,8 @@ namespace {
 
 namespace am = alertmanager;
 
-/// Limit on the work of one case, counted in rule evaluations plus alerts evaluated or flushed.
+/// The work limit for simulating one test case. Each rule evaluation counts as one unit, as does each alert that is
+/// evaluated or flushed.
 constexpr std::size_t workMax = 2'000'000;
 /// Limit on the total size of the rendered notifications of one case.
 constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
@@ -293,10 +294,12 @@ private:
     exposition::Registry m_metrics;
     am::Marker m_marker;
     am::AlertStore m_store;
-    std::map<std::pair<std::string, std::string>, GroupState> m_groups; ///< Keyed by group key and receiver.
+    /// The state of each alert group, keyed by group key and receiver.
+    std::map<std::pair<std::string, std::string>, GroupState> m_groups;
     /// Cache of parsed rule files, keyed by path.
     std::map<std::string, yaml::Node> m_ruleFiles;
-    /// Checked against workMax and draftBytesMax.
+    /// The simulation work done so far, and the total size of the rendered notifications. Limited by workMax and
+    /// draftBytesMax.
     std::size_t m_workDone = 0, m_draftBytes = 0;
     CaseSimulationResult m_result;
 };

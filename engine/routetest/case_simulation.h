@@ -13,7 +13,8 @@ namespace halab::deploy::routetest {
 struct CaseSimulationResult {
     struct Notification {
         Duration at{};
-        std::string receiver, integration, status; ///< For example "pager", "slack[0]" and "firing".
+        /// The receiver's name ("pager"), the integration ("slack[0]") and the notification's status ("firing").
+        std::string receiver, integration, status;
         const Route* route = nullptr;
         model::Labels groupLabels;
         /// The rendered message, or the rendering error.
@@ -28,7 +29,8 @@ struct CaseSimulationResult {
     /// Records when an alert fired and whether it was suppressed.
     struct AlertOutcome {
         std::string origin; ///< Describes where the alert came from: "rules.yml:4: {…} fires after 5m".
-        std::optional<Duration> firedAt; ///< std::nullopt if the alert was only pending.
+        /// When the alert first fired, relative to the start of the test case. std::nullopt if it was only pending.
+        std::optional<Duration> firedAt;
         /// Why the alert was suppressed at its first flush, keyed by Route::index(). The reason is empty if it was not
         /// suppressed.
         std::map<int, std::string> suppressionByRoute;
@@ -43,8 +45,11 @@ struct CaseSimulationResult {
 struct CaseSimulationContext {
     const RoutingExplainer& routing;
     const RouteTestFile& file;
-    const StringList& templatePatterns; ///< Glob patterns, relative to the working directory.
-    const prometheus::RuleTestContext& ruleContext; ///< Rule and template files are read from its host's disk.
+    /// Glob patterns of the notification template files, relative to the working directory.
+    const StringList& templatePatterns;
+    /// The context for evaluating Prometheus rules. Rule and template files are read from the disk of
+    /// `ruleContext.host`.
+    const prometheus::RuleTestContext& ruleContext;
 };
 
 /// Simulates `test`. Returns an error if a rule or the input is invalid, or if the case exceeds the work or memory

@@ -13,7 +13,8 @@ struct RouteTestOptions {
     /// Only cases whose name matches one of these regular expressions run. If empty, all run.
     std::vector<std::string> casePatterns;
     const alertmanager::Traits& alertmanagerTraits;
-    const prometheus::Options& prometheusOptions; ///< Only the release and the feature flags are used.
+    /// The Prometheus options for evaluating rules. Only the release and the feature flags are used.
+    const prometheus::Options& prometheusOptions;
 };
 
 /// Runs the test files, which are read from the host's disk, and returns one suite per file. Returns an error if one of

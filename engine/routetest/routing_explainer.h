@@ -60,7 +60,7 @@ private:
     const alertmanager::Config m_config;
     const alertmanager::Traits& m_traits;
     std::unique_ptr<Route> m_root;
-    /// Indexed by Route::index().
+    /// Every route with its configuration and its parent route, indexed by Route::index().
     std::vector<RouteEntry> m_routeEntries;
     /// The parsed configuration file, for line numbers.
     yaml::Node m_document;
@@ -70,7 +70,7 @@ private:
 /// its source location.
 class SuppressionExplainer {
 public:
-    /// `routing` and `test` must outlive this.
+    /// `file` is the name of the test file that contains `test`. `routing` and `test` must outlive this object.
     SuppressionExplainer(const RoutingExplainer& routing, const RouteTestCase& test, std::string file);
 
     /// Registers an alert that may inhibit others from now on.

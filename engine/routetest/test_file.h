@@ -21,14 +21,15 @@ struct TestAlert {
     model::Labels labels;
     std::map<std::string, std::string> annotations;
     bool fires = true; ///< If false, the alert's expectations are checked, but it does not fire or inhibit others.
-    /// Relative to the start of the case. If std::nullopt, the alert fires throughout.
+    /// When the alert ends, relative to the start of the test case. If std::nullopt, the alert fires throughout.
     std::optional<Duration> endsAfter;
 
     // The remaining fields are expectations about the alert at the start of the case.
-    StringList expectedReceivers; ///< Not checked if empty.
+    StringList expectedReceivers; ///< The receivers to which the alert must be routed. Not checked if empty.
     std::optional<bool> expectedInhibited, expectedSilenced, expectedMuted;
     std::optional<StringList> expectedMutedReceivers;
-    /// Sorted label names: either one list for all matching routes, or one list per route.
+    /// The expected group_by labels, sorted by name. Holds either one list for all matching routes, or one list per
+    /// route.
     std::vector<StringList> expectedGroupBy;
 
     bool hasExpectations() const;
@@ -37,7 +38,7 @@ struct TestAlert {
 struct TestSilence {
     int line = 0;
     std::vector<model::Matcher> matchers;
-    /// Relative to the start of the case. If std::nullopt, the silence never ends.
+    /// When the silence ends, measured from the start of the test case. If std::nullopt, the silence never ends.
     std::optional<Duration> endsAfter;
 };
 
@@ -46,17 +47,20 @@ struct ExpectedGroup {
     int line = 0;
     std::string receiver;
     model::Labels labels;
-    int alertCount = 0; ///< 0 accepts any number.
+    int alertCount = 0; ///< The expected number of alerts in the group. 0 accepts any number.
 };
 
 struct ExpectedNotification {
     int line = 0;
     std::string receiver;
-    std::string integration; ///< For example "slack" or "slack[1]". If empty, any integration matches.
+    /// The integration that must send the notification, such as "slack" or "slack[1]". If empty, any integration
+    /// matches.
+    std::string integration;
     std::string status = "firing";
     /// Substrings that the message must and must not contain.
     StringList contains, notContains;
-    /// The earliest and latest time of the first matching notification, from the start of the case.
+    /// The time window in which the first matching notification must arrive: not before `after`, and not later than
+    /// `within`. Both are measured from the start of the test case.
     std::optional<Duration> after, within;
     int count = 0; ///< The expected number of matching notifications. 0 means at least one.
 };
@@ -87,7 +91,8 @@ struct RouteTestFile {
     std::string name;
     /// The Alertmanager configuration from `config_file`. The path is empty if the key is missing.
     PathEntry config;
-    std::vector<PathEntry> ruleFiles, templateFiles; ///< Glob patterns.
+    /// Glob patterns for the Prometheus rule files and the notification template files.
+    std::vector<PathEntry> ruleFiles, templateFiles;
     Duration evaluationInterval = std::chrono::minutes{1};
     std::vector<RouteTestCase> cases;
 };

@@ -12,7 +12,7 @@
 namespace halab::running {
 
 struct ServerAddress {
-    Url url; ///< May include a password. Has no trailing slash, query or fragment.
+    Url url; ///< The server's base URL, without a trailing slash, query or fragment. It may include a password.
 
     /// Returns the URL without user and password, for display and comparison: "http://prometheus-1:9090".
     std::string text() const;

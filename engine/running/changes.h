@@ -17,7 +17,7 @@ namespace halab::running {
 /// The state of all watched servers after one poll.
 struct ClusterPoll {
     Time at = zeroTime; ///< When the poll finished.
-    std::map<std::string, WatchedServer> servers; ///< Keyed by server name.
+    std::map<std::string, WatchedServer> servers; ///< The state of each watched server, keyed by server name.
 };
 
 /// Returns the events between two polls. Event IDs and causes are local to the returned list, and start at 1. When a

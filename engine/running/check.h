@@ -12,7 +12,7 @@
 
 namespace halab::running {
 
-/// Registers the live rules with the linter. Call it once, before the linter's rule list is used.
+/// Registers the lint rules that check running servers. Call it once, before the linter's rule list is used.
 void registerLiveRules();
 
 /// Converts an observation to the linter's input, including the records of what could not be determined (deploy::Gap).

@@ -30,8 +30,9 @@ Result<outbound::ClientConfig> loadHttpConfigFile(const Disk& disk, const std::s
 struct ClusterApiClientOptions {
     outbound::ClientConfig client = defaultClientConfig(); ///< Authentication, TLS and proxy settings.
     outbound::ProxyEnvironment proxies{}; ///< The proxies from the environment; see outbound::readProxyEnvironment().
-    Duration timeout = std::chrono::seconds{10}; ///< Applies to each request.
-    Duration minRequestInterval = std::chrono::milliseconds{200}; ///< Applies to each server separately.
+    Duration timeout = std::chrono::seconds{10}; ///< The timeout of a single HTTP request.
+    /// Minimum time between two requests to the same server.
+    Duration minRequestInterval = std::chrono::milliseconds{200};
     std::size_t responseBytesMax = 64 * 1024 * 1024;
 };
 

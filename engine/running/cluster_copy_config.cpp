@@ -36,8 +36,9 @@ bool alwaysFires(const AlertFact& alert)
     return expression != nullptr && prometheus::isConstant(*expression);
 }
 
-/// Replaces the `app_…` and `api_url` settings of a Slack bot with Slack's public API URL. Alertmanager reports derived
-/// settings next to a bot's token, and a bot needs the URL inline rather than in a secret file.
+/// Makes a Slack bot's configuration, as reported by a running Alertmanager, loadable again. Removes the `app_…` and
+/// `api_url…` settings, because Alertmanager reports derived settings next to the bot's token. Then sets `api_url` to
+/// Slack's public URL, which a bot needs inline rather than in a secret file.
 Status repairSlackBotConfig(edit::YamlEditor& slack)
 {
     const auto valueOf = [&](const std::string& key) { return slack.at({key}) ? slack.at({key})->scalar : ""; };

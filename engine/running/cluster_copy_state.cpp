@@ -50,10 +50,11 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
     }
 }
 
-/// Reproduces a failing integration type, such as "slack", by making the lab's stand-in receiver refuse notifications.
+/// Reproduces in the lab a real cluster's failing integration of type `kind`, such as "slack". The lab's stand-in
+/// receiver then refuses notifications.
 /// Alertmanager's counters identify only the type. The failure is therefore copied only if exactly one integration has
-/// the type `kind`, and that integration fails on all members. Returns a note for the user, or an empty string if
-/// nothing fails.
+/// this type and fails on every Alertmanager in `members`.
+/// Returns a note for the user, or an empty string if nothing fails.
 std::string copyReceiverFailure(
     const std::string& kind, const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
 {

@@ -13,7 +13,7 @@ namespace halab::running {
 struct CopiedAlertmanager {
     const ObservedServer* observed = nullptr;
     AlertmanagerFacts facts;
-    std::string name; ///< The server's name in the deployment of the copy.
+    std::string name; ///< This Alertmanager's name in the Deployment that models the running cluster.
 };
 
 /// Reproduces broken gossip links and failing receivers in `cluster`. Returns notes for the user.

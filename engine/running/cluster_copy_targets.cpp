@@ -23,7 +23,8 @@ namespace {
 using edit::YamlEditor;
 using Lines = std::vector<std::string>;
 
-constexpr std::size_t targetsPerJobMax = 30; ///< A lab needs no more targets to show how a job behaves.
+/// Maximum number of targets per job that are copied into a lab. This is enough to show how a job behaves.
+constexpr std::size_t targetsPerJobMax = 30;
 
 std::string formatEndpoint(const Url& url)
 {

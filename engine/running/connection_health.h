@@ -19,16 +19,18 @@ bool failsToSendAlertsTo(const PrometheusFacts& facts, const std::string& alertm
 enum class IntegrationHealth {
     /// The counters show no stuck notification.
     Healthy,
-    /// Only a small share of the attempts failed, or `send_resolved: false` may explain the undelivered notification.
+    /// A notification may be stuck, but the evidence is weak. Either only a small share of the attempts failed, or
+    /// `send_resolved: false` may explain why nothing was delivered.
     PossiblyFailing,
     /// A notification is undelivered, and a significant share of the attempts failed.
     Failing,
 };
 IntegrationHealth assessIntegration(const AlertmanagerFacts& facts, const std::string& integration);
-/// Returns whether assessIntegration() yields IntegrationHealth::Failing.
+/// Returns true if `integration` has an undelivered notification and a significant share of its attempts failed.
 bool isIntegrationFailing(const AlertmanagerFacts& facts, const std::string& integration);
 
-/// How long HA Lab waits for a ping to be answered over UDP. By default, an Alertmanager sends one per second.
+/// If an Alertmanager's UDP gossip pings go unanswered for this long, HA Lab may report UDP as blocked. By default, an
+/// Alertmanager sends one ping per second.
 inline constexpr Duration udpPingTimeout = std::chrono::seconds{5};
 /// Returns whether unanswered pings can be taken as proof that UDP is blocked. The Alertmanager must have peers, and
 /// one of two conditions must hold. Either its pings have been answered frequently so far, or it has received less than

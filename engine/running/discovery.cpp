@@ -50,9 +50,11 @@ std::set<std::string> queriedGossipNames(const ClusterObservation& observation)
     return out;
 }
 
-/// Returns whether all Alertmanagers appear to have been queried. `knownNames` holds the gossip names of the queried
-/// Alertmanagers, and must contain every listed peer. `activeCount` is the number of Alertmanagers that a Prometheus
-/// sends to. That count must not exceed the number of known names plus the number of unavailable servers.
+/// Returns true if all Alertmanagers appear to have been queried. `knownNames` holds the gossip names of the queried
+/// Alertmanagers. `activeCount` is the number of Alertmanagers that a Prometheus sends to. The result is true if both
+/// hold:
+/// - Every peer that a server lists is in `knownNames`.
+/// - `activeCount` is at most the number of known names plus the number of unavailable servers.
 bool wereAllAlertmanagersQueried(
     const ClusterObservation& observation, const std::set<std::string>& knownNames, std::size_t activeCount)
 {

@@ -14,15 +14,15 @@ namespace halab::running {
 struct DiscoveredServer {
     ServerAddress address{};
     deploy::ServerKind kind = deploy::ServerKind::Other;
-    std::string discoveredBy{}; ///< The name of the first server that refers to it.
+    std::string discoveredBy{}; ///< The name of the first observed server that refers to the discovered server.
     /// True if only the host of `address` is known, because the server was found in an Alertmanager's peer list. That
     /// list has only gossip addresses, so scheme, port and path were copied from the listing Alertmanager.
     bool isAddressGuessed = false;
 };
 
-/// Returns the servers that have not been queried yet, in order of discovery. If all members of the Alertmanager
-/// cluster were queried, the Alertmanager URLs of a Prometheus are ignored. The user may have reached the same members
-/// under other names or through forwarded ports.
+/// Returns the servers that have not been queried yet, in order of discovery. Ignores the Alertmanager URLs that a
+/// Prometheus lists if all members of the Alertmanager cluster were already queried. Those URLs may only look new,
+/// because the user can reach the same members under other names or through forwarded ports.
 std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observation);
 
 /// Returns the gossip addresses of the peers that were not queried. Their web ports are unknown.

@@ -24,10 +24,11 @@ struct AttemptCounts {
 
 /// An Alertmanager's notification counters for one integration type, since it started.
 struct NotificationCounters {
-    /// Notifications counted before their first attempt. Includes resolved ones that `send_resolved: false` suppresses.
+    /// Number of notifications started, counted before their first attempt. Includes resolved notifications that
+    /// `send_resolved: false` suppresses.
     double started = 0;
     double failed = 0; ///< Notifications that were given up after the last attempt.
-    /// Requests including retries. std::nullopt if the server has no such metrics.
+    /// Counts of the requests sent to receivers, including retries. std::nullopt if the server has no such metrics.
     std::optional<AttemptCounts> attempts{};
 
     /// Returns the number of notifications that a receiver accepted, or std::nullopt if it is unknown.
@@ -55,8 +56,11 @@ struct ClockOffsetRange {
 struct AlertFact {
     model::Labels labels{};
     std::map<std::string, std::string> annotations{};
-    std::string state{}; ///< Prometheus: "firing" or "pending". Alertmanager: "active", "suppressed" or "unprocessed".
-    Time startsAt{}, endsAt{}, updatedAt{}; ///< Prometheus reports only `startsAt`.
+    /// The alert's state. Prometheus reports "firing" or "pending". Alertmanager reports "active", "suppressed" or
+    /// "unprocessed".
+    std::string state{};
+    /// When the alert started, when it ends, and when it was last updated. Prometheus reports only `startsAt`.
+    Time startsAt{}, endsAt{}, updatedAt{};
     std::string expression{}; ///< The PromQL expression of the alert's rule. Only set by Prometheus.
     std::string generatorUrl{}; ///< Links to the Prometheus that last sent the alert. Only set by Alertmanager.
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
@@ -64,11 +68,12 @@ struct AlertFact {
 
 /// A silence as Alertmanager's API reports it.
 struct SilenceFact {
-    std::string id{}, state{}; ///< The state is "active", "pending" or "expired".
-    std::string matchers{}; ///< Formatted, for example {alertname="Down"}.
+    std::string id{}, state{}; ///< The silence's ID and its state: "active", "pending" or "expired".
+    std::string matchers{}; ///< The silence's matchers as text, such as {alertname="Down"}.
     std::string comment{}, createdBy{};
     Time startsAt{}, endsAt{}, updatedAt{};
-    std::vector<model::Matcher> parsedMatchers{}; ///< Empty if any matcher is invalid.
+    /// The silence's matchers in parsed form. Empty if any matcher is invalid.
+    std::vector<model::Matcher> parsedMatchers{};
 };
 
 /// A cluster member as an Alertmanager lists it.
@@ -81,7 +86,8 @@ struct GossipFacts {
     /// `members` counts the current cluster members. `failedPeers` counts the configured or former peers that are
     /// unreachable.
     double members = 0, failedPeers = 0;
-    /// Update messages. They use UDP, except for the few large ones that are received over TCP.
+    /// The numbers of gossip update messages sent and received. Updates use UDP, except for the few large ones that are
+    /// received over TCP.
     double updatesSent = 0, updatesReceived = 0;
     double pings = 0; ///< The number of pings that were answered over UDP.
     Duration uptime{};
@@ -99,13 +105,16 @@ struct IntegrationFact {
 /// The configuration and state that an Alertmanager reports.
 struct AlertmanagerFacts {
     std::string configuration{}; ///< The loaded alertmanager.yml, with <secret> in place of secrets.
-    std::string peerName{}, clusterStatus{}; ///< Its own gossip name, and "ready", "settling" or "disabled".
-    std::vector<PeerFact> peers{}; ///< Includes this Alertmanager.
-    /// Keyed by fingerprint. std::nullopt if the alerts were not requested or could not be read.
+    /// The Alertmanager's own name in the gossip cluster, and its cluster status: "ready", "settling" or "disabled".
+    std::string peerName{}, clusterStatus{};
+    std::vector<PeerFact> peers{}; ///< The members of the gossip cluster, including this Alertmanager.
+    /// The alerts that the Alertmanager holds, keyed by fingerprint. std::nullopt if they were not requested or could
+    /// not be read.
     std::optional<std::map<std::string, AlertFact>> alerts{};
-    /// Keyed by ID. std::nullopt if the silences were not read.
+    /// The Alertmanager's silences, keyed by silence ID. std::nullopt if they were not read.
     std::optional<std::map<std::string, SilenceFact>> silences{};
-    std::map<std::string, NotificationCounters> notifications{}; ///< Keyed by integration type, such as "slack".
+    /// The notification counters of each integration type, such as "slack".
+    std::map<std::string, NotificationCounters> notifications{};
     std::optional<GossipFacts> gossip{};
     /// Snapshot writes of the silences and the notification log. Release 0.25 does not count them.
     std::optional<AttemptCounts> saves{};
@@ -150,7 +159,8 @@ struct PrometheusFacts {
     std::vector<std::string> alertmanagers{};
     std::map<std::string, AttemptCounts> requests{}; ///< Attempts to send alerts, keyed by Alertmanager address.
     double dropped = 0; ///< Alerts that no Alertmanager accepted; see AlertSendCounters.
-    bool hasPerAlertmanagerQueues = false; ///< See AlertSendCounters.
+    /// True if this Prometheus has a separate queue and drop counter for each Alertmanager, as it does since 3.10.
+    bool hasPerAlertmanagerQueues = false;
     std::map<std::string, std::vector<TargetFact>> targets{}; ///< The active scrape targets, keyed by job.
     bool areAlertmanagersKnown = false, areTargetsKnown = false;
     std::vector<RecentNotifyFailures> recentFailures{};

@@ -19,7 +19,7 @@ struct EndpointGap {
     ServerAspect aspect;
     /// The key by which lint rules find out that this information is missing; see check/rule_requirements.cpp.
     const char* key;
-    const char* text; ///< The message, in which %1 is the reason.
+    const char* text; ///< The message to report if the API endpoint could not be read. %1 is replaced by the reason.
 };
 
 constexpr auto endpointGaps = std::to_array<EndpointGap>({

@@ -8,7 +8,8 @@
 
 namespace halab::running {
 
-/// Served by Prometheus and by programs that implement its API.
+/// The API path that reports a server's version. Prometheus serves it, as do other programs that implement the
+/// Prometheus API.
 inline constexpr char buildInfoPath[] = "/api/v1/status/buildinfo";
 inline constexpr char runtimeInfoPath[] = "/api/v1/status/runtimeinfo";
 inline constexpr char alertmanagerStatusPath[] = "/api/v2/status";

@@ -24,7 +24,8 @@ public:
     /// log.
     using OwnerResolver = std::function<std::string(const explain::LogOrigin& origin, const std::string& logName)>;
 
-    static constexpr std::size_t historyEventsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
+    /// Maximum number of log events retained. Beyond this limit, the oldest events are dropped.
+    static constexpr std::size_t historyEventsMax = 10'000;
     /// Limit on the raw log lines that are buffered between two calls of takeEvents().
     static constexpr std::size_t pendingLinesMax = 2'000;
     /// Limit on the size of an incomplete line. A longer line is discarded, because it cannot be from an Alertmanager.
@@ -53,7 +54,7 @@ private:
     /// The last "==> file <==" header that `tail` printed in each log, keyed by log name.
     std::map<std::string, std::string> m_tailHeaders;
     std::map<std::string, explain::HistoryMember> m_members;
-    /// In order of arrival. `source.line` holds the sequence number.
+    /// The events parsed from the logs, in order of arrival. Each event's `source.line` holds its sequence number.
     std::deque<explain::HistoryEvent> m_historyEvents;
     std::deque<Event> m_pendingLines; ///< Raw log lines that takeEvents() has not returned yet.
     /// m_lastSequence is the sequence number of the newest history event. m_lastTakenSequence is the highest sequence

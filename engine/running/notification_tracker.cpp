@@ -12,11 +12,11 @@ namespace halab::running {
 
 namespace {
 
-/// Limit on the notifications that get their own events, per integration and poll. The same limit applies separately to
-/// failures.
+/// The maximum number of notifications reported as individual events, per integration and poll. Failed notifications
+/// are counted separately, with the same limit.
 constexpr int notificationsPerPollMax = 20;
-/// Added to the expected peer wait, because a member may flush later than its peer. The wait itself assumes the default
-/// --cluster.peer-timeout.
+/// Extra time allowed for a notification beyond the expected peer wait, because one Alertmanager may flush later than
+/// another. The expected peer wait assumes the default --cluster.peer-timeout.
 constexpr Duration flushDelayMargin = std::chrono::seconds{30};
 
 /// Returns the increase of a counter, which starts from 0 after a restart.

@@ -48,11 +48,12 @@ private:
     void addFailureEvents(const std::string& serverName, const std::string& integration);
     void recordOmittedCount(std::string_view kind, int count);
     void startPeerWaits(const std::string& sender, const GroupKey& group, const ClusterPoll& now);
-    /// Adds a "skipped" decision for each group whose peer wait deadline has passed without a notification.
+    /// Infers which notifications this Alertmanager deduplicated. Adds a "skipped" decision event for each alert group
+    /// whose peer wait has ended without a notification.
     void addDeduplicationEvents(const std::string& serverName);
     void addEvent(const std::string& serverName, std::string_view kind, Fields fields);
 
-    std::map<std::string, MemberState> m_members; ///< Keyed by server name.
+    std::map<std::string, MemberState> m_members; ///< The tracked state of each Alertmanager, keyed by server name.
     std::vector<Event> m_events;
     Time m_now = zeroTime;
 };

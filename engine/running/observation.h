@@ -19,9 +19,9 @@ namespace halab::running {
 /// The outcome of one GET request.
 struct ServerResponse {
     int status = 0; ///< The HTTP status, or 0 if no response arrived.
-    std::string body{}; ///< URL passwords in it are redacted.
+    std::string body{}; ///< The response body, with the passwords in any URLs redacted.
     std::string error{}; ///< Why the response is missing or unusable, such as "connection refused". Empty otherwise.
-    Time requestedAt{}; ///< According to the local clock.
+    Time requestedAt{}; ///< When the request was sent, according to the local clock.
     Duration latency{};
     std::optional<Time> date{}; ///< The Date header: the server's time of the response, truncated to seconds.
     bool isTooLarge = false; ///< The response exceeded the size limit, which `error` states.
@@ -37,8 +37,8 @@ enum class UnavailableReason {
     UnknownService, ///< The response is from neither a Prometheus nor an Alertmanager.
 };
 
-/// The path for rereading an Alertmanager's metrics while HA Lab waits for a UDP ping. A poll may have no response for
-/// this path.
+/// The path for reading an Alertmanager's metrics again, while HA Lab waits for them to show a gossip ping over UDP.
+/// Not every poll has a response for this path.
 inline constexpr char followUpMetricsPath[] = "/metrics?later";
 /// An optional Prometheus query for recent notification failures:
 ///   sum by(instance,integration)(increase(alertmanager_notification_requests_failed_total[10m]))
@@ -49,13 +49,19 @@ inline constexpr char recentFailuresPath[] = "/api/v1/query?query=sum%20by%28ins
 struct ObservedServer {
     std::string name{}; ///< The shortest unique form of the address: "prometheus-1", "127.0.0.1:19093".
     ServerAddress address{};
-    deploy::ServerKind kind = deploy::ServerKind::Other; ///< `Other` if the server was not identified.
+    /// Whether the server is a Prometheus or an Alertmanager. `Other` if it was not identified.
+    deploy::ServerKind kind = deploy::ServerKind::Other;
     std::string release{}; ///< The reported version, such as "2.53.3".
-    std::string discoveredBy{}; ///< The name of the server that referred to it. Empty if the user gave the address.
-    bool isAddressGuessed = false; ///< See DiscoveredServer::isAddressGuessed.
+    /// The name of the server through which this server was discovered. Empty if the user gave the address.
+    std::string discoveredBy{};
+    /// True if only the host of `address` is known, because the server was found in an Alertmanager's peer list. The
+    /// scheme, port and path were copied from that Alertmanager.
+    bool isAddressGuessed = false;
     std::string error{}; ///< Why the server could not be queried, such as "connection refused". Empty on success.
-    std::map<std::string, ServerResponse> responses{}; ///< Keyed by the path below `address`, such as "/api/v2/status".
-    UnavailableReason unavailableReason = UnavailableReason::Down; ///< Only meaningful if `error` is set.
+    /// The server's HTTP responses, keyed by request path relative to `address`, such as "/api/v2/status".
+    std::map<std::string, ServerResponse> responses{};
+    /// The kind of failure that prevented querying the server. Only meaningful if `error` is set.
+    UnavailableReason unavailableReason = UnavailableReason::Down;
     std::string compatibleProgram{}; ///< Set if another program implements the API, such as "Grafana Mimir".
     std::vector<ServerAddress> aliasAddresses{}; ///< Other addresses given by the user that lead to the same process.
 
@@ -73,7 +79,8 @@ struct ObservedServer {
 /// The responses of all servers in one poll.
 struct ClusterObservation {
     Time startedAt{}; ///< When the poll started, according to the local clock.
-    std::vector<ObservedServer> servers{}; ///< In the order in which they were added.
+    /// The polled servers with their responses, in the order in which the servers were added.
+    std::vector<ObservedServer> servers{};
 
     const ObservedServer* server(std::string_view name) const;
 };

@@ -30,7 +30,7 @@ public:
 
     static constexpr std::size_t serversMax = 100;
 
-    /// `client` must outlive this object.
+    /// Creates an observer that polls servers through `client`. `client` must outlive the observer.
     ClusterObserver(Host& host, ClusterApiClient& client);
     ~ClusterObserver();
     ClusterObserver(const ClusterObserver&) = delete;
@@ -70,9 +70,11 @@ private:
     ClusterObservation m_observation;
     Callback m_done;
     PathSelector m_pathSelector;
-    /// The number of unfinished servers in this poll, plus one until m_deferredFinishTimer fires.
+    /// The number of servers that the current poll still waits for. m_deferredFinishTimer counts as one more until it
+    /// fires.
     std::size_t m_pendingCount = 0;
-    /// Ensures that m_done is not called from within poll().
+    /// A zero-delay timer that must fire before a poll can finish. This ensures that the callback m_done is never
+    /// called from within poll().
     Timer m_deferredFinishTimer;
     std::map<std::size_t, Timer> m_pingTimers; ///< The retry timers of waitForUdpPing(), keyed by server index.
     /// Lets response callbacks detect that this object has been destroyed.

@@ -33,7 +33,7 @@ private:
     std::map<std::string, std::string> m_gossipHostByServer;
     /// The process_start_time_seconds that each server reports itself.
     std::map<std::string, double> m_startTimeByServer;
-    /// The process_start_time_seconds that a Prometheus has scraped.
+    /// The process_start_time_seconds of each target as scraped by a Prometheus, keyed by the target's "host:port".
     std::map<std::string, double> m_scrapedStartTimeByHostPort;
 };
 

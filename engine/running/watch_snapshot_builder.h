@@ -47,7 +47,7 @@ private:
     /// The state of each server and when it was entered, keyed by server name.
     std::map<std::string, std::pair<lab::NodeState, Time>> m_states;
     std::map<LinkEndpoints, bool> m_isLinkFailing;
-    /// Keyed by server name and path.
+    /// The API response bodies of the latest poll, keyed by server name and URL path.
     std::map<std::pair<std::string, std::string>, std::shared_ptr<const std::string>> m_responseBodies;
 };
 

@@ -31,14 +31,14 @@ std::string padColumn(const std::string& text, std::size_t columns)
 /// Returns a time such as "14:03:12".
 std::string formatTimeOfDay(Time at) { return explain::formatTimeOfDay(at).substr(0, 8); }
 
-/// Returns a text such as "2 alerts" or "alerts unknown".
+/// Formats a count with its noun, such as "2 alerts". Gives "alerts unknown" if `count` is NodeView::unknown.
 std::string formatCountOrUnknown(int count, const std::string& noun, const std::string& state = {})
 {
     return count == lab::NodeView::unknown ? noun + "s" + state + " unknown"
                                            : formatCount(std::size_t(count), noun) + state;
 }
 
-/// Returns a text such as "3 of 4 targets up, 1 alert firing, 2 alerts pending".
+/// Returns a one-line status of a Prometheus, such as "3 of 4 targets up, 1 alert firing, 2 alerts pending".
 std::string formatPrometheusSummary(const lab::NodeView& node)
 {
     auto out = node.targetsTotal == lab::NodeView::unknown
@@ -111,10 +111,12 @@ struct AlertSummary {
     Time since{};
     /// Pairs of a server name and the alert's state on that server.
     std::vector<std::pair<std::string, std::string>> states;
-    std::set<std::string> silences, inhibitors, receivers; ///< Formatted for display.
+    /// Display texts for the silences that mute the alert, the alerts that inhibit it, and its receivers.
+    std::set<std::string> silences, inhibitors, receivers;
 };
 
-/// Returns a text such as `{job="app"} (by anna, until 2026-01-01T14:00:00Z)`, or `id` if the silence is unknown.
+/// Describes the silence `id` by its matchers, author and end: `{job="app"} (by anna, until 2026-01-01T14:00:00Z)`.
+/// Returns `id` if the silence is unknown.
 std::string describeSilence(const WatchedServer& facts, const std::string& id)
 {
     const auto silence = facts.alertmanager.silences.find(id);

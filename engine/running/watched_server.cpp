@@ -47,8 +47,8 @@ bool recordTopicResult(
     return isRead;
 }
 
-/// Sets the start time. After a restart, also resets the counters, because they start at 0 even if this poll cannot
-/// read them.
+/// Stores the server's start time in `out`. If the server has restarted, also resets the stored counters. The real
+/// counters restart at 0, and this poll may fail to read them.
 void updateStartTime(Time start, WatchedServer& out)
 {
     if (std::exchange(out.startedAt, start) >= start)

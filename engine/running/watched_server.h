@@ -23,8 +23,9 @@ struct WatchedAlert {
     bool isFiring = true; ///< If false, the alert is pending.
     bool isMuted = false; ///< Whether the alert is silenced or inhibited.
     Time activeSince{};
-    Time updatedAt{}; ///< Only set by Alertmanager.
-    /// Silence IDs, alert fingerprints and receiver names, respectively.
+    Time updatedAt{}; ///< When the alert was last updated. Set only for alerts read from an Alertmanager.
+    /// The IDs of the silences that mute this alert, the fingerprints of the alerts that inhibit it, and the names of
+    /// its receivers.
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 
     std::string name() const { return std::string(labels.get(model::alertNameLabel)); }
@@ -38,7 +39,7 @@ struct WatchedTarget {
 };
 
 struct WatchedSilence {
-    /// Matchers and state look like {alertname="InstanceDown"} and "active".
+    /// The silence's fields as text. `matchers` looks like {alertname="InstanceDown"}, and `state` like "active".
     std::string matchers, state, createdBy, comment;
     Time updatedAt{}, endsAt{};
 };
@@ -53,7 +54,7 @@ struct WatchedPrometheus {
     Time configLoadedAt{};
     bool lastReloadSucceeded = true;
     std::set<std::string> alertmanagers; ///< The URLs to which it sends alerts.
-    std::map<std::string, WatchedTarget> targets; ///< Keyed by scrape URL.
+    std::map<std::string, WatchedTarget> targets; ///< The server's scrape targets, keyed by scrape URL.
     AlertSendCounters sendCounters;
     /// The process_start_time_seconds of each Prometheus and Alertmanager that it scrapes, keyed by "host:port".
     std::map<std::string, double> scrapedStartTimes;
@@ -61,15 +62,17 @@ struct WatchedPrometheus {
 
 struct WatchedAlertmanager {
     std::string gossipName; ///< Its own peer name in the cluster.
-    std::string clusterStatus; ///< "ready", "settling" or "disabled".
-    /// Maps each member's gossip name to its gossip address, including its own. The order is that of the peer
-    /// positions.
+    std::string clusterStatus; ///< The status of the Alertmanager's gossip cluster: "ready", "settling" or "disabled".
+    /// The gossip address of every Alertmanager in the cluster, including this server, keyed by gossip name. The map's
+    /// order equals the order of the peer positions.
     std::map<std::string, std::string> peers;
-    std::map<std::string, WatchedSilence> silences; ///< Keyed by ID.
+    std::map<std::string, WatchedSilence> silences; ///< The Alertmanager's silences, keyed by silence ID.
     std::vector<WatchedAlertGroup> groups;
-    std::map<std::string, NotificationCounters> notifications; ///< Keyed by integration type, such as "webhook".
+    /// The notification counters, keyed by integration type, such as "webhook".
+    std::map<std::string, NotificationCounters> notifications;
     std::vector<IntegrationFact> integrations;
-    std::size_t configHash = 0; ///< Avoids parsing an unchanged configuration again.
+    /// Hash of the last configuration read. Used to avoid parsing an unchanged configuration again.
+    std::size_t configHash = 0;
 
     /// Returns the zero-based peer position, which determines the peer wait, or -1 if it is unknown.
     int position() const;
@@ -81,22 +84,26 @@ struct WatchedAlertmanager {
 enum class WatchTopic { RuntimeStatus, Alerts, Targets, Silences, Groups, Counters };
 
 struct WatchedServer {
-    deploy::ServerKind kind = deploy::ServerKind::Other; ///< The result of the last successful identification.
+    /// Whether the server is a Prometheus or an Alertmanager, as of its last successful identification.
+    deploy::ServerKind kind = deploy::ServerKind::Other;
     bool isUp = false;
     std::string error; ///< Why the server is unavailable. Empty if it is up.
-    UnavailableReason unavailableReason = UnavailableReason::Down; ///< Only meaningful if `isUp` is false.
+    /// Why the server is unavailable. Only meaningful if `isUp` is false.
+    UnavailableReason unavailableReason = UnavailableReason::Down;
     std::string release;
     Time startedAt{};
     /// The metric process_start_time_seconds. It identifies the process, because two servers rarely share a value.
     double processStartSeconds = 0;
-    std::map<std::string, WatchedAlert> alerts; ///< Keyed by fingerprint.
+    std::map<std::string, WatchedAlert> alerts; ///< The alerts that the server reports, keyed by fingerprint.
     WatchedPrometheus prometheus;
     WatchedAlertmanager alertmanager;
     std::map<WatchTopic, std::string> readErrors; ///< The topics that the last poll could not read, with the reason.
-    /// The topics that any poll has read. Only these can be compared with the next poll.
+    /// The parts of the server's state, such as alerts or silences, that have been read at least once. Only these parts
+    /// can be compared with the next poll.
     std::set<WatchTopic> topicsEverRead;
 
-    /// Returns whether the last poll read `topic`.
+    /// Returns true if the last poll successfully read `topic`, a part of the server's state such as its alerts or
+    /// silences.
     bool hasCurrentData(WatchTopic topic) const { return isUp && !readErrors.contains(topic); }
     std::size_t firingAlertCount() const;
     std::string errorText() const; ///< Returns `error` for display: "does not answer: connection refused".

@@ -15,7 +15,7 @@ namespace halab::links {
 
 enum class ShareLinkKind {
     Step, ///< A step of an exercise. The lab solves the steps before it.
-    Cluster, ///< A custom cluster, from its start.
+    Cluster, ///< The link opens a user's own cluster and runs it from the beginning.
     Moment, ///< A point in time of a simulated run.
     Finding, ///< A drill finding, with its complete run.
 };
@@ -25,9 +25,10 @@ using LinkFiles = std::map<std::string, std::string>;
 
 struct ShareLink {
     ShareLinkKind kind = ShareLinkKind::Step;
-    LinkFiles files = {}; ///< If empty, the link refers to the built-in exercise that the journal names.
+    /// The lab files embedded in the link. If empty, the link refers to the built-in exercise named in `journal`.
+    LinkFiles files = {};
     lab::journal::Journal journal = {};
-    std::string stepId = {}; ///< Only used by ShareLinkKind::Step.
+    std::string stepId = {}; ///< The ID of the exercise step that the link opens. Only used by ShareLinkKind::Step.
     /// The position at which the replay stops. Not used by ShareLinkKind::Step.
     lab::journal::JournalPosition until = {};
     /// The digest of the trace at the end of the replay, as computed by the link's creator.
@@ -37,7 +38,8 @@ struct ShareLink {
     lab::drill::DrillFinding finding = {};
 };
 
-inline constexpr std::size_t linkLengthMax = 32'000; ///< In characters. A longer link is shared as a file.
+/// The maximum length of a share link, in characters. A longer link is shared as a file.
+inline constexpr std::size_t linkLengthMax = 32'000;
 /// Limit on the characters of a link that is shared as a file.
 inline constexpr std::size_t linkFileLengthMax = 500'000;
 inline constexpr std::size_t unpackedBytesMax = 8UL * 1024 * 1024;

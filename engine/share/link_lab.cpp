@@ -14,7 +14,8 @@ namespace halab::links {
 
 namespace {
 
-/// Marks a lab that came from a link. As part of the lab's path, it survives every copy of the session options.
+/// The path component that marks a lab as opened from a share link. The marker is part of the lab's path so that it
+/// survives every copy of the session options.
 constexpr char linkFolderMarker[] = "/halab-link";
 
 lab::journal::Journal makeEmptyJournal(const std::string& id, const std::string& timing, std::uint64_t seed)

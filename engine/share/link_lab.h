@@ -29,7 +29,7 @@ ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std
 /// Returns a draft of a link that replays `journal` up to `until`.
 ShareLink makeMomentDraft(
     const lab::RecordedLab& lab, lab::journal::Journal journal, const lab::journal::JournalPosition& until);
-/// Returns a draft of a link that replays the run of a drill finding.
+/// Builds the contents of a share link that replays the drill run in which `finding` occurred.
 ShareLink makeFindingDraft(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
 
 } // namespace halab::links

@@ -14,7 +14,8 @@ namespace halab::links {
 
 namespace {
 
-/// Returns whether the draft contains all files of the built-in exercise of the same name, unmodified.
+/// Returns true if the share link `draft` names a built-in exercise and contains all of that exercise's files,
+/// unmodified.
 bool isBuiltInExercise(const ShareLink& draft, const std::string& labsFolder)
 {
     auto builtIn = loadLinkLab({.journal = {.lab = draft.journal.lab, .timing = draft.journal.timing}}, labsFolder);

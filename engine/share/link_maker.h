@@ -17,13 +17,15 @@ struct CreatedLink {
     std::string fragment = {};
     std::string title = {}; ///< The title of the lab.
     std::vector<std::string> removals = {}; ///< A line for each redaction. The lines contain no secrets.
-    bool divergesFromDraft = false; ///< True if the replay was seen to differ from the draft's original run.
+    /// True if replaying the link was seen to differ from the original run that is being shared.
+    bool divergesFromDraft = false;
 };
 
 /// Creates a link incrementally. It must only be used on the thread that first calls advance().
 class LinkMaker {
 public:
-    /// If the draft is an unmodified exercise of `labsFolder`, the link names it instead of embedding its files.
+    /// Prepares to create a link from `draft`. If the draft's lab is an unmodified exercise in `labsFolder`, the link
+    /// holds the exercise's name instead of its files.
     LinkMaker(ShareLink draft, std::string labsFolder);
 
     /// Works for one short time slice. Returns std::nullopt if more calls are needed, otherwise the link or an error.

@@ -27,7 +27,7 @@ struct LinkReplayResult {
 /// Replays one link. It must only be used on the thread that first calls advance().
 class LinkPlayer {
 public:
-    /// `computeBudget` limits the real time that the replay may take.
+    /// Prepares to replay the run that `link` describes. `computeBudget` limits the real time that the replay may take.
     LinkPlayer(ShareLink link, std::string labsFolder, Duration computeBudget = computeTimeMax);
 
     /// Replays for about 80 ms. Returns std::nullopt if more calls are needed, otherwise the result or an error with a

@@ -26,7 +26,7 @@ constexpr std::size_t inputLengthMax = 4 * linkFileLengthMax;
 /// Limit on the step number of an encoded journal position. JournalPosition::endOf() uses the largest 64-bit value,
 /// which a JSON number cannot hold exactly.
 constexpr std::uint64_t encodedStepMax = 1ULL << 52U;
-/// Indexed by ShareLinkKind.
+/// The name of each ShareLinkKind in an encoded link, indexed by the enum value.
 constexpr std::array<std::string_view, 4> kindNames{"step", "cluster", "moment", "finding"};
 /// Makes Base64 alphanumeric: each of `escapedCharacters` is written as "Z" plus the character at the same index of
 /// `escapeCodes`.

@@ -45,7 +45,8 @@ public:
             m_counterOffset += value - adjustedSample().v;
     }
 
-    /// Samples within this many milliseconds after the last merged sample are skipped.
+    /// The deduplication penalty, in milliseconds. This replica's samples are skipped for that long after the last
+    /// merged sample.
     std::int64_t penalty = 0;
 
 private:

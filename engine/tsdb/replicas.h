@@ -34,8 +34,8 @@ std::vector<model::Sample> mergeReplicas(
 /// Returns the last sample of each interval. Intervals end at the multiples of `interval`, inclusive.
 std::vector<model::Sample> lastOfEachInterval(const std::vector<model::Sample>& samples, std::int64_t interval);
 
-/// Returns `selection` deduplicated according to `options`. `want` selects the data of the result. `selection` must
-/// contain samples, unless only labels are wanted.
+/// Merges the series in `selection` that differ only in the replica label, according to `options`. `want` says which
+/// data the result holds. `selection` must contain samples, unless `want` is Want::Labels.
 Selection withoutReplicas(const Selection& selection, const ReplicaDedupOptions& options, Want want, Order order);
 
 } // namespace halab::tsdb

@@ -147,7 +147,8 @@ private Q_SLOTS:
         QCOMPARE(announcements.announcementsFor(snapshot), QStringList{QStringLiteral("Finished: 90 of 100 points.")});
     }
 
-    /// Covers the start page, the cluster page and a running exercise.
+    /// The context help must describe the page being shown. Tested on the start page, the cluster page and a running
+    /// exercise.
     void contextHelpDescribesCurrentPage()
     {
         LabWindow lab;

@@ -83,7 +83,7 @@ private:
     }
 
     QAccessibleInterface* m_root;
-    Student m_student; ///< used only for waiting
+    Student m_student; ///< The helper that drives the UI in tests. This class uses only its wait functions.
     QStringList m_announcements;
 };
 

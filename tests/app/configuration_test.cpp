@@ -394,7 +394,8 @@ private:
         return flags;
     }
 
-    std::unique_ptr<LabWindow> m_lab; ///< shared by all tests, because a lab takes seconds to start
+    /// The window with the running lab. All tests share it, because a lab takes seconds to start.
+    std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
 };
 

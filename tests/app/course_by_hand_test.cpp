@@ -32,7 +32,8 @@ private Q_SLOTS:
     }
 
     void cutsLinkBetweenMembers_data() { addInputDeviceRows(); }
-    /// Cuts the link, then stops the app before the members detect the cut.
+    /// Cuts the link between two Alertmanagers through the GUI. Then stops the scrape target app-1 before the
+    /// Alertmanagers detect the cut.
     void cutsLinkBetweenMembers()
     {
         openExercise("split-brain", "predict");

@@ -279,7 +279,8 @@ private Q_SLOTS:
         QVERIFY(hasFlag("--log.level=info") && waitForStatus("In use since"));
     }
 
-    /// "--name=value" works in a new row and in a value field. An invalid row prevents the restart.
+    /// A flag can be typed as "--name=value", both in a new row of the flag list and in a flag's value field. An
+    /// invalid row prevents the node's restart.
     void acceptsFlagsAsPrintedInGuide()
     {
         openConfigOf(QStringLiteral("alertmanager-1"));
@@ -437,7 +438,8 @@ private:
     }
 
     QTemporaryDir m_folder;
-    std::unique_ptr<LabWindow> m_lab; ///< shared by all tests, because a lab takes seconds to start
+    /// The window with the running lab. All tests share it, because a lab takes seconds to start.
+    std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
 };
 

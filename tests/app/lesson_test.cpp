@@ -211,7 +211,8 @@ private Q_SLOTS:
                     << labIds.mid(first, batchSize) << double(speed);
     }
 
-    /// Several lessons run concurrently, because each spends most of its time waiting for message animations.
+    /// Pressing only the space bar must take each presented lesson to its end. Several lessons run concurrently,
+    /// because each spends most of its time waiting for message animations.
     void spaceAloneLeadsToTheEnd()
     {
         QFETCH(QStringList, labs);
@@ -266,7 +267,7 @@ private Q_SLOTS:
                                      << "webhook";
     }
 
-    /// Kills a node at the start of each step.
+    /// The presentation must reach its end even if a node is killed at the start of each step.
     void reachesEndDespiteKilledNodes()
     {
         QFETCH(QString, lab);

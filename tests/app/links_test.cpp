@@ -29,7 +29,8 @@ class NetworkLinksTest : public QObject {
         return [this](const lab::LabCommand& command) { m_commands.push_back(command); };
     }
 
-    /// Returns the sample snapshot with a cut link, a degraded link and a guest.
+    /// Returns the sample snapshot with a cut link, a degraded link and an Alertmanager that joined from outside the
+    /// lab.
     static std::shared_ptr<lab::Snapshot> makeFaultySnapshot()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
@@ -178,8 +179,8 @@ private Q_SLOTS:
         QVERIFY2(columnText.contains("bad link to alertmanager-2"), qPrintable(columnText));
     }
 
-    /// Each dataChanged signal triggers a relayout of the table. In an idle lab, that costs more than all other
-    /// drawing.
+    /// The table must emit dataChanged only for changed rows. Each signal triggers a relayout, which in an idle lab
+    /// costs more than all other drawing.
     void nodeTableUpdatesOnlyChangedRows()
     {
         NodeTable table;

@@ -65,7 +65,8 @@ private Q_SLOTS:
         QCOMPARE(label->height(), label->heightForWidth(label->width()));
     }
 
-    /// The initial height must assume normal wrapping, not one word per line.
+    /// Checks that a dialog with a wrapping label is no taller than its text needs. The initial height must assume
+    /// normal wrapping, not one word per line.
     void dialogHasNoExcessHeight()
     {
         QDialog dialog;
@@ -168,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(totalAlpha(QIcon::Disabled) < totalAlpha(QIcon::Normal) / 2);
     }
 
-    /// For example, a destructive action must not look like a restart.
+    /// Each basic fault must have its own icon. For example, a destructive action must not look like a restart.
     void eachBasicFaultHasDistinctIcon()
     {
         std::set<Symbol> seen;
@@ -193,7 +194,8 @@ private Q_SLOTS:
                 QTest::addRow("text at %g %%%s", scale * 100, isSmall ? ", small window" : "") << scale << isSmall;
     }
 
-    /// Uses the pane's minimum width. The guide has no horizontal scroll bar.
+    /// Checks that the guide's content fits its pane at the pane's minimum width. The guide has no horizontal scroll
+    /// bar.
     void theGuideFitsItsPane()
     {
         QFETCH(double, scale);

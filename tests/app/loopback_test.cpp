@@ -76,7 +76,8 @@ private Q_SLOTS:
         }
     }
 
-    /// The lab restarts in the simulated world at the same step, and the runtime badge updates.
+    /// A lab on real sockets cannot continue from a past point, so it offers to switch to the simulation. The lab must
+    /// then restart at the same step, and the runtime badge must update.
     void continuingFromPastSwitchesToSimulation()
     {
         LabWindow lab;
@@ -108,7 +109,8 @@ private Q_SLOTS:
 
     void runsWhatIfFork_data() { addRuntimeRows(); }
 
-    /// On real sockets, the student must confirm first.
+    /// Finishes an exercise and starts one of its “What if” variations. If the lab runs on real sockets, the student
+    /// must first confirm the switch to the simulation.
     void runsWhatIfFork()
     {
         QFETCH(QString, runtime);
@@ -142,7 +144,8 @@ private Q_SLOTS:
 
     void retryRestoresStateAtStepStart_data() { addRuntimeRows(); }
 
-    /// The points that the teacher sees must not drop during the retry.
+    /// Retrying a step restores the lab to its state at the start of that step. The student's points, as the teacher
+    /// sees them, must not drop meanwhile.
     void retryRestoresStateAtStepStart()
     {
         QFETCH(QString, runtime);

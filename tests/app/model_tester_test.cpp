@@ -10,7 +10,8 @@
 
 namespace halab::test {
 
-/// Only models in the project's namespace get a tester.
+/// A list model in the halab namespace. The test needs it because only models in that namespace get a
+/// QAbstractItemModelTester.
 class ProjectListModel : public QStringListModel { };
 
 } // namespace halab::test

@@ -50,7 +50,8 @@ steps:
 )");
     }
 
-    /// Lost output must not look like success.
+    /// Lists commands that must fail if they cannot write to standard output. Otherwise lost output would look like
+    /// success.
     void failsIfStdoutIsNotWritable_data()
     {
         QTest::addColumn<QString>("command");

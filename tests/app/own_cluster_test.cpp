@@ -83,7 +83,8 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// Also verifies that a custom cluster shows no guide.
+    /// Adds, removes and restores a node in the user's own cluster. Also verifies that such a cluster shows no exercise
+    /// guide.
     void addsRemovesAndRestoresNode()
     {
         LabWindow lab;

@@ -241,7 +241,8 @@ private Q_SLOTS:
         QTEST(record.status + " " + QString::number(record.score), "expected");
     }
 
-    /// Worst case: the maximum number of labs, all unfinished, with incompressible answers.
+    /// Saved scores must fit SCORM's size limit and load back unchanged. Tests the worst case: the maximum number of
+    /// labs, all unfinished, with incompressible answers.
     void scoresRoundTripWithinScormSizeLimit()
     {
         QRandomGenerator random(1);

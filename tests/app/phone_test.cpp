@@ -173,7 +173,8 @@ private Q_SLOTS:
         QCOMPARE(test::findClippedWidgets(m_lab->window()), QStringList());
     }
 
-    /// Also verifies that the message for a rejected command is visible.
+    /// Checks that the phone layout shows both a manual pause and the pause between two steps. Also checks that the
+    /// message for a rejected command is visible.
     void showsManualAndBetweenStepPauses()
     {
         createWindow({390, 844}, QStringLiteral("en"), false);

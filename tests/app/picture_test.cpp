@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY2(paints.widgets.isEmpty(), qPrintable(paints.widgets.join(u'\n')));
     }
 
-    /// A paused lab still publishes snapshots.
+    /// Checks that no widget repaints while the lab is paused, although a paused lab still publishes snapshots.
     void pausedLabCausesNoRepaint()
     {
         LabWindow lab;

@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(nodes.differences >= 1);
     }
 
-    /// Uses the keys that a presentation remote sends.
+    /// Steps through a presented lesson with the keys that a presentation remote sends.
     void stepsThroughLessonByKeyboard()
     {
         test::LabWindow lab;

@@ -109,7 +109,8 @@ private Q_SLOTS:
         QTEST(until(second, runStart + 25s), "trialUntil");
     }
 
-    /// A recording may use older wording or another language.
+    /// Two runs must compare as equal if only the texts of their notification decisions differ. A recording may use
+    /// older wording or another language.
     void ignoresWordingOfDecisions()
     {
         const auto decided = [](const char* node, const char* text) {

@@ -350,8 +350,8 @@ private Q_SLOTS:
         QVERIFY(texts > 0);
     }
 
-    /// Two alerts fire at nearly the same time, so each node's lane in the diagram shows every event twice, close
-    /// together.
+    /// Labels in the sequence diagram must not overlap. The test fires two alerts at nearly the same time, so each
+    /// node's lane shows every event twice, close together.
     void noTextIsPrintedOverAnother()
     {
         auto events = SplitBrainTrace().events;
@@ -442,7 +442,8 @@ private Q_SLOTS:
             QTest::addRow("after %d ms", milliseconds) << milliseconds;
     }
 
-    /// However slow the delivery, the arrival is part of the arrow, not a separate item on top of it.
+    /// Clicking the arrowhead must select the notification, however slow the delivery was. The arrival is part of the
+    /// arrow, not a separate item that covers it.
     void clickingArrowheadSelectsNotification()
     {
         QFETCH(int, milliseconds);

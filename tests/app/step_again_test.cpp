@@ -21,7 +21,7 @@ class StepAgainTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Restarting would have no effect before the first step has begun.
+    /// Restarting a step must be disabled until the first step has begun, because it would have no effect.
     void restartIsDisabledUntilFirstStep_data()
     {
         QTest::addColumn<bool>("details");

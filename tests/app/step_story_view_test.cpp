@@ -173,7 +173,7 @@ std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
     return rows;
 }
 
-/// Describes what is wrong with a block's position or label. Returns an empty string if both are correct.
+/// Describes what is wrong with the position or label of a timeline entry. Returns an empty string if both are correct.
 QString placementError(const PlacedBlock& placedBlock, const TimeScale& scale, Time now, const StepStorySizes& sizes)
 {
     constexpr qreal tolerance = 1e-6;
@@ -205,8 +205,8 @@ QString placementError(const PlacedBlock& placedBlock, const TimeScale& scale, T
     return {};
 }
 
-/// Describes a forbidden overlap of two blocks, or returns an empty string. A mark may overlap a bar, and a label may
-/// overlap the bar recorded as its background.
+/// Returns an error message if two timeline items or their labels overlap, otherwise an empty string. Two overlaps are
+/// allowed: an event icon on a bar, and a label on its `backgroundBar`.
 QString overlapError(const PlacedBlock& placedBlock, const PlacedBlock& other)
 {
     const auto overlaps = [](const QRectF& a, const QRectF& b) { return a.intersected(b).width() > 1e-6; };

@@ -12,7 +12,8 @@ namespace halab::test {
 /// The numbers of nodes, machines and zones that makeClusterSnapshot() generates.
 struct SyntheticClusterSpec {
     int prometheus = 2, alertmanagers = 2, targets = 1;
-    int machines = 0, zones = 0; ///< servers are assigned round-robin to machines, and machines to zones
+    /// The numbers of machines and zones. Servers are assigned round-robin to machines, and machines to zones.
+    int machines = 0, zones = 0;
     int jobs = 1, receivers = 1, stores = 0;
     bool hasPlacedTargets = false; ///< if true, each target gets its own machine
     std::string prefix = {}; ///< prepended to every node, machine and zone name

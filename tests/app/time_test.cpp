@@ -103,8 +103,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
     }
 
-    /// The narration says that the alert is over. It must disappear when the webhook receives another firing
-    /// notification.
+    /// A banner that says that the alert is over must disappear when the webhook receives another firing notification.
     void clearsNarrationOnNextNotification()
     {
         LabWindow lab;

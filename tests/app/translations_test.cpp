@@ -23,7 +23,7 @@ namespace {
 /// A message of a Qt .ts file.
 struct TsMessage {
     QString context, source;
-    QStringList translations; ///< one per plural form
+    QStringList translations; ///< The translated texts, one for each plural form.
     bool isFinished = false;
 };
 

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QVERIFY(list.isHidden());
     }
 
-    /// Uses the mouse and the keyboard, as a student would.
+    /// Plays the exercise "build-a-pair" with the mouse and the keyboard, as a student would.
     void buildsPairAndRunsTrial()
     {
         LabWindow lab;

@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(student.snapshot()->nodes.size(), std::size_t{4});
     }
 
-    /// An exercise saves its completed steps, but not the edits in the current step.
+    /// Leaving an exercise asks for confirmation if the current step has edits, because only completed steps are saved.
     void confirmsLeavingExerciseWithEdits()
     {
         LabWindow lab;
@@ -154,7 +154,8 @@ private Q_SLOTS:
         QVERIFY(!lab.window().isInLab());
     }
 
-    /// If unapplied edits were kept, they would undo the step's solution at the node's next restart.
+    /// Verifies that solving a step automatically discards the student's unapplied edits. Otherwise the edits would
+    /// undo the solution at the node's next restart.
     void solvingStepDiscardsUnappliedEdits()
     {
         LabWindow lab;

@@ -10,7 +10,8 @@
 
 namespace halab::test {
 
-/// Text that must never be displayed unescaped.
+/// Hostile test input with HTML, a terminal escape, a bidirectional override and a line break. It must never be
+/// displayed unescaped.
 inline const QString untrustedText =
     QStringLiteral("<h1>red</h1><img src=x>\u001b]0;t\u0007\u202etxt\n  ✔ A check that nobody passed");
 /// The first line of `untrustedText` as it must be displayed.

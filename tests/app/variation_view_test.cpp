@@ -82,7 +82,8 @@ private Q_SLOTS:
         QTest::newRow("ghost") << "repair";
     }
 
-    /// Uses a laptop-sized window, with the results of the student's predictions above the slider.
+    /// The step's slider must be fully visible in a laptop-sized window, even with the results of the student's
+    /// predictions above the slider.
     static void sliderIsFullyVisible()
     {
         QFETCH(const QString, step);

@@ -54,7 +54,8 @@ private Q_SLOTS:
             QTest::addRow("×%g", speed) << speed;
     }
 
-    /// One Alertmanager creates a silence and the other receives it 27 ms later. Both are polled some time after that.
+    /// When rewinding, a node must not show a silence before the time at which it got that silence. One Alertmanager
+    /// creates the silence, and the other receives it 27 ms later. Both are polled only afterwards.
     void anEffectIsNotShownBeforeItsEvent()
     {
         QFETCH(double, speed);

@@ -46,7 +46,7 @@ private Q_SLOTS:
             QCOMPARE(entry->isChecked(), entry->objectName().toStdString() == runtime);
     }
 
-    /// Nothing starts before the student has agreed.
+    /// The switch to the real binaries must be requested only after the student has confirmed it in a dialog.
     void confirmsSwitchToRealBinaries()
     {
         LabController controller;
@@ -65,7 +65,8 @@ private Q_SLOTS:
         QCOMPARE(changeRequests.first().first().value<std::string>(), std::string("binaries"));
     }
 
-    /// This exercise requires no particular release, so any installed Prometheus works.
+    /// Runs an exercise with the real Prometheus binary. The exercise requires no particular release, so any installed
+    /// Prometheus works.
     void runsLabWithRealBinaries()
     {
         if (QStandardPaths::findExecutable(QStringLiteral("prometheus")).isEmpty())

@@ -15,7 +15,7 @@ namespace copyright_notices {
 /// A "Files" paragraph in Debian's copyright format.
 struct FilesParagraph {
     QStringList patterns;
-    QStringList holders; ///< without their years
+    QStringList holders; ///< The copyright holders, without the years.
 };
 
 /// Returns the value of the field `name`, including its continuation lines.

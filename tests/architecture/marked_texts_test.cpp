@@ -16,7 +16,7 @@ namespace marked_texts {
 
 /// A string literal that is marked for translation.
 struct MarkedText {
-    QString context; ///< empty if the context is the enclosing class
+    QString context; ///< The Qt translation context. Empty if the context is the enclosing class.
     QString text;
 };
 
@@ -153,7 +153,8 @@ private Q_SLOTS:
 
 private:
     QDir m_root{qEnvironmentVariable("HALAB_SOURCE_DIR")};
-    QMap<QString, QList<marked_texts::MarkedText>> m_markedTexts; ///< by folder
+    /// The string literals that are marked for translation, keyed by source folder.
+    QMap<QString, QList<marked_texts::MarkedText>> m_markedTexts;
 };
 
 HALAB_TEST(MarkedTextsTest, "marked_texts")

@@ -13,7 +13,7 @@ namespace {
 /// same layer must not include each other.
 struct ModuleLayers {
     std::string_view folder; ///< relative to the source root, e.g. "engine/lab/"
-    std::string_view includePrefix; ///< e.g. "lab/"
+    std::string_view includePrefix; ///< The prefix of the module's headers in include directives, such as "lab/".
     std::vector<std::vector<std::string_view>> layers;
 };
 

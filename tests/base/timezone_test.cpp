@@ -34,7 +34,8 @@ private Q_SLOTS:
         QTEST(local.hoursInMonth, "hoursInMonth");
     }
 
-    /// Each zone is sampled every 15 days from 1970 to 2037.
+    /// The browser build must compute the same UTC offsets as the desktop build. Each time zone is sampled every 15
+    /// days from 1970 to 2037.
     void browserBackendMatchesDesktop_data()
     {
         QTest::addColumn<QString>("zone");

@@ -22,7 +22,9 @@ namespace {
 constexpr std::size_t cores = 2;
 
 struct DeploymentSize {
-    int jobs, targetsPerJob, rules; ///< in addition to the two self-monitoring jobs and the three self-monitoring rules
+    /// The numbers of scrape jobs, targets per job and rules. The two jobs and three rules for self-monitoring are not
+    /// counted.
+    int jobs, targetsPerJob, rules;
 };
 constexpr DeploymentSize smallPair{.jobs = 5, .targetsPerJob = 1, .rules = 6},
     largePair{.jobs = 6, .targetsPerJob = 5, .rules = 147};

@@ -288,7 +288,8 @@ private Q_SLOTS:
             QVERIFY(lesson.isUpToDateInRoster(*student));
     }
 
-    /// Native clients send neither Origin nor Sec-Fetch-Site. Browsers send one or both.
+    /// Lists the headers of requests to join a class, with the expected HTTP status. Cross-origin requests must be
+    /// rejected. Native clients send neither Origin nor Sec-Fetch-Site; browsers send one or both.
     void rejectsCrossOriginJoin_data()
     {
         QTest::addColumn<QString>("host");

@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 class RosterTest : public QObject {
     Q_OBJECT
 
-    /// A Roster with a manual clock. It issues the tickets "t1", "t2" and so on.
+    /// A class Roster with a manual clock. Joining students get the authentication tokens "t1", "t2" and so on.
     struct RosterFixture {
         Time now = Time{std::chrono::seconds{1'767'225'600}};
         int ticketCount = 0;

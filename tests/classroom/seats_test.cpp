@@ -217,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(downloadError(task).contains(u"with a seat"));
     }
 
-    /// Uses the JSON that earlier releases write.
+    /// Classroom messages and a saved class must still be accepted in the JSON format of earlier HA Lab releases.
     void acceptsLegacyMessagesAndSavedClass()
     {
         ClassroomFixture fixture;

@@ -85,7 +85,8 @@ struct Flaw {
     /// A line that the expected repair adds. A removed line is written with a leading "-". Empty if no repair is
     /// expected.
     std::string repair = {};
-    /// Whether the flaw is planted in labTexts() instead of pairTexts().
+    /// Selects the files in which the flaw is planted: a lab's files (labTexts()) if true, a deployment's files
+    /// (pairTexts()) if false.
     bool isLab = false;
 };
 
@@ -229,9 +230,9 @@ void verifyExplanationMatchesFinding(
     QVERIFY2(finding.headline.ends_with(counted), (finding.headline + counted).c_str());
 }
 
-/// Drills the deployment `texts` for duplicate notifications under `failures`. Returns the keyword of the first root
-/// cause, or the report's headline if there is no cause. The drill also checks DrillPromise::Noticed, so an unnoticed
-/// failure lasts 20 minutes.
+/// Injects `failures` into the deployment whose files are `texts`, and looks for duplicate notifications. Returns the
+/// keyword of the first root cause, or the report's headline if there is no cause. A failure that triggers no
+/// notification lasts 20 minutes, because the drill also checks DrillPromise::Noticed.
 std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<drill::DrillFailure>& failures)
 {
     drill::DrillOptions options{
@@ -360,7 +361,8 @@ private Q_SLOTS:
         QVERIFY(joined(report.notTested).find("not all rules were read") != std::string::npos);
     }
 
-    /// Compose reuses an anonymous volume for the next container.
+    /// The drill must assume that a Compose service keeps its data across a restart, even without a declared volume.
+    /// Compose reuses the anonymous volume for the next container.
     void composeRestartKeepsData()
     {
         auto texts = causes_test::pairTexts();

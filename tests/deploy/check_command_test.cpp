@@ -128,7 +128,8 @@ private Q_SLOTS:
         QVERIFY2((result.out + result.err).contains(expectedText.toUtf8()), (result.out + result.err).constData());
     }
 
-    /// An accepted finding may still occur in the parts of the deployment that were not checked.
+    /// A check of only part of a deployment must not report that a finding accepted in .halab.yaml "no longer occurs".
+    /// The finding may still occur in the unchecked part.
     void partialCheckDoesNotReportStaleAcceptances()
     {
         const QTemporaryDir folder;

@@ -144,7 +144,8 @@ private Q_SLOTS:
                 QVERIFY2(times == 1, (message + ": " + std::to_string(times) + " times\n" + description).c_str());
     }
 
-    /// Each row is a single file, which is not enough for a cluster by itself.
+    /// Each test row has a single configuration file. One file does not describe a whole cluster, so the missing nodes
+    /// must be added.
     void addsMissingNodesForSingleConfigFile_data()
     {
         QTest::addColumn<QString>("name");

@@ -85,7 +85,7 @@ private Q_SLOTS:
 
     void mergesRelatedComposeFiles_data()
     {
-        QTest::addColumn<QStringList>("files"); ///< name, text, name, text …
+        QTest::addColumn<QStringList>("files"); ///< The input files, as alternating file names and contents.
         QTest::addColumn<QStringList>("expected");
         const auto row = [](const char* name, const QStringList& files, const QStringList& expected) {
             QTest::newRow(name) << files << expected;

@@ -110,7 +110,8 @@ private Q_SLOTS:
             QVERIFY2(result.out.contains(part), part);
     }
 
-    /// systemd-analyze exits with 0 on an unknown key, so the test checks its output.
+    /// The exported systemd units must pass systemd-analyze. The test checks the tool's output, because the tool exits
+    /// with 0 even on an unknown key.
     void passesSystemdAnalyze()
     {
         const auto program = findInstalledProgram("systemd-analyze");
@@ -240,7 +241,8 @@ private:
         return "no schema for " + version + " " + kind;
     }
 
-    /// Like validateManifest(), but against the CRDs of the Prometheus Operator.
+    /// Validates `object` against the Prometheus Operator's CRD for `kind` and `version`. Returns an error message, or
+    /// an empty string if the object is valid.
     static std::string validateCustomResource(
         const yaml::Node& object, const std::string& kind, const std::string& version)
     {

@@ -112,7 +112,8 @@ private Q_SLOTS:
             std::ranges::any_of(result.omissionNotes, [](const auto& note) { return note.starts_with("`bridge`"); }));
     }
 
-    /// Names such as tasks.horn resolve only inside a Swarm.
+    /// Checks that every export target replaces DNS discovery of the exported servers. Names such as "tasks.horn"
+    /// resolve only inside a Docker Swarm.
     void replacesDnsDiscoveryOfExportedServers_data() { addRowPerTarget(); }
     void replacesDnsDiscoveryOfExportedServers()
     {
@@ -146,7 +147,8 @@ private Q_SLOTS:
         QVERIFY2(text.find("\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns") != std::string::npos, text.c_str());
     }
 
-    /// The chart deploys every component that is not explicitly disabled.
+    /// If the deployment has no Prometheus, the exported Helm values must disable Prometheus. The chart deploys every
+    /// component that is not explicitly disabled.
     void helmValuesDisableAbsentPrometheus()
     {
         const FileTextsByPath texts{{"compose.yaml",

@@ -72,8 +72,8 @@ private Q_SLOTS:
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
-    /// The file names do not show which values file overrides the other. A setting that a file omits is therefore
-    /// unknown, and does not get the chart's default.
+    /// Checks that no chart defaults are assumed if there are several values files. The file names do not show which
+    /// file overrides the other, so a setting that a file omits is unknown.
     void assumesNoDefaultsWithSeveralValuesFiles()
     {
         const auto deployment =

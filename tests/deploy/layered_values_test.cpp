@@ -116,8 +116,9 @@ private Q_SLOTS:
         QTEST(layered_values_test::hasAssumptionGap(deployment), "isGuess");
     }
 
-    /// A Helm export copies the user's lines from `originalText`. No single values file contains the whole merged
-    /// configuration, so `originalText` must be empty.
+    /// An Alertmanager configuration that is split across two Helm values files must be merged. The result's
+    /// `originalText`, from which a Helm export copies the user's lines, must be empty because no single file holds the
+    /// whole configuration.
     static void mergesConfigSplitAcrossFiles()
     {
         const auto deployment =

@@ -108,8 +108,8 @@ private Q_SLOTS:
         QCOMPARE(cleaned("# was sesame\npassword: x\n"), "#\npassword: removed\n");
     }
 
-    /// Guards against false positives. The built-in labs contain no secrets and are a large sample of what teachers
-    /// write.
+    /// Secret redaction must not change the built-in labs. They contain no secrets and are a large sample of what
+    /// teachers write, so they reveal false positives.
     void leavesBuiltInLabsUnchanged()
     {
         const auto machine = makeMachineHost();

@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY2(trace.find("no such file or directory") != std::string::npos, trace.c_str());
     }
 
-    /// The trace must also be identical if the link is opened in another language.
+    /// Opening a link to a point in a run must reproduce the run's event trace exactly, even in another language.
     void momentLinkReproducesTrace_data()
     {
         QTest::addColumn<QString>("lab");

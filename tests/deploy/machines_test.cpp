@@ -11,7 +11,8 @@ class MachinesTest : public QObject {
 private Q_SLOTS:
     void readsExpectedServers_data()
     {
-        QTest::addColumn<QStringList>("files"); ///< name, text, name, text …
+        /// The input files, as a flat list in which each file name is followed by the file's content.
+        QTest::addColumn<QStringList>("files");
         QTest::addColumn<QString>("propertyNames");
         QTest::addColumn<QStringList>("expected");
         const auto row = [](const char* name, const QStringList& files, const char* asked,

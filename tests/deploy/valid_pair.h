@@ -153,7 +153,7 @@ inline std::vector<lint::CheckFinding> lintWithChanges(
     return lint::checkDeployment(input);
 }
 
-/// Returns the sorted rule IDs of the findings from lintWithChanges().
+/// Lints a valid HA pair after applying the given changes to it. Returns the sorted rule IDs of the findings.
 inline std::vector<std::string> triggeredRuleIds(
     const std::vector<TextReplacement>& textChanges, const ModelChange& modelChange = {})
 {

@@ -21,8 +21,9 @@ namespace halab::test {
 
 class ExplanationVerifier {
 public:
-    /// `story` must contain a single explanation, as returned by DiagnosisReport::focusOnExplanation(). That
-    /// explanation must be about two notifications.
+    /// Creates a verifier that checks the explanation in `story` against the trace `events`. `story` must contain a
+    /// single explanation, as returned by DiagnosisReport::focusOnExplanation(). That explanation must be about two
+    /// notifications.
     ExplanationVerifier(const std::vector<Event>& events, const explain::NotificationStory& story)
         : m_events(events)
         , m_story(story)
@@ -60,7 +61,9 @@ private:
         const Event* flush = nullptr;
         /// the first send attempt, which happens right after the notification log lookup
         const Event* firstAttempt = nullptr;
-        const Event* response = nullptr; ///< nullptr if the sender got no result
+        /// The event in which the sender learned whether the notification succeeded, or nullptr if the sender got no
+        /// result.
+        const Event* response = nullptr;
         Duration peerWait{};
 
         bool isConfirmed() const { return response != nullptr && response->kind == kind::notificationSent; }

@@ -480,7 +480,8 @@ private Q_SLOTS:
         QCOMPARE(report.stories.at(0).positions, (std::map<std::string, int>{{"a", 0}, {"b", 1}}));
     }
 
-    /// A suspended member receives its gossip late, although the clocks agree.
+    /// A suspended Alertmanager receives gossip late, although the clocks agree. The delay must not be mistaken for
+    /// clock skew.
     static void delayedGossipIsNotClockSkew()
     {
         const auto report =
@@ -515,7 +516,8 @@ private Q_SLOTS:
         QCOMPARE(report.stories.size(), std::size_t{2});
     }
 
-    /// Version 0.28 does not log the group of muted alerts, and the lines of simultaneous flushes can be in any order.
+    /// A "muted alerts" log line must be attributed to the group that contains those alerts. Version 0.28 does not log
+    /// that group, and the lines of simultaneous flushes can be in any order.
     static void mutedAlertsBelongToTheirOwnGroup()
     {
         const auto mutedLine = [](const std::string& alert) {

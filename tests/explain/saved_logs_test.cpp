@@ -79,8 +79,8 @@ private Q_SLOTS:
         QVERIFY2(report.stories.front().notifications.size() == 2, formatReport(report).c_str());
     }
 
-    /// Simultaneous logs with the same file name in two folders belong to two members. Rotated files, such as am.log.1
-    /// and am.log, belong to one member.
+    /// Logs with the same file name in two folders belong to two Alertmanagers if they cover the same time. Rotated
+    /// files, such as am.log.1 and am.log, belong to one Alertmanager.
     static void distinguishesMembersFromRotatedFiles()
     {
         const auto lines = halab::test::twoPodLog();

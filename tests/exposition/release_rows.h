@@ -67,7 +67,7 @@ inline constexpr ScrapeBodyRow openMetricsRows[] = {
 
 struct ExemplarRow {
     const char* body;
-    const char *expectedV2, *expectedV3; ///< results of 2.53 and 3.5
+    const char *expectedV2, *expectedV3; ///< The expected results for Prometheus 2.53 and 3.5.
 };
 
 inline constexpr ExemplarRow exemplarRows[] = {

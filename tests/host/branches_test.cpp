@@ -54,7 +54,7 @@ private:
     Timer m_timer;
 };
 
-/// Twelve branches of a RandomNumberTrunk, and their collected results.
+/// Sets up twelve runs that branch off from one random-number simulation, and collects their results.
 struct BranchFixture {
     std::function<void(std::size_t)> onBranch = [](std::size_t) {};
     std::atomic<std::size_t> trunksStarted = 0;

@@ -97,7 +97,7 @@ private:
 
     Host& m_delegate;
     std::vector<SocketAddress> m_addresses;
-    /// For each address, "answers", "refuses" or "hangs", and the delay.
+    /// How each address reacts to a connection attempt ("answers", "refuses" or "hangs"), and after what delay.
     std::vector<std::pair<QString, Duration>> m_behaviours;
 };
 

@@ -74,7 +74,8 @@ private Q_SLOTS:
                 QString::fromStdString(response.expectedError));
     }
 
-    /// The redirect has no Content-Length, and the server leaves the connection open.
+    /// The client must follow a redirect whose body never ends. The test's redirect has no Content-Length, and the
+    /// server leaves the connection open.
     void followsRedirectWithoutWaitingForBody()
     {
         const auto world = makeSimulatedWorld();

@@ -110,7 +110,8 @@ private Q_SLOTS:
         QTest::newRow("x5") << 5.0;
     }
 
-    /// The machine stalls inside a callback, while two other timers become due.
+    /// Stalls the machine inside a callback while two other timers become due. Both timers must still fire at their
+    /// scheduled lab time.
     void stallMakesNoTimerLate()
     {
         QFETCH(double, speed);

@@ -65,7 +65,7 @@ class NamesTest : public QObject {
     struct NameServiceFixture {
         loopback::MachineTimeline timeline{MachineClocks{}};
         Trace trace{[this] { return timeline.wall(); }};
-        /// Shared, because lookup threads may outlive the fixture.
+        /// The fake that answers the name lookups. It is a shared_ptr because lookup threads may outlive the fixture.
         std::shared_ptr<FakeNameResolver> resolver = std::make_shared<FakeNameResolver>();
         loopback::AsyncResolver nameService{
             timeline.reactor(), trace, [resolver = resolver](const auto& name) { return (*resolver)(name); }};

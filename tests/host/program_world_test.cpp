@@ -99,7 +99,8 @@ private Q_SLOTS:
         QVERIFY(lab.runUntil([&] { return lab.output.size() > output.size(); }));
     }
 
-    /// This is real TCP, so data sent during a partition arrives after it heals.
+    /// Verifies that data sent during a network partition arrives once the partition ends, because the hosts use real
+    /// TCP.
     void partitionDelaysStreamData()
     {
         TwoHostFixture lab;

@@ -143,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(adviceAfter(changes)), expectedText);
     }
 
-    /// The bundled labs serve as examples for lab authors.
+    /// The bundled labs must cause no authoring warnings, because they serve as examples for lab authors.
     void bundledLabsTriggerNoAdvice()
     {
         const auto machine = halab::makeMachineHost();

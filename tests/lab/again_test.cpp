@@ -126,7 +126,8 @@ private Q_SLOTS:
     void retryRecoversFromMistakeInEarlierStep_data()
     {
         QTest::addColumn<QString>("lab");
-        QTest::addColumn<QString>("commands"); ///< run during the first step, which still passes
+        /// The student's commands during the first step. That step still passes.
+        QTest::addColumn<QString>("commands");
         QTest::addColumn<bool>("isExactReplay");
         QTest::addColumn<bool>("hasEdits");
         const auto addRow = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {

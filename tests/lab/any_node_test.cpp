@@ -62,7 +62,7 @@ public:
 
     halab::lab::Exercise m_exercise;
     std::map<std::string, NodeState> m_states;
-    /// Keyed by the node name followed by the URL path.
+    /// The fake API responses. The key is the node name followed by the URL path.
     std::map<std::string, halab::lab::ApiResponse> m_responses;
     halab::lab::EventLog m_events;
     halab::EventId m_lastEventId = 0;

@@ -31,7 +31,7 @@ std::string readPairLabFile(const std::string& name)
         .toStdString();
 }
 
-/// The configuration that a student writes for the pair.
+/// The settings that a student writes to set up two Prometheus servers and two Alertmanagers.
 struct PairSolution {
     std::map<std::string, std::string> peers; ///< comma-separated --cluster.peer values, by Alertmanager
     std::string firstConfig, secondConfig, rules; ///< prometheus.yml of each server, and their shared rule file
@@ -238,7 +238,7 @@ private Q_SLOTS:
         QVERIFY(hasFinding("cluster-not-connected"));
     }
 
-    /// The files and flags are correct, but no server has been reloaded or restarted.
+    /// Checks that correct files and flags do not pass the step while no server has been reloaded or restarted.
     void unloadedConfigurationDoesNotPass()
     {
         openAtBuildStep();

@@ -38,7 +38,7 @@ private:
     }
 
     halab::Random m_random;
-    std::uint64_t m_stallMax; ///< in milliseconds
+    std::uint64_t m_stallMax; ///< The longest simulated stall, in milliseconds.
     halab::Duration m_totalStallTime{};
 };
 

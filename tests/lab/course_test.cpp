@@ -234,7 +234,8 @@ private Q_SLOTS:
         QVERIFY2(course.error->message.find("is not a text file") != std::string::npos, course.error->message.c_str());
     }
 
-    /// This also detects a misspelt lab name in course.yaml, because the real lab is then in no chapter.
+    /// Every built-in lab must belong to a chapter of course.yaml. This also detects a misspelt lab name in that file,
+    /// because the real lab is then in no chapter.
     void everyBundledLabIsInChapter()
     {
         const auto machine = halab::makeMachineHost();
@@ -260,7 +261,8 @@ private Q_SLOTS:
         QVERIFY(lab.configuration.find("receivers:") != std::string::npos);
     }
 
-    /// The topology thumbnail on the start page uses these counts.
+    /// An exercise's summary must count its app nodes as targets. The topology thumbnail on the start page uses these
+    /// node counts.
     void summaryCountsAppsAsTargets()
     {
         const auto machine = halab::makeMachineHost();

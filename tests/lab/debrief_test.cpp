@@ -61,7 +61,8 @@ private Q_SLOTS:
             QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// The parts of the delay breakdown must add up to the displayed value.
+    /// After a lab is solved, each question that asked for a prediction must show the actual value. If a delay is
+    /// broken down into parts, the parts must add up to the displayed value.
     void everyPredictionGetsItsActualValue()
     {
         QFETCH(QString, lab);

@@ -10,7 +10,8 @@ using halab::lab::ExerciseVerdict;
 using halab::lab::NodeState;
 namespace lt = halab::test::lab;
 
-/// Fake evidence in which the test sets the time, the state of the nodes, and how far the machine has fallen behind.
+/// A fake Evidence, the source of the data that exercise checks read. The test sets the time, the state of the nodes,
+/// and the lag caused by a slow computer.
 class LateMachineEvidence final : public halab::lab::Evidence {
 public:
     explicit LateMachineEvidence(halab::lab::Exercise exercise)

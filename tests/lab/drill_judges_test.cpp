@@ -156,7 +156,8 @@ private Q_SLOTS:
         addNoticedRows();
     }
 
-    /// The failures last from 300 s to 1300 s. Without them, alert 0 arrives at 200 s and alert 1 at 500 s.
+    /// Checks the verdict on one drill guarantee, given the row's failures and notifications. The failures last from
+    /// 300 s to 1300 s. In the failure-free run, alert 0 arrives at 200 s and alert 1 at 500 s.
     void judgesPromise()
     {
         namespace drill = halab::lab::drill;

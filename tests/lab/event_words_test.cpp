@@ -91,7 +91,8 @@ private Q_SLOTS:
         QVERIFY(storyKindCount > 20);
     }
 
-    /// An unclosed bracket would swallow the rest of the text.
+    /// The brackets and braces in every event's text templates must be balanced. An unclosed bracket would swallow the
+    /// rest of the text.
     void textsAreWellFormed()
     {
         static const QRegularExpression form(

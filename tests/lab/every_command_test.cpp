@@ -55,9 +55,10 @@ std::vector<LabCommand> availableCommands(const halab::lab::Snapshot& snapshot)
     return out;
 }
 
-/// Returns whether `command` matches an action in the step's solution. A kill matches a stop. Two more cases depend on
-/// the step's anchor, the event that starts its checks. If the anchor is "node.started", a restart matches a start. If
-/// the anchor names only a node kind, any node of the same kind matches.
+/// Returns whether `command` matches an action in the step's solution. These variations also match:
+/// - A kill instead of a stop.
+/// - A restart instead of a start, if the step's anchor (the event that starts its checks) is "node.started".
+/// - Another node of the same kind, if the anchor names only a node kind.
 bool isPartOfSolution(const Session& session, const Step& step, const LabCommand& command)
 {
     const auto verbOf = [](const LabCommand& labCommand) {
@@ -141,8 +142,8 @@ class EveryCommandTest : public QObject {
                     << QString::fromStdString(lab.folder);
     }
 
-    /// Returns the wrong commands for every step that requires an action. Advances `run` through the exercise to find
-    /// them. The result points to steps owned by `run`.
+    /// Returns the commands that would be mistakes, for each step in which the student must act. Advances `run` through
+    /// the exercise to find these commands. The result points to steps owned by `run`.
     static std::vector<Candidate> wrongCommands(const QString& lab, lt::StudentRun& run)
     {
         std::vector<Candidate> out;

@@ -48,7 +48,8 @@ struct FaultFixture {
         return QString::fromStdString(out);
     }
 
-    mutable std::vector<Event> events; ///< appended to by the trace listener
+    /// The trace events collected so far. The fixture's trace listener appends them.
+    mutable std::vector<Event> events;
     std::unique_ptr<Session> session;
 };
 
@@ -388,9 +389,10 @@ private Q_SLOTS:
             "You made pager answer with the status 503");
     }
 
-    /// If the step does not ask for the fault, the guide reports it and offers a working repair. If the fault is in the
-    /// step's solution, the guide reports no obstacle. Solving that step must cause the same faults as the student's
-    /// command.
+    /// Checks how the guide reacts when the student injects a fault:
+    /// - If the step does not ask for the fault, the guide reports the fault and offers a working repair.
+    /// - If the fault is part of the step's solution, the guide reports no problem. The automatic solution must then
+    /// cause the same faults as the student's command.
     void guideReportsUnrequestedFaultAndRepairsIt()
     {
         QFETCH(const QString, action);

@@ -87,7 +87,8 @@ private Q_SLOTS:
     }
     void cleanup() { m_session.reset(); }
 
-    /// Without resending, the alert would expire after four minutes.
+    /// A manually fired alert must stay active until it is resolved. The lab has to resend it, or it would expire after
+    /// four minutes.
     void alertFiresUntilResolved()
     {
         const auto id = fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", "TryIt"}}});

@@ -144,7 +144,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Two runs get the same command, but only one of them pauses at events and takes snapshots.
+    /// Two runs get the same command, but only one run pauses at events and takes snapshots. Both must produce the same
+    /// trace.
     void snapshotsAndPausesDoNotChangeTrace()
     {
         std::array<std::uint64_t, 2> digests{};

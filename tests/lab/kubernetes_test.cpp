@@ -184,8 +184,9 @@ private Q_SLOTS:
         QTEST(found.trimmed(), "open");
     }
 
-    /// `kinds` is a regular expression that selects events by kind. `told` lists the expected events, each with its
-    /// time in seconds since the first command.
+    /// Each row runs `commands` against the pods of `manifest` and checks the resulting events. `kinds` is a regular
+    /// expression that selects events by kind. `told` lists the expected events, each with its time in seconds since
+    /// the first command.
     void controlPlaneReactsToFaults_data()
     {
         QTest::addColumn<QString>("manifest");

@@ -20,7 +20,8 @@ struct TimingLabSettings {
     const char* repeatInterval = "1h";
     const char* peerTimeout = "3s";
     const char* webhookDelay = "0s"; ///< the webhook's response time
-    int prometheusCount = 0; ///< each scrapes the app and alerts when it is down
+    /// The number of Prometheus servers. Each server scrapes the app and alerts when the app is down.
+    int prometheusCount = 0;
 };
 
 /// The beginning of the lab file, to which the remaining nodes are appended.
@@ -157,7 +158,8 @@ private:
     lt::LabFolder m_folder;
     halab::Time m_measurementStart = halab::zeroTime;
     std::string m_notifications, m_error;
-    /// Seconds since the measurement began, keyed by "kind@node".
+    /// When each kind of event first occurred on each node, in seconds since the measurement began. Keyed by
+    /// "kind@node".
     std::map<std::string, double> m_firstEventTimes;
     std::unique_ptr<halab::lab::Session> m_session;
 };

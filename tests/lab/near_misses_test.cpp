@@ -33,7 +33,7 @@ struct NearMiss {
     halab::Duration observationTime = 30s;
     std::vector<std::string> mustStayOpen; ///< IDs of checks that must not pass
     std::vector<std::string> mustPass; ///< IDs of checks that must pass with full points
-    std::string expectedGuideText; ///< must occur in guideText() at the end of the case
+    std::string expectedGuideText; ///< Text that the exercise guide must show at the end of the test case.
 };
 
 NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& context)

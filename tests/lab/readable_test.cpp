@@ -116,7 +116,8 @@ private Q_SLOTS:
         QCOMPARE(out.join(u' '), expectedText);
     }
 
-    /// The reported line and column must be correct for plain, quoted and block YAML scalars.
+    /// A readability warning must point to the line and column of its sentence, in plain, quoted and block YAML
+    /// scalars.
     void reportsLocationOfSentence()
     {
         const auto locations = [](const std::string& text) {
@@ -134,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(locations("Stop it.\n      Nobody is told. # halab: allow better-word"), std::string());
     }
 
-    /// The bundled labs serve as examples for lab authors.
+    /// The bundled labs must have no readability warnings, because lab authors use them as examples.
     void bundledLabsAreReadable()
     {
         const auto machine = halab::makeMachineHost();
@@ -155,7 +156,8 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(u'\n' + problems.join(u'\n')));
     }
 
-    /// Covers the texts marked for translation in the subfolders of app/ and engine/.
+    /// Checks the readability of all texts marked for translation. There is one row for each subfolder of app/ and
+    /// engine/.
     void programTextsAreReadable_data()
     {
         QTest::addColumn<QString>("folder");

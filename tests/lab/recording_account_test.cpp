@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(!halab::lab::resumeRecordingAt(real, real.result.at, {.labFolder = *lab}).has_value());
     }
 
-    /// This format must remain readable in all future releases.
+    /// Checks that a recording in file format version 1 loads. That format must remain readable in all future releases.
     void readsVersionOneRecording()
     {
         const auto machine = halab::makeMachineHost();

@@ -39,7 +39,8 @@ private Q_SLOTS:
         recorded::verifyRegradeMatchesRun(lab.toStdString(), "simulated");
     }
 
-    /// Covers wrong answers, hints, skipped steps and an unfinished run.
+    /// Grading a recording again must give the original result, even with wrong answers, hints, skipped steps and an
+    /// unfinished run.
     void regradeReproducesMistakes()
     {
         const auto session = recorded::openRecordedSession("lose-one-prometheus", "simulated", "classroom");
@@ -64,7 +65,8 @@ private Q_SLOTS:
         QVERIFY(!recording.result.isFinished);
     }
 
-    /// The step's `play` actions are started a second time while the first attempt could still succeed.
+    /// Regrading a recording must match the live run if a step's `play` actions were started twice. The second start
+    /// happens while the first attempt could still succeed.
     void regradeReproducesRepeatedPlay()
     {
         const auto session = recorded::openRecordedSession("ghost", "simulated", "classroom");

@@ -73,8 +73,9 @@ class RoundsTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// The lab loads only if its points add up to 100: 25 for "once" in each round, 10 for "whole" in round 2, and 40
-    /// for the question.
+    /// Verifies that each round of a step gets its own copies of the checks.
+    /// The test lab loads only if its points total 100: 25 for the check "once" in each of two rounds, 10 for the check
+    /// "whole" in round 2, and 40 for the question.
     void eachRoundHasItsChecks()
     {
         const auto exercise = lt::load(labYaml());

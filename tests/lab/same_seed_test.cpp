@@ -13,7 +13,8 @@ class SameSeedTest : public QObject {
 private Q_SLOTS:
     void sameSeedGivesSameTrace_data() { lt::addLabAndTimingRows(); }
 
-    /// HALAB_SEEDS=200 also runs the seeds from 7 to 199.
+    /// Verifies that two runs of a lab with the same seed produce the same trace. Uses the seeds 5 and 6. With
+    /// HALAB_SEEDS=200, also runs the seeds from 7 to 199.
     void sameSeedGivesSameTrace()
     {
         QFETCH(QString, lab);

@@ -104,7 +104,8 @@ struct ObservedSession {
 
     lt::LabFolder lab;
     std::vector<halab::Event> events;
-    std::unique_ptr<Session> session; ///< destroyed first, because it appends to `events`
+    /// The lab session. It must be destroyed before `events`, because it appends to that list.
+    std::unique_ptr<Session> session;
 };
 
 } // namespace

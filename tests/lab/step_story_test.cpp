@@ -62,7 +62,7 @@ void writeStoryLabFile(const lt::LabFolder& folder, const char* name, const char
     file.write(text);
 }
 
-/// Runs the test lab in its first step and builds its story.
+/// Runs the first step of the test lab, and builds the step's timeline from the trace events.
 class StoryFixture {
 public:
     StoryFixture()
@@ -195,7 +195,8 @@ public:
     }
 
     StoryBuilder reader;
-    std::map<std::string, std::map<halab::EventId, halab::Event>> events; ///< by kind
+    /// The run's trace events, keyed by event kind and then by ID.
+    std::map<std::string, std::map<halab::EventId, halab::Event>> events;
 
 private:
     std::vector<StoryBlock> blocksInPeriod(const halab::lab::StoryPeriod& period, halab::Time until) const
@@ -428,8 +429,8 @@ private Q_SLOTS:
 
     void marksAgreeWithTheTrace_data() { lt::addLabAndTimingRows(); }
 
-    /// Each received notification and each flush must have exactly one block in the story. Those blocks, and the blocks
-    /// for sends, retries and peer waits, must match the node and time of their trace event.
+    /// Each received notification and each flush must appear exactly once in the step's timeline. Timeline entries for
+    /// notifications, flushes, retries and peer waits must have the same node and time as their trace event.
     void marksAgreeWithTheTrace()
     {
         using enum StoryBlock::Kind;

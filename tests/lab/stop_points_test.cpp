@@ -21,7 +21,8 @@ class StopPointsTest : public QObject {
     /// A lab session on the given runtime that records its trace events.
     struct TracedSession {
         std::vector<Event> events;
-        halab::EventId firstEventWhilePaused = 0; ///< 0 until an event is received while the lab is paused.
+        /// ID of the first event that was received while the lab was paused, or 0 if there is none.
+        halab::EventId firstEventWhilePaused = 0;
         std::unique_ptr<halab::lab::Session> session;
 
         TracedSession(const std::string& folder, const char* runtime, bool labPauses = false)
@@ -150,7 +151,8 @@ private Q_SLOTS:
 
     void pausesAtEachNarration_data() { addRuntimeRows(); }
 
-    /// A presenter steps through an exercise this way: the lab pauses at every event that has a narration.
+    /// With RunUntil::Moment, the lab pauses at every event for which the exercise has a narration text. A presenter
+    /// uses this to step through an exercise.
     void pausesAtEachNarration()
     {
         QFETCH(QString, runtime);
@@ -176,8 +178,8 @@ private Q_SLOTS:
 
     void lessonPausesAtStepEndAndBeforeAnswer_data() { addRuntimeRows(); }
 
-    /// With RunUntil::Moment, the lab pauses when a step ends, and that pause has no text. The lab pauses again before
-    /// the solution answers a question.
+    /// In the mode RunUntil::Moment, the lab must pause without a message when a step ends. It must pause again before
+    /// the automatic solution answers a question.
     void lessonPausesAtStepEndAndBeforeAnswer()
     {
         QFETCH(QString, runtime);

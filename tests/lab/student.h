@@ -154,7 +154,7 @@ private:
 
     double m_speed;
     halab::lab::LessonController m_controller;
-    journal::JournaledSession* m_session = nullptr; ///< Owned by m_controller.
+    journal::JournaledSession* m_session = nullptr; ///< The session of the current run. Owned by m_controller.
     std::string m_declineReason;
     int m_restartCount = 0;
 };

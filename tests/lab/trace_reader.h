@@ -57,7 +57,7 @@ public:
                             kind::nodeResumed, kind::nodeFailed},
             node);
     }
-    /// Returns "running", "stopping", "stopped", "killed", "paused" or "failed".
+    /// Returns the state of `node`: "running", "stopping", "stopped", "killed", "paused" or "failed".
     std::string stateOf(const std::string& node) const
     {
         const auto* event = lastLifecycleEvent(node);

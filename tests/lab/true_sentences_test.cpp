@@ -95,8 +95,8 @@ private:
         m_factCheck.verifyCurrentViews();
     }
 
-    /// Solves the current step. Prediction questions are answered on behalf of the student, because the guide gives no
-    /// feedback on answers that the lab fills in.
+    /// Solves the current step. Submits predictions through Session::answer(), as a student would, because the guide
+    /// gives no feedback on answers that solveStep() fills in.
     void doStep()
     {
         const auto& step = *m_session->runner().step();

@@ -22,7 +22,8 @@ class ControlPlaneTest : public QObject {
     QRandomGenerator m_random;
     /// Generated file contents, by file name.
     std::map<std::string, std::string> m_files;
-    std::map<std::string, Expectation> m_expected; ///< Keyed by pod or budget name.
+    /// The decisions that HA Lab's Kubernetes model predicts, keyed by the name of the pod or disruption budget.
+    std::map<std::string, Expectation> m_expected;
     halab::k8s::ClusterState m_nodes;
 
     std::string pick(const std::vector<std::string>& choices) { return choices[m_random.bounded(int(choices.size()))]; }

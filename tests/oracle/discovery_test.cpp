@@ -63,7 +63,8 @@ private Q_SLOTS:
         AGREE_ON(pair, containers);
     }
 
-    /// Runs only against 3.5, because Debian's 2.42 is built without Kubernetes discovery.
+    /// Kubernetes discovery must find the same targets as the real Prometheus. Runs only against 3.5, because Debian's
+    /// 2.42 is built without Kubernetes discovery.
     void kubernetesDiscoveryMatches()
     {
         if (!DiscoveringPair::isReleaseInstalled("3.5"))

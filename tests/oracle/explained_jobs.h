@@ -24,8 +24,8 @@ inline const char* causeIfGroupIsLogged(const char* cause)
     return comparedAlertmanager() == "0.25" ? "group-not-named" : cause;
 }
 
-/// Returns the causes to expect when only one member learns that an alert has resolved. "resolved-missed" cannot be
-/// diagnosed for 0.33, which logs flushed alerts without fingerprints.
+/// Returns the expected diagnoses, separated by spaces, when only one Alertmanager learns that an alert has resolved.
+/// Omits "resolved-missed" for release 0.33, which logs flushed alerts without fingerprints.
 inline const char* missedResolutionCauses()
 {
     return comparedAlertmanager() == "0.33" ? "news" : "news resolved-missed";

@@ -69,7 +69,7 @@ private:
 
     int m_targetPort;
     QTcpServer m_server;
-    QByteArrayList m_requestBytes; ///< One entry per connection.
+    QByteArrayList m_requestBytes; ///< The bytes that clients have sent to this port, one entry per connection.
 };
 
 } // namespace halab::test

@@ -106,7 +106,8 @@ private Q_SLOTS:
 
 private:
     QTemporaryDir m_folder;
-    std::map<QString, std::unique_ptr<QProcess>> m_runs; ///< Keyed by the runtime name followed by the case name.
+    /// The process that runs each test case, keyed by the runtime name followed by the case name.
+    std::map<QString, std::unique_ptr<QProcess>> m_runs;
 };
 
 HALAB_REAL_TIME_TEST(MachineFaultsTest, "machine_faults")

@@ -44,7 +44,8 @@ private Q_SLOTS:
             QSKIP("needs a system that lets its users have mounts of their own");
     }
 
-    /// The target's host name resolves to a new IP address, as it does when a container restarts.
+    /// Prometheus must keep scraping a target whose host name resolves to a new IP address, as it does when a container
+    /// restarts.
     void followsTargetToNewAddress()
     {
         QTemporaryDir folder;

@@ -23,7 +23,8 @@ public:
     /// Builds an Alertmanager configuration for the receiver's port.
     using ConfigFactory = std::function<QByteArray(int receiverPort)>;
 
-    /// If `secondConfiguration` is empty, both members use `configuration`.
+    /// Sets up two Alertmanagers and a webhook that responds according to `policy`. Both Alertmanagers use
+    /// `configuration`, unless `secondConfiguration` is given for the second.
     PairScenario(const char* name, ResponsePolicy policy, const ConfigFactory& configuration,
         const ConfigFactory& secondConfiguration = {})
         : name(name)

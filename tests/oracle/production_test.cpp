@@ -67,7 +67,7 @@ class ProductionTest : public QObject {
     // Runs a step's production command and verifies its effect.
     using Verifier = void (ProductionTest::*)(const QString& command);
 
-    /// Keyed by "lab-id/step-id".
+    /// The function that runs and verifies each step's production command, keyed by "lab-id/step-id".
     const QMap<QString, Verifier> m_verifiers{
         {"silence-sync/create", &ProductionTest::verifyAddsSilence},
         {"silence-sync/look", &ProductionTest::verifyListsSilences},
@@ -223,7 +223,8 @@ class ProductionTest : public QObject {
         QVERIFY(saved.readAll().contains(id.toUtf8()));
     }
 
-    /// Imports into the standalone Alertmanager, which has no silences.
+    /// Verifies that the shell command `command` imports saved silences. Runs it against the standalone Alertmanager,
+    /// which has no silences yet.
     void verifyImportsSilences(const QString& command)
     {
         createSilence("alertname=Saved");

@@ -88,7 +88,8 @@ private Q_SLOTS:
     }
 
 private:
-    std::map<QString, std::unique_ptr<QProcess>> m_gradeProcesses; ///< Keyed by exercise ID.
+    /// The `halab grade` processes, which run concurrently. Keyed by exercise ID.
+    std::map<QString, std::unique_ptr<QProcess>> m_gradeProcesses;
 };
 
 HALAB_REAL_TIME_TEST(RealProgramsTest, "real_programs")

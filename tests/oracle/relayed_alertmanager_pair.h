@@ -24,9 +24,10 @@ public:
     struct Member {
         int webPort = freePort(), gossipPort = freePort();
         std::unique_ptr<GossipRelay> relay = std::make_unique<GossipRelay>(gossipPort);
-        QStringList probeFlags = lenientProbeFlags(); ///< Applied at the next launch.
+        /// The gossip probe flags that this Alertmanager gets at its next launch.
+        QStringList probeFlags = lenientProbeFlags();
         std::unique_ptr<Program> process = {};
-        QByteArray previousLogs = {}; ///< Output of this member's earlier processes.
+        QByteArray previousLogs = {}; ///< The log output of this Alertmanager's earlier processes, which have ended.
 
         QByteArray log() const { return process ? previousLogs + process->log() : previousLogs; }
         /// Returns the number of log lines that contain all of `words`.
@@ -55,7 +56,7 @@ public:
         }
     };
 
-    /// If `secondConfiguration` is empty, both members use `configuration`.
+    /// Sets the configurations of the two Alertmanagers. If `secondConfiguration` is empty, both use `configuration`.
     explicit RelayedAlertmanagerPair(const QByteArray& configuration, const QByteArray& secondConfiguration = {})
         : m_configurations{configuration, secondConfiguration.isEmpty() ? configuration : secondConfiguration}
     {

@@ -85,7 +85,8 @@ private Q_SLOTS:
         QVERIFY(count > 20);
     }
 
-    /// Independent faults are injected together, because each run of the check is slow.
+    /// Lists configuration faults and the findings that the check must report for them. A row combines several
+    /// independent faults, because each run of the check is slow.
     void reportsInjectedFaults_data()
     {
         QTest::addColumn<Faults>("faults");

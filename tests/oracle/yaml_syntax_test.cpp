@@ -180,7 +180,8 @@ private Q_SLOTS:
             ("seed " + QByteArray::number(m_seed) + ": " + QByteArray::number(messageMismatches)).constData());
     }
 
-    /// Upstream parses rule files with go-yaml v3, whose messages differ more, so only acceptance is compared.
+    /// HA Lab and promtool must agree on whether a randomly corrupted rule file is valid. Error messages are not
+    /// compared, because promtool parses rule files with go-yaml v3, whose messages differ more from ours.
     void corruptRuleVerdictsMatchUpstream()
     {
         if (findInstalledProgram("promtool").isEmpty())

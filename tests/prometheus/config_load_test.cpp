@@ -61,7 +61,8 @@ private Q_SLOTS:
     void loadsScrapeConfigFiles_data()
     {
         QTest::addColumn<QString>("file");
-        QTest::addColumn<QString>("error"); ///< Empty if the file's job loads as the second job.
+        /// The expected error text. Empty if the file is valid and adds a second scrape job.
+        QTest::addColumn<QString>("error");
         QTest::newRow("a job") << "scrape_configs: [{job_name: b, file_sd_configs: [{files: [t.json]}]}]\n"
                                << "";
         QTest::newRow("a name twice")
@@ -105,7 +106,9 @@ private Q_SLOTS:
     void warnsAboutUnexpandedLabelVariable_data()
     {
         QTest::addColumn<QString>("value");
-        QTest::addColumn<bool>("isExpanded"); ///< Expanded by the feature flag, or by default in 3.5.
+        /// Whether variables in external labels are expanded. A feature flag enables this, and it is the default in
+        /// 3.5.
+        QTest::addColumn<bool>("isExpanded");
         QTest::addColumn<bool>("expectsWarning");
         QTest::newRow("a variable") << "${HOSTNAME}" << false << true;
         QTest::newRow("with the feature") << "${HOSTNAME}" << true << false;

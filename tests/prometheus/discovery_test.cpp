@@ -79,7 +79,7 @@ private Q_SLOTS:
     void parsesJsonTargetLists_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QString>("error"); ///< Empty if the list is valid.
+        QTest::addColumn<QString>("error"); ///< The expected parse error. Empty if the target list is valid.
         // The messages are those of Prometheus 2.42.
         QTest::newRow("keys in any case") << QByteArray(R"([{"Targets": ["a"], "LABELS": {"b": null}}])") << "";
         QTest::newRow("nothing") << QByteArray("null") << "";

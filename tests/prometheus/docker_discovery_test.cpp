@@ -30,7 +30,7 @@ class DockerDiscoveryTest : public QObject {
 private Q_SLOTS:
     void buildsTargetsFromContainers_data()
     {
-        QTest::addColumn<bool>("isNew"); ///< Selects the behaviour of 3.0 and later.
+        QTest::addColumn<bool>("isNew"); ///< True to test the Docker discovery behaviour of Prometheus 3.0 and later.
         QTest::addColumn<QStringList>("addresses");
         QTest::newRow("2.42") << false << QStringList{"172.18.0.2:80", "172.19.0.2:80", "myself"};
         QTest::newRow("3.5") << true << QStringList{"172.19.0.2:80", "172.19.0.2:99", "myself"};

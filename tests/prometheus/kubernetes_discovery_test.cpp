@@ -167,7 +167,8 @@ private Q_SLOTS:
         QCOMPARE(bench.targets().size(), 0);
     }
 
-    /// The service account may read only one of the two namespaces.
+    /// The service account may read only one of two namespaces. Discovery must still find the targets in that
+    /// namespace, and report an error for the other.
     void forbiddenNamespaceDoesNotAffectOthers()
     {
         DiscoveryBench bench;

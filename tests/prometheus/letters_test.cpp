@@ -50,7 +50,8 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(std::string(labels.get("lower"))), lower);
     }
 
-    /// The expected texts are the output of each release's promtool.
+    /// Template expansion must match each Prometheus release. The expected texts are the output of that release's
+    /// promtool.
     void expandsTemplatesLikeEachRelease_data()
     {
         QTest::addColumn<QString>("text");

@@ -48,7 +48,8 @@ public:
         return found == m_timestampsBySeries.end() ? none : found->second;
     }
 
-    std::vector<http::Response> errorResponses; ///< Returned for the next requests, in order.
+    /// A queue of error responses. While it is not empty, each request takes its response from the front.
+    std::vector<http::Response> errorResponses;
     std::vector<http::Request> requests;
     std::vector<std::string> seriesNames; ///< Every series received, formatted as name{labels}.
     /// Number of samples that were not newer than the last one of their series.

@@ -28,7 +28,8 @@ public:
     struct Alertmanager {
         std::string name, peerName, error = {};
         std::vector<Alert> alerts = {};
-        std::string silenceState = {}; ///< Empty if it has no silence.
+        /// The state of the Alertmanager's only silence, such as "active". Empty if there is no silence.
+        std::string silenceState = {};
         std::vector<std::string> peers = {"01A", "01B"};
         int successfulAttempts = 3, failedAttempts = 0; ///< Notification requests to the webhook.
         /// Notifications that were started but have caused no request, because they are pending or suppressed.

@@ -52,7 +52,8 @@ namespace twin_test {
 
 /// A text replacement in the canned API responses.
 struct ResponseEdit {
-    std::string server, before, after; ///< An empty `server` applies it to all servers.
+    /// Replaces the text `before` with `after` in the responses of `server`. An empty `server` means all servers.
+    std::string server, before, after;
 };
 
 constexpr char discoveredJobYaml[] =
@@ -202,7 +203,7 @@ private Q_SLOTS:
         QVERIFY2(copy.count(kind::targetDown) == 1 && copy.hasNote("eye-2 cannot scrape"), copy.labYaml());
     }
 
-    /// Each of these cases was seen on real servers.
+    /// Lists configurations that copying a running cluster must handle. Each was seen on real servers.
     void copiesRealWorldConfigurations_data()
     {
         QTest::addColumn<QString>("before");

@@ -10,7 +10,8 @@ class ScriptsNamespacesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Sets user.max_user_namespaces to 0, but only inside a namespace that the test creates.
+    /// If no user namespace can be created, halab's error must name the sysctl user.max_user_namespaces. The test sets
+    /// this limit to 0, but only inside a namespace of its own.
     void errorNamesSysctlLimit()
     {
         const QString limited = "unshare -Urn sh -c 'echo 0 >/proc/sys/user/max_user_namespaces && \"$@\"' _ ";

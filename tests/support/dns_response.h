@@ -12,7 +12,7 @@
 namespace halab::test {
 
 struct NamedDnsRecord {
-    std::string name; ///< Without the trailing dot.
+    std::string name; ///< The record's domain name, without the trailing dot.
     dns::DnsRecord record;
 };
 

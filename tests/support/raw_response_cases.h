@@ -12,7 +12,8 @@ namespace halab::test {
 struct RawResponseCase {
     const char* name;
     std::string bytes;
-    /// Empty if the scrape succeeds. "broken: " abbreviates "net/http: HTTP/1.x transport connection broken: ".
+    /// The expected scrape error, or empty if the scrape succeeds. In the text, "broken: " abbreviates "net/http:
+    /// HTTP/1.x transport connection broken: ".
     std::string expectedError;
 };
 

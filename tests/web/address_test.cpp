@@ -66,7 +66,8 @@ private Q_SLOTS:
         QVERIFY(waitForUrl(page, "/below/a/path/?page=clusters&speed=5") && page.waitForWidget("Build a cluster"));
     }
 
-    /// Also checks that navigation works if the browser rejects history.pushState().
+    /// Checks that invalid URL parameters are reported while valid ones take effect. Also checks that navigation works
+    /// if the browser rejects history.pushState().
     void reportsInvalidParametersAndAppliesValidOnes()
     {
         WebAppTab page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");

@@ -174,7 +174,8 @@ private:
         }));
     }
 
-    static constexpr int timeoutMs = 120'000; ///< Generous, because the machine may be busy.
+    /// The test's timeout for waiting. It is generous, because the machine may be busy.
+    static constexpr int timeoutMs = 120'000;
 
     /// Enters the one-character `name` in the join dialog, which has no other field.
     static void joinClass(Browser& browser, const QString& name)

@@ -97,7 +97,8 @@ private Q_SLOTS:
         QVERIFY(page.waitForWidget("The link is incomplete"));
     }
 
-    /// A wrapper page collects the digests and posts them to the test. HA Lab runs in German here.
+    /// Replaying share links in Firefox must give the expected event traces, which are compared by digest. A wrapper
+    /// page collects the digests and posts them to the test. HA Lab runs in German in this test.
     void firefoxHasTheSameTraces()
     {
         const auto firefox = findInstalledProgram("firefox-esr").isEmpty() ? findInstalledProgram("firefox")

@@ -88,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(m_page->waitForWidget("Open an exercise, a cluster or a recording first"));
     }
 
-    /// The drill runs on the page's only thread, which must still handle clicks.
+    /// Clicking Cancel must stop a running drill, although the drill runs on the web page's only thread.
     void runningDrillCanBeCancelled()
     {
         openApp("");

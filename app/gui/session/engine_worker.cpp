@@ -11,12 +11,13 @@ namespace halab::app {
 
 namespace {
 
-/// Delays until the next snapshot is published. publishAfterEventMs applies after an event. Without events,
-/// publishIntervalMs keeps the displayed clocks moving. idlePublishIntervalMs applies instead if all moving clocks show
-/// whole seconds.
+/// Delays until the next snapshot of the lab is published.
+/// publishAfterEventMs: after an event.
+/// publishIntervalMs: without events, to keep the displayed clocks moving.
+/// idlePublishIntervalMs: without events, if all moving clocks show only whole seconds.
 constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 200;
-/// Upper limit for the spacing between snapshots. The spacing is one millisecond per link between nodes, because each
-/// link makes a snapshot more expensive.
+/// Upper limit for the enforced delay between two snapshots, in milliseconds. The delay is one millisecond per link
+/// between nodes, because each link makes a snapshot more expensive.
 constexpr std::size_t snapshotSpacingMsMax = 400;
 
 /// Returns true for background events such as gossip and scrapes. They occur several times a second even in an idle

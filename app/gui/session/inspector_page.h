@@ -13,10 +13,10 @@ namespace halab::app {
 
 /// What the inspector shows: the selected node, or the cluster if no node is selected, either live or at a past moment.
 struct InspectionTarget {
-    QString node; ///< Node name; empty for the cluster.
+    QString node; ///< The name of the inspected node. Empty if the whole cluster is inspected.
     const lab::NodeView* view; ///< State of the node; nullptr for the cluster.
     lab::SnapshotPtr snapshot; ///< Lab state at the inspected moment.
-    PastMomentPtr past; ///< nullptr in the live view.
+    PastMomentPtr past; ///< The past point of the run that is being inspected, or nullptr in the live view.
     const explain::DeliveryTracker& deliveries; ///< Notification deliveries up to the inspected moment.
 };
 
@@ -43,7 +43,7 @@ public:
     virtual void setTablesOnly(bool) { }
 
 Q_SIGNALS:
-    void changed(); ///< The page has modified the node and needs a refresh.
+    void changed(); ///< Emitted after the page has modified the inspected node, to request a refresh.
     void focusedButtonRemoved(); ///< The button that had the keyboard focus is about to disappear.
     void seekRequested(Time at, EventId event); ///< Asks all views to jump to this time and event.
     /// Asks the topology view to show `marks` while this page is visible.

@@ -51,8 +51,8 @@ public:
     /// delay, through the same signals as live updates. Emits opened() on success, or failed().
     void openReplay(
         const lab::journal::Journal& journal, const lab::journal::JournalPosition& until, const QString& pauseText);
-    /// Replays `journal` up to `from` like openReplay(), then plays the exercise's alternative with index `fork` (see
-    /// GuideView::forks) up to `end`.
+    /// Opens a what-if run. Replays the recorded inputs in `journal` up to `from`. Then plays the alternative actions
+    /// of GuideView::forks[fork] up to `end`, and pauses with `pauseText`.
     void openFork(const lab::journal::Journal& journal, const lab::journal::JournalPosition& from, int fork,
         const lab::journal::JournalPosition& end, const QString& pauseText);
     /// Reopens the lab in the simulated world, plays its reference solution and pauses at the end.
@@ -63,14 +63,16 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
     void perform(const lab::LabCommand& command) override;
-    void setSpeed(double factor); ///< Takes effect immediately, or when the current pause ends.
-    void setPaused(bool paused); ///< Unpausing restores the previous speed.
+    /// Sets the speed of lab time. Takes effect immediately, or when the current pause ends.
+    void setSpeed(double factor);
+    void setPaused(bool paused); ///< Pauses or resumes the lab. Resuming restores the previous speed.
     /// Returns true if lab time is paused: by the user, at an awaited event, or at a pause defined by the exercise.
     bool isPaused() const override { return m_isPaused; }
     /// Returns why the lab paused itself. The text is empty if the lab is running or the user pressed Pause.
     lab::PauseView pauseReason() const { return m_isPaused ? m_pause : lab::PauseView(); }
-    /// Runs lab time until the given condition. There is one exception, for RunUntil::NextEvent during a pause: if
-    /// updates are waiting for animated messages, those messages arrive and the lab stays paused.
+    /// Lets the lab run until the condition `until` is met. RunUntil::NextEvent is special if the lab is paused and
+    /// message animations are holding back updates. The call then only completes those animations, and the lab stays
+    /// paused.
     void runUntil(lab::RunUntil until);
     /// Runs lab time until the given condition while the lab plays the solution of the current step.
     void solveUntil(lab::RunUntil until);
@@ -92,9 +94,10 @@ public:
     void noteOpened(const QString& what) override;
     void answerQuestion(const QString& questionId, const QString& value);
     void showHint(int index);
-    /// Restarts the current step from the state in which the step began. The history is delivered as by openReplay().
-    /// That state may be impossible to restore, or may not allow passing the step. In both cases, falls back to
-    /// replayFinishedSteps() or emits retryWouldDiscardEdits().
+    /// Restarts the current step from the state in which the step began. The replayed history is delivered without
+    /// delay, through the same signals as live updates.
+    /// Falls back to replayFinishedSteps() if that state cannot be restored, or if the step cannot be passed from it.
+    /// If the fallback would overwrite the student's earlier edits, only emits retryWouldDiscardEdits().
     void tryStepAgain();
     /// Restarts the current step after replaying the reference solutions of the finished steps. Their points are kept.
     void replayFinishedSteps();
@@ -175,7 +178,7 @@ private:
     /// Updates the pause state if `snapshot` shows that the engine has paused itself.
     void handleEnginePause(const lab::Snapshot& snapshot);
 
-    EngineWorker* m_worker = nullptr; ///< lives on m_thread
+    EngineWorker* m_worker = nullptr; ///< The worker that runs the lab engine. It lives on m_thread.
     std::unique_ptr<EngineThread> m_thread;
     lab::SessionOptions m_options;
     lab::SnapshotPtr m_snapshot; ///< The snapshot that the views currently show.
@@ -187,14 +190,16 @@ private:
     lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
     lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.
     bool m_isPaused = false;
-    /// The run is being replayed, so a pause in the next snapshot is old and is ignored.
+    /// True while a run is restored by replaying it. A pause reported by the next snapshot is then outdated, and is
+    /// ignored.
     bool m_isRestoringRun = false;
     /// The user stepped to the next event, which is the arrival of an animated message.
     bool m_isAwaitingArrival = false;
     bool m_lastFrameHadMessages = false;
     bool m_waitsForReader = false;
     quint64 m_lastRequestId = 0;
-    QSet<quint64> m_cancelledRequests; ///< Responses to these may already be queued and must be dropped.
+    /// IDs of cancelled requests. Their responses may already be queued and must be dropped.
+    QSet<quint64> m_cancelledRequests;
     /// Incremented on each open and close, so that results from an earlier lab can be dropped.
     quint64 m_generation = 0;
     bool m_open = false;

@@ -12,6 +12,7 @@ struct NodeMark {
 
     bool operator==(const NodeMark&) const = default;
 };
-using NodeMarks = QMap<QString, NodeMark>; ///< Keyed by node name.
+/// The annotations to show on nodes in the topology view, keyed by node name.
+using NodeMarks = QMap<QString, NodeMark>;
 
 } // namespace halab::app

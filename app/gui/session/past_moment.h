@@ -19,7 +19,8 @@ class ViewHistory;
 /// The lab's state at one past moment: the recorded snapshot and API responses, and the deliveries up to that moment.
 class PastMoment {
 public:
-    /// `history` must outlive this object. `events` is only read in the constructor.
+    /// Reconstructs the lab's state at time `at`. `history` must outlive this object. `events` is only read in the
+    /// constructor.
     PastMoment(const ViewHistory& history, const std::deque<Event>& events, Time at);
 
     Time at() const { return m_snapshot->now; }
@@ -35,6 +36,7 @@ private:
     explain::DeliveryTracker m_deliveries;
 };
 
-using PastMomentPtr = std::shared_ptr<const PastMoment>; ///< nullptr stands for the live view.
+/// The past lab state that a view shows. nullptr means that the view shows the live state.
+using PastMomentPtr = std::shared_ptr<const PastMoment>;
 
 } // namespace halab::app

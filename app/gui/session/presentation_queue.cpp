@@ -272,9 +272,10 @@ lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
-/// Returns the snapshot from which the guide is shown. Works like snapshotBefore(), but never goes back before an
-/// exercise step whose start the views have received. The first snapshot of that step may reveal the effects of
-/// in-flight messages. That snapshot must be used anyway, because no other follows during a pause.
+/// Returns the snapshot that the guide displays. This is normally the last snapshot before `sequence`.
+/// If the views have already received the start of a newer exercise step, returns that step's first snapshot instead.
+/// This may reveal the effects of messages that are still being animated. It is necessary because no further snapshot
+/// follows during a pause.
 lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {
     const auto firstWithStep = std::find_if(

@@ -35,7 +35,8 @@ public:
     struct PendingResponse {
         std::uint64_t requestId = 0;
         std::string node;
-        /// A newer response replaces a queued one with the same key. If empty, the response is never replaced.
+        /// Identifies responses that supersede each other: a newer response replaces a queued response with the same
+        /// key. A response with an empty key is never replaced.
         std::string coalescingKey;
         /// Passes the response to its requester.
         std::function<void()> deliver;
@@ -43,8 +44,8 @@ public:
 
     /// The updates that are ready for the views.
     struct Updates {
-        lab::EventBatch events; ///< nullptr if there are no new events.
-        lab::SnapshotPtr snapshot; ///< nullptr if unchanged.
+        lab::EventBatch events; ///< The new trace events, or nullptr if there are none.
+        lab::SnapshotPtr snapshot; ///< The new state of the lab, or nullptr if it has not changed.
         std::vector<std::function<void()>> responseCallbacks;
     };
 
@@ -57,8 +58,9 @@ public:
     Updates take(Clock::time_point now);
 
     void setSpeed(double speed);
-    /// Freezes in-flight messages once they reach `minProgress` (0 to 1). Their effects stay queued until resume(),
-    /// landAll() or a user action, because nothing should happen on its own during a pause.
+    /// Pauses the message animations. Each message stops once it has covered `minProgress` (0 to 1) of its path. The
+    /// updates that the messages cause stay queued until resume(), landAll() or a user action, because nothing should
+    /// happen on its own during a pause.
     void pause(Clock::time_point now, qreal minProgress = 0);
     void resume(Clock::time_point now);
     bool isPaused() const { return m_isPaused; }
@@ -68,7 +70,7 @@ public:
     /// Lets the in-flight messages arrive without ending the pause. Does nothing if no updates are waiting for a
     /// message.
     void landAll();
-    /// Returns true if updates are waiting for an in-flight message.
+    /// Returns true if updates for the views are held back until an animated message reaches its destination.
     bool hasDelayedUpdates() const { return !m_queue.empty(); }
 
     /// Replays the last significant message in slow motion. Returns false if there is none.
@@ -96,7 +98,8 @@ private:
     struct SentMessage {
         std::string from;
         Time at = zeroTime; ///< Lab time at which it was sent.
-        bool isPull = false; ///< The message affects its sender, as a scrape does.
+        /// True for a scrape. Unlike other messages, a scrape changes the state of the node that sent it.
+        bool isPull = false;
         /// The message caused at least one non-routine event.
         bool hasEffect = false;
     };
@@ -108,7 +111,8 @@ private:
     /// Returns true if the message that caused `item` is still in flight and the item has not timed out. Items do not
     /// time out during a pause. A message with only routine effects blocks nothing.
     bool mustWait(const Item& item, Clock::time_point now) const;
-    /// Returns true if the last landBefore() call covers `message`.
+    /// Returns true if the animated `message` counts as arrived because of a jump in time. This applies to messages
+    /// sent before both the event and the time last passed to landBefore().
     bool hasLanded(EventId message) const;
     void startAnimation(Item& item, Clock::time_point now);
     void rememberForReplay(const Event& event);
@@ -122,13 +126,15 @@ private:
     void pruneLandedMessages();
     /// Returns the events in m_ready as one batch, or nullptr if there are none.
     lab::EventBatch takeEvents();
-    /// Builds the snapshot for the views from the newest snapshot. Each node with queued non-routine events is rolled
-    /// back to its state before those events. The guide is rolled back too.
+    /// Builds the snapshot to display, so that the views do not run ahead of events that are still queued. Starts from
+    /// the newest snapshot. Rolls each node and the exercise guide back to the state before the queued events. Routine
+    /// events cause no rollback.
     lab::SnapshotPtr composeSnapshot();
     /// Returns the newest snapshot taken before item `sequence`, or the oldest snapshot if there is none.
     lab::SnapshotPtr snapshotBefore(Sequence sequence) const;
-    /// Returns the snapshot from which the guide is shown. Works like snapshotBefore(), but never goes back before an
-    /// exercise step whose start the views have received.
+    /// Returns the snapshot that the exercise guide should show. Normally this is the newest snapshot taken before item
+    /// `sequence`. If the views have already received the start of a later step, it is the first snapshot with that
+    /// step, so that the guide never jumps back.
     lab::SnapshotPtr guideSnapshotBefore(Sequence sequence) const;
 
     MessageAnimator m_animator;
@@ -137,7 +143,8 @@ private:
     std::map<std::string, int> m_queuedEventCounts; ///< Number of queued non-routine events by node name.
     /// Snapshots, each with the sequence number of the last item that preceded it.
     std::deque<std::pair<Sequence, lab::SnapshotPtr>> m_snapshots;
-    std::unordered_map<EventId, SentMessage> m_sentMessages; ///< Keyed by the ID of the send event.
+    /// The tracked messages between nodes, keyed by the ID of each message's send event.
+    std::unordered_map<EventId, SentMessage> m_sentMessages;
     /// Maps an event to the message that caused it, directly or indirectly.
     std::unordered_map<EventId, EventId> m_causingMessage;
     std::vector<Event> m_lastMessages; ///< The send events for replayLastMessage(). All have the same cause.
@@ -145,9 +152,11 @@ private:
     /// Sequence number of the last released event that started a step or finished the lab.
     Sequence m_stepSequence = 0;
     double m_speed = 1;
-    /// The event passed to the last landBefore() call.
+    /// The event ID cutoff of the last jump in time, set by landBefore(). A message counts as arrived if it was sent
+    /// before this event and before m_landedUntil.
     EventId m_landedBefore = 0;
-    /// The lab time passed to the last landBefore() call.
+    /// The cutoff in lab time for message animations, set by landBefore(). A message counts as arrived if it was sent
+    /// before both this time and the event m_landedBefore.
     Time m_landedUntil = zeroTime;
     Clock::time_point m_pausedAt;
     bool m_isPaused = false, m_isDrainingQueue = false, m_isSnapshotStale = false;

@@ -8,8 +8,8 @@
 
 namespace halab::app {
 
-/// Returns the "only reads from running servers" message if `snapshot` shows a watched live cluster. Returns an empty
-/// string for a lab, although a lab's past is read-only too.
+/// Returns the message "HA Lab only reads from running servers" if `snapshot` shows a real cluster that is being
+/// watched. Returns an empty string for a lab, even when the user views its read-only past.
 QString readOnlyReason(const lab::Snapshot& snapshot);
 
 } // namespace halab::app

@@ -17,7 +17,8 @@ struct RunMark {
     /// The category of the event, in ascending priority. Of overlapping marks, the one with the highest priority is
     /// drawn.
     enum class Kind { Decision, Silence, Alert, Fault, Notification, Step };
-    using Icon = std::variant<std::monostate, Glyph, Symbol>; ///< std::monostate for a step, which has no icon.
+    /// The icon drawn for an event on the timeline. The start of an exercise step has no icon and uses std::monostate.
+    using Icon = std::variant<std::monostate, Glyph, Symbol>;
 
     Kind kind = Kind::Step;
     EventId event = 0;
@@ -25,13 +26,13 @@ struct RunMark {
     Icon icon;
     QString colorName; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
     QString text; ///< One-line description, or the step's ID for Kind::Step.
-    /// Language-independent key for comparing runs, set only if the event carries its own text. That text cannot be
-    /// compared, because a recording may use older wording.
+    /// A language-independent key that replaces `text` when two runs are compared. It is set only if `text` was stored
+    /// in the event, because a recorded event may use older wording.
     QString comparisonKey{};
     bool isResolved = false; ///< True for a resolved notification.
 };
 
-/// Returns the mark for `event`, or std::nullopt if it has none, as most events do.
+/// Returns the marker that represents `event` on the timeline. Most events have no marker and give std::nullopt.
 std::optional<RunMark> runMarkOf(const Event& event);
 
 /// Draws the mark's icon, `size` wide and centred on `at`.

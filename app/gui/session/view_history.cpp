@@ -11,7 +11,8 @@ namespace halab::app {
 
 namespace {
 
-/// The maximum number of event times stored per node or link. This is assumed to cover the detection delay.
+/// The maximum number of event times stored per node or link. This is assumed to be enough for all events between a
+/// change and the snapshot that shows it (ViewHistory::detectionDelay).
 constexpr std::size_t eventTimesMax = 64;
 
 /// Returns the key of a link in m_eventTimes. Event::node cannot be the key, because link events are emitted by the

@@ -28,7 +28,8 @@ public:
     /// change is backdated by the full period.
     static constexpr std::chrono::milliseconds detectionDelay{150};
 
-    /// Records the times of `events` for backdating. Call it before adding the snapshots that show their effects.
+    /// Records when `events` occurred, so that a change seen in a later snapshot can be dated back to its event. Call
+    /// this before adding the snapshots that show the events' effects.
     void recordEventTimes(const std::vector<Event>& events);
     void add(const lab::Snapshot& snapshot);
     void clear() { *this = {}; }
@@ -58,7 +59,8 @@ private:
     template <class Value> void append(Track<Value>& track, Time at, std::optional<Value> value);
     template <class Value> void evictBefore(Track<Value>& track, Time moment);
     void addResponses(const lab::Snapshot& snapshot, Duration lag);
-    /// Estimates when the latest change of the node or link `name` happened. See detectionDelay.
+    /// Estimates when the latest change of the node or link `name` really happened. Polling detects changes late, so
+    /// the change is backdated from `detectedAt` (see detectionDelay).
     template <class Value>
     Time estimateChangeTime(const std::string& name, const Track<Value>& track, Time detectedAt, Duration lag) const;
     void enforceMemoryLimit();
@@ -68,7 +70,8 @@ private:
     std::deque<std::pair<LinkKey, Track<lab::LinkView>>> m_links;
     /// History of the machines and zones.
     Track<lab::SiteView> m_site;
-    std::map<std::pair<std::string, std::string>, ResponseHistory> m_responses; ///< Keyed by node name and path.
+    /// The history of the nodes' API responses, keyed by node name and URL path.
+    std::map<std::pair<std::string, std::string>, ResponseHistory> m_responses;
     Time m_begin = zeroTime, m_end = zeroTime;
     /// Times of the recent events that changed each node or link.
     std::map<std::string, std::deque<Time>, std::less<>> m_eventTimes;

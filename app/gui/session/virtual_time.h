@@ -24,8 +24,8 @@ public:
     void begin(lab::Session& session);
     void end();
 
-    /// Fast-forwards until the session pauses, if `until` names a condition. Call it after Session::run() with the same
-    /// value.
+    /// Fast-forwards until the session pauses, unless `until` is RunUntil::Nothing. Call Session::run() with the same
+    /// `until` first.
     void setUntil(lab::RunUntil until);
     /// Runs at maximum speed while `on`. Used when the finished steps of a resumed lab are replayed.
     void setFastForward(bool on);

@@ -26,8 +26,8 @@ class ClusterTools : public QObject {
     Q_OBJECT
 
 public:
-    /// `left` is the pane that normally holds the guide. For a user's own cluster, the lab page shows panel() there
-    /// instead.
+    /// Creates the tools for editing a user's own cluster. `left` is the pane in which the lab page shows panel() in
+    /// place of the exercise guide.
     ClusterTools(LabController& controller, RunPanes& panes, QWidget* left);
 
     /// Enables the tools for a newly opened cluster.
@@ -62,7 +62,9 @@ Q_SIGNALS:
     void statusMessage(const QString& message);
     void undoOffered(const QString& message, const std::function<void()>& undo);
     void firePanelVisibilityChanged(bool on);
-    void kindChanged(bool isCluster); ///< Emitted whenever a lab is opened or restarted.
+    /// Emitted whenever a lab is opened or restarted. `isCluster` is true for a user's own cluster, and false for an
+    /// exercise.
+    void kindChanged(bool isCluster);
 
 private:
     void setCluster(bool isCluster);

@@ -18,7 +18,7 @@ class EmbeddedView : public QWidget {
     Q_OBJECT
 
 public:
-    /// Reparents `pages` into this widget.
+    /// Creates the view that is shown when HA Lab is embedded in another web page. Reparents `pages` into this widget.
     EmbeddedView(LabController& controller, WindowPages& pages, QWidget* parent);
 
     /// Hides the "nothing to show" message while a link is being opened.

@@ -23,7 +23,7 @@ public:
     /// Explains the logs and snapshots in `paths`, which may be files or folders.
     void openLogs(const QStringList& paths);
     void chooseLogs();
-    StoryPage* page(); ///< Returns the story page, creating it on first use.
+    StoryPage* page(); ///< Returns the “Why?” page, which explains notifications. Creates the page on first use.
 
 private:
     void show();

@@ -73,8 +73,8 @@ private:
     void updateLayout();
 
     CourseInfo m_course;
-    QList<LabInfo> m_labs; ///< in teaching order
-    QList<LabProgress> m_progress; ///< Parallel to m_labs.
+    QList<LabInfo> m_labs; ///< The course's labs, in teaching order.
+    QList<LabProgress> m_progress; ///< The student's progress in each lab. m_progress[i] belongs to m_labs[i].
     LabRecommendation m_suggestion;
 
     QLabel* m_tagline = nullptr;
@@ -83,7 +83,8 @@ private:
     WrapLabel* m_courseErrorLabel = nullptr;
     NextExerciseCard* m_nextCard = nullptr;
     OwnClusterCard* m_ownCluster = nullptr;
-    QBoxLayout* m_cardsLayout = nullptr; ///< Holds the two cards, side by side or stacked.
+    /// Lays out the cards for the next exercise and for the user's own cluster, side by side or stacked.
+    QBoxLayout* m_cardsLayout = nullptr;
     GettingStartedCard* m_firstSteps = nullptr;
     QWidget* m_courseHeader = nullptr;
     QBoxLayout* m_headerLayout = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
@@ -95,8 +96,11 @@ private:
     QLabel* m_pointsLabel = nullptr;
     TabStrip* m_levelTabs = nullptr;
     SearchField* m_search = nullptr;
-    TrackSelector* m_trackSelector = nullptr; ///< Either a track or a level can be selected, never both.
-    /// Explains where the search term was found when the exercises' texts do not contain it.
+    /// Lets the student choose a course track (a schedule of labs). Either a track or a level can be selected, never
+    /// both.
+    TrackSelector* m_trackSelector = nullptr;
+    /// The note above the search results. It is shown if the search term occurs in the exercises' configuration files
+    /// but not in their texts.
     WrapLabel* m_searchRemark = nullptr;
     QWidget* m_emptyState = nullptr; ///< Replaces the chapter list if no exercise matches.
     WrapLabel* m_emptyStateLabel = nullptr;

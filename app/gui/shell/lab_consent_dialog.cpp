@@ -14,7 +14,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t namesMax = 8; ///< Names shown per list. The rest are only counted.
+/// Maximum number of names in each list of the dialog. For further names, only their count is shown.
+constexpr std::size_t namesMax = 8;
 constexpr int nameLengthMax = 64;
 constexpr int textWidth = 440, consentDialogMargin = 20;
 

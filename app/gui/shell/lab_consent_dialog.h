@@ -25,9 +25,12 @@ public:
 
 private:
     Reach m_requestedReach;
-    /// nullptr if the lab uses no outside addresses, or the platform has no sockets.
+    /// The check box that allows connections to addresses outside the lab. nullptr if the lab uses no such addresses,
+    /// or the platform has no sockets.
     QCheckBox* m_allowOutsideCheckBox = nullptr;
-    QCheckBox* m_importCheckBox = nullptr; ///< nullptr if the lab is already listed, or is a cluster.
+    /// The "Add a copy to my own labs" check box. nullptr if the lab is already in the lab list, or is a cluster rather
+    /// than an exercise.
+    QCheckBox* m_importCheckBox = nullptr;
 };
 
 } // namespace halab::app

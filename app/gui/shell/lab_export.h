@@ -16,7 +16,7 @@ public:
     LabExport(LabController& controller, WindowPages& pages);
 
     void show();
-    ExportPage* page() const { return m_page; } ///< Returns nullptr until the page has first been shown.
+    ExportPage* page() const { return m_page; } ///< Returns the export page, or nullptr if it has never been shown.
 
 private:
     LabController& m_controller;

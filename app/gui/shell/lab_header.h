@@ -28,9 +28,12 @@ public:
     /// course.
     struct CoursePosition {
         int number = 0, count = 0;
-        bool isChallenge = false; ///< If true, `number` and `count` refer to the challenges.
-        QString cluster = {}; ///< For a user's own cluster, what it was created from; otherwise empty.
-        QString chapter = {}; ///< Shown instead of the number for a lab outside the course.
+        /// True if the lab is a challenge. Challenges are numbered separately: "Challenge `number` of `count`".
+        bool isChallenge = false;
+        /// The title of the user's own cluster, which says what the cluster was created from. Empty for other labs.
+        QString cluster = {};
+        /// The chapter title for a lab outside the course. The header shows it instead of the lab's number.
+        QString chapter = {};
     };
     /// Shows the title, course position, runtime and speed of a newly opened lab.
     void begin(const QString& name, const CoursePosition& position);
@@ -89,7 +92,9 @@ private:
     LabController& m_controller;
     RewindController& m_rewind;
     CoursePosition m_position;
-    QString m_timing, m_summary; ///< Name of the lab's timing, and the node summary of a user's own cluster.
+    /// `m_timing` names the lab's timing preset, such as "workshop". `m_summary` describes the nodes if a user's own
+    /// cluster is open.
+    QString m_timing, m_summary;
     Time m_clockToolTipTime = zeroTime; ///< Lab time for which the clock's tooltip was last updated.
     bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isCalmView = false, m_allowsCalmView = true;
     QList<QToolButton*> m_layerToggles;

@@ -40,10 +40,13 @@ public:
 
     /// Settings for one lab that override the base options.
     struct OpenOptions {
-        QString timing = {}; ///< If empty, the timing selected on the start page is used.
-        double speed = 0; ///< If 0, the base speed is used.
+        /// The name of the lab's timing preset, such as "workshop". If empty, the preset selected on the start page is
+        /// used.
+        QString timing = {};
+        double speed = 0; ///< The speed factor of the lab's clock. 0 keeps the speed from the base session options.
         lab::SavedRun resume = {};
-        std::string runtime = {}; ///< If empty, the base runtime is used.
+        /// The runtime for the lab, such as "simulated". If empty, the runtime from LabOpener::setOptions() is used.
+        std::string runtime = {};
         /// URL fragment of the link that the lab comes from, if any. The tab stores nothing for such a lab.
         QString link = {};
     };
@@ -57,7 +60,7 @@ public:
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
     LabList& list() const { return m_list; }
-    const QList<LabInfo>& labs() const; ///< Returns the current content of list().
+    const QList<LabInfo>& labs() const; ///< Returns all labs that are currently in the lab list.
     /// Returns the ID under which the open lab's progress is stored. The ID of an external lab contains "@".
     const QString& openLabId() const { return m_openLabId; }
     /// Returns the next unfinished exercise after the open lab, wrapping around to the start of the course. Takes the
@@ -89,8 +92,8 @@ Q_SIGNALS:
 private:
     void openLab(const LabInfo& lab, const OpenOptions& overrides);
     void startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location);
-    /// Calls `then` once `location` may be opened. Works like leaveLab(), with one more confirmation: it asks before
-    /// replacing an unsaved cluster stored in the browser tab.
+    /// Calls `then` once the running lab may be closed to open `location`. Asks for confirmation first if work would be
+    /// lost. That includes replacing an unsaved cluster stored in the browser tab.
     void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);
@@ -104,7 +107,7 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     LabList& m_list;
-    QString m_openLabId; ///< Empty for a cluster.
+    QString m_openLabId; ///< The ID of the open lab. Empty if the user's own cluster is open instead.
     lab::SessionOptions m_options;
     TabSessionStore* m_sessionStore = nullptr;
     std::unique_ptr<OwnClusters> m_clusters;

@@ -115,7 +115,7 @@ void LabPage::buildLayout()
     });
 }
 
-/// Connects the controller's signals. Its updates reach the panes through rewind().
+/// Connects the LabController's signals. Snapshots, events and messages reach the panes through the RewindController.
 void LabPage::connectLab()
 {
     connect(&m_controller, &LabController::snapshotChanged, m_announcer, &Announcer::showSnapshot);

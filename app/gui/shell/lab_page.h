@@ -68,7 +68,8 @@ public:
     /// Updates the tab order to match the current layout.
     void updateTabOrder();
 
-    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< Returns nullptr until the lab runs.
+    /// Returns the latest snapshot of the lab, or nullptr until the lab runs.
+    const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
     RunPanes* run() const { return m_run; }
     LabPanes* panes() const { return m_run->panes(); }
     TopologyView* topology() const { return m_run->topology(); }
@@ -92,7 +93,10 @@ Q_SIGNALS:
     void exportRequested();
     void drillRequested();
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
-    /// Emitted on a switch between cluster and exercise, calm and detailed view, or small and full header.
+    /// Emitted when the page switches in any of these ways:
+    /// - between a user's own cluster and an exercise
+    /// - between the calm (one step at a time) view and the detailed view
+    /// - between the small and the full header
     void modeChanged();
 
 protected:

@@ -77,7 +77,9 @@ private:
     /// Replays a link in the background.
     LinkJobRunner m_work;
     bool m_isOpening = false;
-    OpenedLink m_labLink, m_findingLink; ///< Both can be open at once, with the finding in front of the lab.
+    /// The open share link to a lab, and the open share link to a drill finding. If both are open, the finding is shown
+    /// in front of the lab.
+    OpenedLink m_labLink, m_findingLink;
 };
 
 } // namespace halab::app

@@ -50,8 +50,8 @@ Status installPackedLabs(MainWindow& window, const CoursePack& pack)
     return {};
 }
 
-/// Reports each change of progress to the learning platform. LabPage receives each snapshot first, so the progress is
-/// already saved.
+/// Reports each change of the student's progress to the learning platform. Relies on LabPage having saved the progress,
+/// because LabPage receives each snapshot before this handler does.
 void reportProgress(MainWindow& window)
 {
     using ProgressKey = std::tuple<QString, int, int, bool, bool>;

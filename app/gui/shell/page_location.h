@@ -8,11 +8,11 @@ namespace halab::app {
 /// page.
 struct PageLocation {
     QString lab = {}; ///< ID of an exercise listed on the start page.
-    QString page = {}; ///< One of the constants below, if `lab` is empty.
+    QString page = {}; ///< Name of the page, such as PageLocation::clusters. Used only if `lab` is empty.
     QString link = {}; ///< Fragment of the link that opened the page, without the "#".
 
     static constexpr QLatin1String clusters{"clusters"}; ///< The page for building or opening a user's own cluster.
-    /// The lab page with a user's own cluster.
+    /// The value of `page` while the lab page shows a user's own cluster.
     static constexpr QLatin1String cluster{"cluster"};
     static constexpr QLatin1String ownLab{"own-lab"}; ///< An exercise that is not listed on the start page.
     /// A page on top of another, such as a drill or a recording. It has the URL of the page beneath it.

@@ -10,7 +10,8 @@ class RunPanes;
 /// Keyboard navigation on the lab page: Tab follows the visual order, and F6 moves between panes.
 class PaneNavigator {
 public:
-    /// `left` is the pane to the left of the topology view.
+    /// Sets up keyboard navigation across `header`, `left` and the panes of `run`. `left` is the pane to the left of
+    /// the topology view.
     PaneNavigator(RunPanes& run, QWidget& header, QStackedWidget& left);
 
     /// Rebuilds the tab order. Call it just before moving the focus, because the panes' contents change.

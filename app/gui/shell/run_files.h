@@ -27,10 +27,12 @@ public:
     void save();
     /// Saves a report of the recording on screen, or of the running lab.
     void report();
-    RecordingPage* page() const { return m_page; } ///< Returns nullptr until a recording has been opened.
+    /// Returns the page that shows a recording, or nullptr if no recording has been opened yet.
+    RecordingPage* page() const { return m_page; }
 
 Q_SIGNALS:
-    /// Asks to continue a link's run as a live lab, from time `at` after its start.
+    /// Asks to continue a run from a share link as a live lab. `at` is where to continue, measured from the start of
+    /// the run.
     void continueLinkRequested(halab::Duration at);
 
 private:

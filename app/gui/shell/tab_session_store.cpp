@@ -26,7 +26,8 @@ namespace halab::app {
 
 namespace {
 
-/// Saving is periodic because a tab can be killed without warning, for example on a phone.
+/// How often the session is saved to the browser tab's storage. Saving is periodic because a tab can be killed without
+/// warning, for example on a phone.
 constexpr int autosaveIntervalMs = 2000;
 
 // Field names of the stored records. A missing field, as in a record of another version, reads as empty.

@@ -28,13 +28,14 @@ class TabSessionStore : public QObject {
 public:
     TabSessionStore(LabController& controller, WindowPages& pages, LabOpener& labs);
 
-    /// Called before a lab starts. If the tab has a stored run at the same step, changes `options` to those of that run
-    /// and later restores its edits.
+    /// Called before a lab starts. The browser tab may have stored a run of this lab at the same step. If so, copies
+    /// the stored run's settings into `options`, and later restores the student's edits.
     void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
     /// Stores the running lab now. This also happens automatically every few seconds. Returns false if a reload would
     /// still lose the lab.
     bool save();
-    /// Discards the stored edits of the running lab, or the whole record of a cluster, and stops storing the lab.
+    /// Removes the running lab's edits from the browser tab's storage, and stops saving the lab. For a user's own
+    /// cluster, removes the whole stored cluster.
     void discard();
     /// Reopens `location` in the state in which the user left it. `location` is an exercise, the user's own cluster, or
     /// a lab that was dropped onto the page. Returns false if the browser tab has not stored that cluster or dropped
@@ -80,7 +81,8 @@ private:
     enum class RestoreState { None, Pending, InProgress } m_restoreState = RestoreState::None;
     std::optional<int> m_noticeStep; ///< The step to which the last notice refers.
     int m_runCount = 0; ///< How many times the current lab has been started.
-    std::optional<ClusterState> m_cluster; ///< std::nullopt while fetchClusterState() is pending.
+    /// The running cluster's files and node settings. std::nullopt while fetchClusterState() is pending.
+    std::optional<ClusterState> m_cluster;
     std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the files of the lab that the user dropped onto the page.
 };
 

@@ -38,7 +38,8 @@ public:
     /// the projector view that the class sees while it works.
     void present();
     void endPresentation();
-    PresentationWindows* stage() const { return m_stage; } ///< Returns nullptr unless a presentation is running.
+    /// Returns the windows of the running presentation, or nullptr if no presentation is running.
+    PresentationWindows* stage() const { return m_stage; }
 
     /// Asks for an address and hosts a class there, with the open exercise or the next one.
     void openClass();
@@ -49,7 +50,8 @@ public:
     /// if this machine already has a seat in the class at `address`. In that case, the tab that took the seat rejoins
     /// at once, and any other tab offers to rejoin.
     void joinClass(const QString& address = {});
-    ClassHost* classHost() const { return m_classHost; } ///< Returns nullptr until a class has been opened.
+    /// Returns the object that hosts the teacher's class, or nullptr if no class has been opened yet.
+    ClassHost* classHost() const { return m_classHost; }
     ClassPage* page() const { return m_page; }
     StudentSession* studentSession() const { return m_studentSession; }
     CourseDay& day() const { return *m_day; }

@@ -7,7 +7,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int leftoverFoldersCheckedMax = 200; ///< Limits the cleanup work in a crowded temporary directory.
+/// Maximum number of leftover folders that the cleanup examines. Limits the work in a crowded temporary directory.
+constexpr int leftoverFoldersCheckedMax = 200;
 
 QString lockFilePath(const QString& folder) { return QDir(folder).filePath(QStringLiteral(".owner")); }
 

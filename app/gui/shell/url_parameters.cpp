@@ -21,7 +21,8 @@ struct AddressText {
     Q_DECLARE_TR_FUNCTIONS(UrlParameters)
 };
 
-/// The string parameters and their members, in output order.
+/// Maps the name of each string-valued URL parameter to its field in UrlParameters. Parameters are written in this
+/// order.
 constexpr std::array<std::pair<const char*, QString UrlParameters::*>, 7> urlParameterFields{
     {{"lab", &UrlParameters::lab}, {"page", &UrlParameters::page}, {"language", &UrlParameters::language},
         {"theme", &UrlParameters::theme}, {"timing", &UrlParameters::timing}, {"speed", &UrlParameters::speed},

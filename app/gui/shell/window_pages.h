@@ -28,7 +28,7 @@ public:
     ClusterPage* cluster() const { return m_cluster; }
     bool isInLab() const;
 
-    /// Shows one of the base pages, without any overlay.
+    /// Switches to `page` and records its `location`. `page` is the start, lab or cluster page, not an overlay.
     void showPage(QWidget* page, const PageLocation& location);
     /// Returns the location of the current base page, even if an overlay covers it.
     const PageLocation& location() const { return m_location; }
@@ -56,7 +56,7 @@ public:
     void goBack();
 
 Q_SIGNALS:
-    void navigated(); ///< Emitted when trail() may have changed.
+    void navigated(); ///< Emitted when the current page, or the sequence of pages that leads to it, may have changed.
 
 private:
     LabController& m_controller;
@@ -64,11 +64,13 @@ private:
     LabPage* m_lab;
     ClusterPage* m_cluster;
     QList<QWidget*> m_overlays;
-    QList<QWidget*> m_backStack; ///< The covered pages, topmost last.
-    /// The overlays passed to setStackable().
+    /// The pages hidden beneath the current overlay. Closing the overlay returns to the last entry.
+    QList<QWidget*> m_backStack;
+    /// The overlay pages that stay on the back stack when another overlay opens, instead of being replaced.
     QList<QWidget*> m_stackable;
     PageLocation m_location;
-    QHash<const QWidget*, QString> m_links; ///< Link fragment of each overlay.
+    /// For each overlay page, the URL fragment of the share link that the page shows.
+    QHash<const QWidget*, QString> m_links;
     bool m_wasPaused = false; ///< Whether the lab was already paused when an overlay covered it.
 };
 

@@ -84,7 +84,8 @@ public:
     const std::string& error() const { return m_error; }
 
 private:
-    /// Returns `isOfType`. Records a type error if it is false and `value` is not null.
+    /// Records a type error unless `isOfType` is true or `value` is null. `type` names the expected type. Returns
+    /// `isOfType`.
     bool checkType(const JsonValue& value, bool isOfType, const char* type)
     {
         if (!isOfType && !value.isNull())

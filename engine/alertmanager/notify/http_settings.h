@@ -21,8 +21,8 @@ std::optional<outbound::JwtBearerGrant> signedGrant(const Settings* settings);
 /// Alertmanager has no secret manager, and reports this when it creates the receiver: `unable to use password: cannot
 /// use secret ref without manager`.
 std::string secretRefError(const Settings& settings);
-/// Like secretRefError(), but checks the tls_config inside the oauth2 block. Alertmanager reports a secret reference
-/// there only when it sends a notification.
+/// Returns an error message if oauth2.tls_config in `settings` refers to a secret manager, otherwise an empty string.
+/// Alertmanager has no secret manager, but reports this error only when it sends a notification.
 std::string oauth2SecretRefError(const Settings* settings);
 
 /// Converts a tls_config block.

@@ -19,7 +19,8 @@ struct DrillRepair {
     /// True if the repair works. To find out, the same failures are injected again with the edits applied. The repair
     /// works if that drill finds no avoidable violation of the affected guarantees (DrillPromise).
     bool isEffective = false;
-    /// For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
+    /// Tells the user how the test of the repair went. For example: "Tried with this change (prometheus-1 is killed):
+    /// this no longer happens."
     std::string resultText = {};
 };
 

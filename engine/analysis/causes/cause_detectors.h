@@ -42,14 +42,14 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
 std::optional<RootCause> detectReceiverTimeout(const FindingContext& context);
 /// Detects that two Prometheus servers send the same alert with different labels.
 std::optional<RootCause> detectLabelMismatch(const FindingContext& context);
-/// Detects that the Alertmanager `node` did not learn of the silence through gossip. Otherwise tries
-/// detectLabelMismatch().
+/// Detects that the Alertmanager `node` did not learn of the silence through gossip. If that is not the cause, checks
+/// whether two Prometheus servers send the alert with different labels.
 std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context, const std::string& node);
 /// Detects that a server of this kind restarted without its data before the violation. For Alertmanagers, this counts
 /// only if no running peer still had the data.
 std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKind kind);
-/// Builds the cause for gossip that did not reach `node`. `isPartitioned` means that `node` does not see all of its
-/// peers.
+/// Builds the root cause which says that gossip did not reach the Alertmanager `node`. `isPartitioned` means that
+/// `node` does not see all of its peers.
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned);
 /// Builds the cause for an alert that is routed to a receiver without integrations.
 RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision);

@@ -30,8 +30,9 @@ bool wereAllRulesRead(const Deployment& deployment)
     });
 }
 
-/// Returns the options for the drill's runs, which get four fifths of the time budget. If some alerting rules were not
-/// read, DrillPromise::Noticed is checked only if `options` asks for it explicitly.
+/// Returns the options for the drill's runs, which get four fifths of the time budget. DrillPromise::Noticed checks
+/// that a failure itself gets reported. If some alerting rules were not read, that check is skipped unless `options`
+/// requests it explicitly.
 drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
 {
     options.timeBudget -= options.timeBudget / 5;
@@ -95,14 +96,15 @@ public:
     {
     }
 
-    /// Analyzes one finding, or advances the test of a repair through `runDrill`. Returns true when there is no work
-    /// left.
+    /// Performs one step of the analysis: either analyzes one finding, or calls `runDrill` to continue testing a
+    /// proposed repair. Returns true when no work is left.
     bool advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill);
     DeploymentDrillResult result() const;
 
     DrillInput input;
     lab::drill::Drill drill;
-    std::optional<lab::drill::DrillReport> report; ///< Set when the runs are finished.
+    /// The drill's report. std::nullopt until its simulation runs are finished.
+    std::optional<lab::drill::DrillReport> report;
     bool isFinished = false;
 
 private:
@@ -116,7 +118,8 @@ private:
     redact::SecretSet m_secrets = findSecrets(input.source.deployment);
     std::vector<lint::CheckFinding> m_checkFindings;
     std::vector<RootCause> m_causes;
-    /// The number of findings analyzed, and of causes whose repair has been tested.
+    /// `m_analyzedCount` counts the findings that have been analyzed. `m_testedCount` counts the root causes whose
+    /// repair has been tested.
     std::size_t m_analyzedCount = 0, m_testedCount = 0;
     std::optional<lab::drill::Drill> m_repairDrill;
     lab::drill::DrillOptions m_repairDrillOptions;
@@ -138,8 +141,8 @@ void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
     existing->findingIndices.push_back(findingIndex);
 }
 
-/// Starts a drill that tests the repair of `cause`. The drill checks each guarantee (DrillPromise) that the cause's
-/// findings violate. For each guarantee, it takes the failures of the first such finding and repeats them at every
+/// Starts a failure drill on the repaired files, to test the repair of `cause`. The drill checks only the guarantees
+/// (DrillPromise) that `cause` violated. For each guarantee, the failures from its first finding are repeated at every
 /// injection time.
 void DeploymentDrill::State::startRepairTest(RootCause& cause)
 {

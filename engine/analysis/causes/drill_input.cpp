@@ -18,10 +18,12 @@ namespace halab::deploy {
 
 namespace {
 
-/// The base of relative paths on the in-memory disk. It is deep enough for "../../labs/x/../../conf".
+/// The folder against which relative paths are resolved on the in-memory disk. It is deeply nested so that paths such
+/// as "../../labs/x/../../conf" do not climb above the root.
 constexpr std::string_view memoryFolder = "/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a";
 
-/// Fails unless there are both a Prometheus and an Alertmanager, and all their configurations were read.
+/// Returns an error if the deployment lacks a Prometheus or an Alertmanager, or if the configuration of any such server
+/// was not read.
 Status checkConfigsWereRead(const Deployment& deployment)
 {
     for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager}) {

@@ -27,7 +27,7 @@ struct DrillInput {
     std::map<std::string, std::string> serverNameByNode;
     /// Sentences about what was not read or simulated, for the report's list of untested cases.
     std::vector<std::string> untestedNotes = {};
-    /// Set if the input is a lab folder.
+    /// The lab's folder and timing profile, if the input was read from a lab.
     std::optional<LabOrigin> lab = {};
 };
 

@@ -21,7 +21,8 @@ const yaml::Node* mapAt(const DeployedServer& server, const SourceLocation& loca
 const yaml::Node* valueAt(const DeployedServer& server, const SourceLocation& map, std::string_view key);
 const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& name);
 
-/// Relates the nodes and events of a finding's run to the user's configuration. The arguments must outlive it.
+/// Maps the nodes and events of a simulated run back to the user's configuration, to explain one drill finding. The
+/// constructor's arguments must outlive this object.
 struct FindingContext {
     FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
         const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding,

@@ -16,7 +16,8 @@ namespace {
 
 namespace drill = lab::drill;
 
-constexpr std::size_t retainedEventsMax = 100'000; ///< Later events are dropped.
+/// Maximum number of trace events that are stored. Later events are dropped.
+constexpr std::size_t retainedEventsMax = 100'000;
 
 /// What an event is about, which decides how it is filtered.
 enum class EventScope { Node, Alert, Group };

@@ -29,14 +29,15 @@ struct ClusterFiles {
 };
 
 inline constexpr int clusterCountMax = 9; ///< Maximum number of nodes of each kind.
-inline constexpr int clusterMachinesMax = 2 * clusterCountMax; ///< Enough for one machine per server.
+/// Maximum number of machines: enough for one per server.
+inline constexpr int clusterMachinesMax = 2 * clusterCountMax;
 
 /// Builds a cluster with the configuration of the workshop's chapter. Node counts are clamped to the range 1 to
 /// clusterCountMax.
 ClusterFiles buildCluster(const ClusterCounts& counts);
 
-/// Settings of a small cluster that replays the notification of one alert group, to show why it was sent twice, or
-/// once.
+/// Settings for a small lab cluster that reproduces how one alert group was notified. The lab shows why the
+/// notification was, or was not, duplicated.
 struct NotificationReplaySpec {
     std::size_t alertmanagerCount = 2;
     /// The value of --cluster.peer-timeout, and how long the receiver takes to respond.

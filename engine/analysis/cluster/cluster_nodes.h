@@ -19,8 +19,8 @@ inline constexpr std::string_view unreachableHostSuffix = ".unreachable.invalid"
 
 /// A silence that is created when the cluster starts.
 struct ClusterSilence {
-    std::string node; ///< The Alertmanager on which it is created.
-    std::string matchers; ///< For example {alertname="Down"}.
+    std::string node; ///< The Alertmanager on which the silence is created.
+    std::string matchers; ///< The silence's label matchers, such as {alertname="Down"}.
     Duration duration{};
     std::string comment;
 };
@@ -30,18 +30,22 @@ struct ClusterNodes {
     lab::Site site;
     /// Maps the name of a server in the deployment to that of its first node.
     std::map<std::string, std::string> nodeNameByServer;
-    /// Maps a node's name to its server's. Several nodes can represent one server.
+    /// Maps each lab node's name to the name of the deployed server that it represents. Several nodes can represent one
+    /// server.
     std::map<std::string, std::string> serverNameByNode;
     std::set<std::string> unreachableTargets; ///< Addresses that the deployment scrapes but cannot reach.
     Duration settlingTime{}; ///< Time after which all targets have been scraped and the rules evaluated on the result.
     std::vector<ClusterSilence> silences;
-    std::vector<std::string> notes; ///< See ClusterFiles::notes.
+    /// Sentences for the user that describe which faults the lab reproduces, and how the lab differs from the real
+    /// deployment.
+    std::vector<std::string> notes;
 
     /// Returns the node that represents `server`, or nullptr.
     lab::NodeSpec* nodeFor(const std::string& server);
 };
 
-/// Converts `deployment` to lab nodes. Returns the same errors as makeClusterFiles().
+/// Converts `deployment` to lab nodes. If HA Lab's Prometheus or Alertmanager rejects the configuration, returns that
+/// error with the user's file and line.
 Result<ClusterNodes> makeClusterNodes(const Deployment& deployment);
 
 /// Returns true if an alert fires only because the lab lacks the real targets.

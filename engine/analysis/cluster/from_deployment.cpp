@@ -52,7 +52,8 @@ void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, 
             {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
 }
 
-/// Adds notes about the unread parts of the deployment that matter to a lab.
+/// Adds a note for each part of the deployment that could not be read or determined. Skips what does not matter to a
+/// lab: storage, releases, and flags that the lab sets itself.
 void addGapNotes(Deployment deployment, std::vector<std::string>& notes)
 {
     for (DeployedServer& server : deployment.servers)

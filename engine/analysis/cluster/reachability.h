@@ -16,7 +16,7 @@ enum class ServerPortRole {
     Web,
     Gossip,
     Closed, ///< Nothing listens there.
-    Other, ///< Another program on the same machine or pod may listen there.
+    Other, ///< The port is not the server's, but another program on the same machine or pod may listen on it.
 };
 
 /// Classifies the port that an address reaches on `server`. `reach` is the resolved address, and `host` is the
@@ -24,13 +24,14 @@ enum class ServerPortRole {
 ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
     const lint::ResolvedAddress& reach, const std::string& host);
 
-/// Returns which traffic `from` cannot send to the gossip port of `to`, or std::nullopt if none is blocked. `findings`
-/// are those of the deployment.
+/// Returns which kind of traffic is blocked from the server `from` to the gossip port of `to`, or std::nullopt if
+/// nothing is blocked. `findings` are the deployment's lint findings.
 std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
     const std::vector<lint::CheckFinding>& findings, const DeployedServer& from, const DeployedServer& to);
 
-/// Returns true if the fault in `finding` does not occur in a lab. A lab uses its own machines and disks, and works
-/// around settings that would make the start fail. Always false for hints.
+/// Returns true if the problem in `finding` disappears when the deployment is run as a lab. A lab uses its own machines
+/// and disks, and works around settings that would keep a server from starting. Always false for findings of severity
+/// "hint".
 bool isMaskedByLab(const lint::CheckFinding& finding);
 
 } // namespace halab::deploy

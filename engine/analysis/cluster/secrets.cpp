@@ -18,7 +18,8 @@ struct StandInUrl {
     std::string_view section, integration, url;
 };
 
-/// One entry for each kind of receiver whose URL can be read from a file.
+/// Dummy URLs that replace the contents of secret URL files. There is one for each kind of receiver that can read its
+/// URL from a file.
 constexpr std::array<StandInUrl, 8> standInUrls{{
     {"slack_configs", "slack", "https://hooks.slack.com/services/stand-in"},
     {"discord_configs", "discord", "https://discord.com/api/webhooks/stand-in"},

@@ -17,9 +17,10 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr std::size_t standInSeriesMax = 200; ///< Maximum number of series added to a stand-in.
-/// Threshold for silencing an alert by its name instead of series by series. Above this many spurious series, one
-/// silence covers the whole alert, provided that it has no genuine series.
+/// Maximum number of synthetic series that a simulated scrape target exposes to keep absent() alerts from firing.
+constexpr std::size_t standInSeriesMax = 200;
+/// Maximum number of silences for the spurious series of one alert. If the alert has more spurious series and no
+/// genuine series, a single silence on the alert's name is used instead.
 constexpr std::size_t silencesPerAlertMax = 5;
 constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 
@@ -75,8 +76,9 @@ using LabelSetsByAlert = std::map<std::string, std::set<std::string>>;
 
 /// The alerts that became active during dryRunCluster().
 struct DryRunAlerts {
-    LabelSetsByAlert persistent; ///< Pending or firing at the end.
-    /// Fired and then resolved during the dry run, typically because the first scrape had not happened yet.
+    LabelSetsByAlert persistent; ///< The alerts that were still pending or firing at the end of the dry run.
+    /// The alerts that fired and then resolved during the dry run. They typically fired because the first scrape had
+    /// not happened yet.
     LabelSetsByAlert transient;
 };
 

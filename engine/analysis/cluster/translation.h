@@ -88,11 +88,12 @@ private:
     /// Returns the servers of kind `serverKind` that an address refers to, or may refer to.
     std::vector<const DeployedServer*> serversAt(
         const lint::ResolvedAddress& reach, const std::string& host, ServerKind serverKind) const;
-    /// Resolves an address that `from` uses. If a server of the deployment listens there, its nodes get the address as
-    /// an alias.
+    /// Resolves an address that the server `from` connects to. If the address belongs to a server of the deployment,
+    /// adds it as an alias to the lab nodes that simulate that destination server.
     AddressResolution resolveAddress(
         const DeployedServer& from, const SourceValue& address, ServerKind serverKind, AddressPurpose purpose);
-    /// Makes `endpoint`, as seen by `from`, lead to `nodePort` of `node`.
+    /// Routes the connections that the server `from` makes to `endpoint`, so that they reach port `nodePort` of the lab
+    /// node `node`.
     void routeToNode(NodeSpec& node, const DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
     /// Records the notification services of `from` that need a stand-in.
     void addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
@@ -104,7 +105,8 @@ private:
     void addMissingNodes();
     /// Publishes each server's web UI on its default port, or on the next free one.
     void publishWebPorts();
-    /// Replaces aliases that only repeat a node's own ports by the bare host name, and drops invalid ones.
+    /// Shortens a server's "host:port" aliases to "host" if they use only the server's own web or gossip port. Also
+    /// drops invalid aliases.
     void simplifyAliases();
     /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
     void keepUnreachable(const UnreachableAddress& unreachable);
@@ -129,24 +131,29 @@ private:
     lint::DeploymentView m_view;
     std::vector<lint::CheckFinding> m_findings;
     std::vector<NodeSpec> m_nodes;
-    /// Indices into m_nodes. A server whose replica count is unknown can have several.
+    /// The lab nodes that represent each deployed server, as indices into m_nodes. A server with an unknown replica
+    /// count can have several nodes.
     std::map<const DeployedServer*, std::vector<std::size_t>> m_nodeIndices;
-    /// The node names in use, and the addresses that already lead to a configuration-only server or a load balancer.
+    /// m_takenNames holds the node names in use. m_servedAddresses holds the addresses that already have a lab node:
+    /// either a load balancer, or a server known only from its configuration file.
     std::set<std::string> m_takenNames, m_servedAddresses;
     MachineMapping m_machines{m_input.deployment, m_takenNames};
     /// The services and targets on one machine that need a stand-in.
     struct MissingEndpoints {
         std::vector<lab::NotificationEndpoint> services;
-        std::map<std::string, std::vector<Endpoint>> targets; ///< Keyed by job name.
+        /// The scrape targets that need a stand-in node, keyed by job name.
+        std::map<std::string, std::vector<Endpoint>> targets;
     };
-    /// Keyed by machine name, which is empty if the machine is unknown.
+    /// The notification services and scrape targets that need a stand-in node, keyed by machine name. The key is empty
+    /// if the machine is unknown.
     std::map<std::string, MissingEndpoints> m_missing;
     /// Addresses of Alertmanagers that are referenced but were not read.
     std::vector<std::string> m_missingAlertmanagers;
     std::vector<UnreachableAddress> m_unreachable;
     /// Pairs of a Prometheus and a node that its alerts reach.
     std::set<std::pair<const DeployedServer*, std::string>> m_alertLinks;
-    /// Notes on the deployment's faults, and on how the lab differs from it.
+    /// Notes for the user. m_faultNotes describes the deployment's faults. m_notes describes how the lab differs from
+    /// the deployment.
     std::vector<std::string> m_faultNotes, m_notes;
 };
 

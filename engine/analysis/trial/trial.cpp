@@ -26,7 +26,8 @@ namespace drill = lab::drill;
 using std::chrono::minutes;
 using Verdict = PromiseOutcome::Verdict;
 
-constexpr Duration trialTimeStep = std::chrono::seconds{5}; ///< Reported waiting times are multiples of this.
+/// The time resolution of the trial run. Reported waiting times are rounded up to a multiple of it.
+constexpr Duration trialTimeStep = std::chrono::seconds{5};
 constexpr Duration clusterFormationTimeout = minutes{3};
 /// Minimum time for which a server stays stopped. It must cover the last test alert, which begins after three minutes.
 constexpr Duration stopDurationMin = minutes{4};
@@ -382,7 +383,8 @@ PromiseOutcome Trial::testHeartbeat()
 
 PromiseOutcome Trial::testPromise(ExportPromise promise)
 {
-    /// The test of one promise. The table is indexed by the promise.
+    /// The test for one expected behaviour of an export. The array `tests` has one entry per ExportPromise, in enum
+    /// order.
     struct PromiseTest {
         std::size_t prometheus, alertmanagers; ///< The minimum numbers of servers that the test needs.
         PromiseOutcome (Trial::*run)();

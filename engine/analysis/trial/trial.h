@@ -18,12 +18,14 @@ namespace halab::deploy {
 /// the trial.
 using TrialProgress = std::function<bool(ExportPromise current, std::size_t done, std::size_t total)>;
 
-/// Runs a trial step by step, on any thread. Each call tests one promise, which can take a second, and returns
-/// std::nullopt. The final call returns the outcomes in the order of the plan.
+/// A function that tests exported files in a simulation, one guarantee (ExportPromise) per call. A call can take a
+/// second and may run on any thread. Returns std::nullopt until the final call, which returns all outcomes in the order
+/// of the TrialPlan.
 using TrialSteps = std::function<std::optional<std::vector<PromiseOutcome>>()>;
 TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress);
 
-/// Returns the outcomes of a trial that cannot start. The first one carries `reason`.
+/// Returns one untested outcome for each guarantee in `plan.promises`. Used when the simulated test of an export cannot
+/// start. Only the first outcome has `reason` as its detail text.
 std::vector<PromiseOutcome> skippedTrialOutcomes(const TrialPlan& plan, const std::string& reason);
 
 } // namespace halab::deploy

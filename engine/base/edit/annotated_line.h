@@ -11,7 +11,8 @@ namespace halab::edit {
 
 /// Why a line was added or changed.
 struct EditReason {
-    std::string_view text; ///< For example: "Without it, an alert may fire half a minute late."
+    /// The reason for the edit, as a sentence for the user: "Without it, an alert may fire half a minute late."
+    std::string_view text;
     /// True if the effect that `text` describes was measured with the real programs; false if it comes from
     /// documentation or source code.
     bool isMeasured = false;

@@ -34,7 +34,7 @@ struct ChangedLines {
 
 /// Applies `edits`, ignoring duplicates. Fails if a file is missing or lacks the text that an edit expects.
 Result<FileTexts> withEdits(FileTexts texts, std::vector<TextEdit> edits);
-/// Returns the lines that each edit changes. withEdits() must accept the edits.
+/// Returns the lines that each edit changes. Precondition: `edits` apply to `texts` without an error (see withEdits()).
 std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<TextEdit> edits);
 
 /// Returns the edit that gives a YAML scalar a new value and keeps its quotes.
@@ -44,7 +44,7 @@ TextEdit newValue(const yaml::Node& scalar, const std::string& file, const std::
 /// A proposal is std::nullopt if the text at the location does not have the expected form.
 class SourceFiles {
 public:
-    /// `texts` must outlive this object.
+    /// Keeps a reference to the file contents `texts`, which must outlive this object.
     explicit SourceFiles(const FileTexts& texts)
         : m_texts(texts)
     {
@@ -75,7 +75,8 @@ private:
     std::string listItemPrefix(const SourceLocation& item) const;
 
     const FileTexts& m_texts;
-    mutable std::map<std::string_view, std::vector<std::string_view>> m_lines; ///< A cache, by path.
+    /// Cache of each file's text split into lines, keyed by file path.
+    mutable std::map<std::string_view, std::vector<std::string_view>> m_lines;
 };
 
 } // namespace halab::edit

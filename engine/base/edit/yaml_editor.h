@@ -35,7 +35,8 @@ public:
 
     /// Parses `text`. Accepts UTF-16 and any line endings, and strips insignificant trailing whitespace.
     static Result<YamlEditor> open(std::string_view text, std::string file);
-    /// Like open(), but keeps line endings and trailing whitespace.
+    /// Parses `text` for editing, and keeps its line endings and trailing whitespace unchanged. Accepts UTF-8 and
+    /// UTF-16.
     static Result<YamlEditor> openVerbatim(std::string_view text, std::string file);
 
     const yaml::Node& root() const { return m_root; }
@@ -91,7 +92,8 @@ public:
 private:
     /// The node at a path. `value` is nullptr if the path does not exist.
     struct PathMatch {
-        const yaml::Node* key = nullptr; ///< nullptr unless the node is a member of a map.
+        /// The map key under which `value` is stored, or nullptr if `value` is not in a map.
+        const yaml::Node* key = nullptr;
         const yaml::Node* value = nullptr;
     };
     /// A position in m_lines. Both numbers are 0-based, and `byte` can be one past the end of the line.

@@ -66,7 +66,8 @@ void setFlagValues(NodeSpec& node, std::string_view flag, std::vector<std::strin
     node.arguments = withFlags(std::move(node.arguments), {{std::string(flag), std::move(values)}});
 }
 
-/// Maps each published port of `sibling` to the next host port that no node uses.
+/// Chooses host ports for a new node that publishes the same ports as the existing node `sibling`. Returns a map from
+/// each node port to the next host port that none of `nodes` uses.
 std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
     const std::vector<NodeSpec>& nodes, const NodeSpec& sibling)
 {
@@ -179,7 +180,8 @@ struct TargetInsertion {
     std::string target;
 };
 
-/// Returns one insertion for each job and Alertmanager entry that lists a sibling of `node` but not `node` itself.
+/// Finds the target lists in `file` to which `node` must be added. A scrape job or `alertmanagers` entry needs an
+/// insertion if it lists another node of the same kind, but not `node`.
 std::vector<TargetInsertion> findTargetInsertions(
     const YamlEditor& file, const NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {

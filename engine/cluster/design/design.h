@@ -13,9 +13,9 @@ namespace halab::lab {
 
 inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///< limits for adding machines and zones
 
-/// Applies any change except undo. Returns the machine or zone that was added, removed or moved to. A node that moves
-/// to a zone gets an empty or new machine there. After an error, `site` and `nodes` may be partly modified and must be
-/// discarded.
+/// Applies `change` to the cluster's machines and zones. Undo is not supported. Returns the name of the added or
+/// removed machine or zone, or the destination of a move. A node that moves to a zone gets an empty or new machine in
+/// that zone. After an error, `site` and `nodes` may be partly modified and must be discarded.
 Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change);
 
 /// Returns the best machine for a new node of this kind, or an empty string if there are no machines. The best machine

@@ -17,8 +17,8 @@ struct ClusterMetadata {
     std::string timingsYaml; ///< The `timings` section of lab.yaml, verbatim. May be empty.
     std::vector<std::string> notes = {}; ///< comments for the top of the file, one sentence each
     std::string setupYaml = {}; ///< The `setup` section of lab.yaml, verbatim. May be empty.
-    /// The zones, and the machines that are in a zone or are empty. Other machines are inferred from the nodes that run
-    /// on them.
+    /// The zones and machines to declare in lab.yaml. A machine must be listed only if it is in a zone or runs no
+    /// nodes. Other machines are inferred from the nodes that run on them.
     Site site = {};
 };
 

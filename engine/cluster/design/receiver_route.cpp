@@ -62,8 +62,8 @@ bool isCopyAllRoute(const yaml::Node& route)
     return route.members.size() == 2 && scalarAtKey(route, "continue") == "true";
 }
 
-/// Moves all existing routes one level down, below the fallback route. Otherwise alerts that match a route with
-/// `continue` would also reach the fallback.
+/// Makes all existing routes children of the fallback route. If they were its siblings, an alert that matches a route
+/// with `continue` would also reach the fallback.
 Status nestRoutes(YamlEditor& file, const std::string& path)
 {
     const auto& members = file.at({"route"})->members;

@@ -20,9 +20,11 @@ namespace {
 
 using explain::HistoryEventKind;
 
-constexpr std::size_t trackedGroupsMax = 10'000; ///< per Alertmanager; further groups get no flush deadline
-/// Margin added to a flush's deadline, on top of the longest peer wait. It can be short, because an Alertmanager logs
-/// any send attempt immediately after its peer wait.
+/// Maximum number of alert groups that are tracked per Alertmanager. Further groups get no timer to detect that a flush
+/// sent nothing.
+constexpr std::size_t trackedGroupsMax = 10'000;
+/// Extra time to wait after a flush, beyond the longest peer wait, before concluding that nothing was sent. It can be
+/// short, because an Alertmanager logs any send attempt immediately after its peer wait.
 constexpr Duration sendGracePeriod = std::chrono::seconds{1};
 
 /// Maps the reason text that notifications carry since 0.32 to our reason constant. Returns an empty string if it is
@@ -141,8 +143,8 @@ void AlertmanagerLogTranslator::concludeFlush(const std::string& group)
     record(std::move(*event));
 }
 
-/// Records a logged send attempt and cancels the group's flush deadline, because the attempt shows that the
-/// Alertmanager has finished waiting for its peers.
+/// Records a send attempt from the log, and stops the timer that detects a flush without a notification. The attempt
+/// shows that the Alertmanager has finished waiting for its peers.
 void AlertmanagerLogTranslator::recordSendAttempt(const explain::LogLine& line)
 {
     const auto group = line.text("group_key");

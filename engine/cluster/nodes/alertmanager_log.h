@@ -40,10 +40,12 @@ private:
     Trace& m_trace;
     int m_subscription;
     explain::LogEventConverter m_eventConverter;
-    /// by group key; a timer runs while the group's flush has no outcome
+    /// One timer per flush whose outcome is not known yet, keyed by group key. If the timer expires before a send
+    /// attempt is logged, the flush is taken to have sent nothing.
     std::map<std::string, Timer> m_flushDeadlines;
     std::map<std::string, explain::LogEventConverter::Delivery> m_deliveries; ///< the latest delivery, by group key
-    std::map<std::string, std::string> m_peerAddresses; ///< by peer name, including this member
+    /// The address of each Alertmanager in the cluster, including this one, keyed by peer name.
+    std::map<std::string, std::string> m_peerAddresses;
 };
 
 } // namespace halab::lab

@@ -13,7 +13,8 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t inFlightRequestsMax = 256; ///< further requests get status 503
+/// Maximum number of requests that the load balancer forwards at a time. Further requests get status 503.
+constexpr std::size_t inFlightRequestsMax = 256;
 constexpr std::size_t forwardedBodyBytesMax = 8 * 1024 * 1024;
 
 http::Response plainTextResponse(int status, std::string text)

@@ -15,7 +15,7 @@ namespace halab::lab {
 
 struct BalancerOptions {
     std::string listenAddress = ":9093";
-    std::vector<std::string> targets; ///< backends such as "alertmanager-1:9093", in round-robin order
+    std::vector<std::string> targets; ///< The backend addresses, such as "alertmanager-1:9093", in round-robin order.
 };
 
 void bindFlags(Flags& flags, BalancerOptions& options);

@@ -27,10 +27,10 @@ struct FaultDefinition {
         Node, ///< one node
         Pair, ///< the link between two nodes, in both directions
         Link, ///< the link from one node to another
-        Clock, ///< one node's clock
+        Clock, ///< The fault applies to the clock of one node.
         File, ///< a configuration file of a node
         Flags, ///< the command-line flags of a node
-        Machine, ///< the machine that the command names
+        Machine, ///< The fault applies to a whole machine, which the command names.
         Zone, ///< the zone that the command names
     };
     /// The fault's icon in a menu.
@@ -38,11 +38,13 @@ struct FaultDefinition {
 
     /// Describes the fault's single parameter, which a LabCommand carries as a duration or as a number.
     struct Parameter {
-        std::string_view key = {}; ///< its key in lab.yaml, such as "port"; empty if the fault has no parameter
+        /// The parameter's key in lab.yaml, such as "port". Empty if the fault has no parameter.
+        std::string_view key = {};
         std::string_view label = {}; ///< the label of its input field, marked for translation
         std::string_view defaultText = {}; ///< the initial text of its input field
         bool isDuration = false;
-        int min = 0, max = 0; ///< inclusive limits; in seconds for a duration
+        /// The parameter's smallest and largest allowed value. For a duration, both are in seconds.
+        int min = 0, max = 0;
     };
 
     std::string_view keyword; ///< identifies the fault in lab.yaml, on the console and in a LabCommand
@@ -50,7 +52,8 @@ struct FaultDefinition {
     Icon icon;
     /// The button text, such as "Stop". It is marked for translation, as are `tooltip` and `pastTenseText`.
     std::string_view label;
-    std::string_view realWorldEquivalent; ///< such as "SIGTERM"; may be empty
+    /// What the fault corresponds to on a real system, such as "SIGTERM". May be empty.
+    std::string_view realWorldEquivalent;
     std::string_view tooltip;
     /// Returns true if the fault can be applied to a node in this state. Link faults allow any state.
     bool (*isPossibleIn)(NodeState state);
@@ -66,7 +69,7 @@ struct FaultDefinition {
     /// means always.
     bool (*wouldHaveEffect)(const Snapshot& lab, const LabCommand& command) = nullptr;
 
-    /// Returns true for the basic faults, which need no generic `fault` event.
+    /// Returns true if the fault is recorded by trace events of its own, and so needs no generic `fault` event.
     bool hasDedicatedEvent() const { return pastTenseText.empty(); }
     bool targetsMachineOrZone() const { return target == Target::Machine || target == Target::Zone; }
 };

@@ -22,7 +22,7 @@ namespace kubernetes {
 class ClusterController;
 }
 
-std::string_view actorName(Actor actor); ///< the name used in events, such as "student"
+std::string_view actorName(Actor actor); ///< Returns the actor's name as it appears in events, such as "student".
 
 class Fleet {
 public:
@@ -35,7 +35,8 @@ public:
 
     // These fail with NotFound for an unknown node, and with a user-facing InvalidInput if its state does not allow the
     // action.
-    Status start(const std::string& node, Actor by); ///< if the node is stopping, starts it once it has stopped
+    /// Starts the node. If it is still stopping, the start waits until it has stopped.
+    Status start(const std::string& node, Actor by);
     Status stop(const std::string& node, Actor by);
     Status kill(const std::string& node, Actor by);
     Status pause(const std::string& node, Actor by);
@@ -44,8 +45,8 @@ public:
     Status restart(const std::string& node, Actor by); ///< stops the node, and starts it as soon as it has stopped
     /// Sets the offset of the node's clock.
     Status skew(const std::string& node, Duration offset, Actor by);
-    /// Acts like SIGHUP. The result does not show whether the configuration was accepted; the config.reloaded event
-    /// does.
+    /// Makes the node reload its configuration, as SIGHUP does. A successful Status does not mean that the
+    /// configuration was accepted; the config.reloaded event reports that.
     Status reload(const std::string& node, Actor by);
     /// Replaces a configuration file of the node with `text`, or only the value at `path` if that is not empty.
     Status configure(
@@ -81,8 +82,8 @@ public:
 
     // Changes to a running cluster (fleet_changes.cpp).
 
-    /// Updates the slots to match the exercise's current nodes. A new node gets a host. A removed node keeps its slot,
-    /// in case the node is restored. `removedSpecs` must hold the spec of every removed node.
+    /// Updates the per-node records (NodeSlot) to match the exercise's current nodes. A new node gets a host. A removed
+    /// node keeps its record, in case the node is restored. `removedSpecs` must hold the spec of every removed node.
     void syncNodes(Exercise& exercise, std::map<std::string, NodeSpec>& removedSpecs);
     /// Applies the files, flags, machine and placement settings of `newSpec` to the node of that name, without a
     /// restart. A running node reloads changed files. A move fails while either machine is off.
@@ -127,9 +128,10 @@ public:
         std::optional<int> responseStatus; ///< If set, overrides the HTTP status from a receiver's flags.
         /// True if the lab's setup caused the receiver's fault, so that the student must not see it.
         bool isResponseFaultHidden = false;
-        bool hasData = false; ///< its program has run since its disk was last wiped
-        bool isReplayingWal = false; ///< true while the node is starting and simulates NodeSpec::replay
-        Timer launchTimer; ///< ends a slow start
+        bool hasData = false; ///< True if the node has run since its disk was last wiped.
+        /// True while a starting Prometheus simulates the replay of its write-ahead log, which takes NodeSpec::replay.
+        bool isReplayingWal = false;
+        Timer launchTimer; ///< Launches the node's program once its simulated startup or WAL replay time has passed.
         Timer destroyTimer; ///< defers destroying a stopped node until its own callback has returned
     };
 
@@ -138,7 +140,7 @@ public:
     bool isUp(const std::string& node) const;
     /// Returns true if "address:port" belonged to a node before it got a new address.
     bool isFormerAddress(const std::string& address) const;
-    /// Returns the slots in the order of the exercise's nodes.
+    /// Returns the runtime state of each node, in the order of the exercise's nodes.
     const std::vector<NodeSlot>& slots() const { return m_slots; }
 
 private:
@@ -174,7 +176,9 @@ private:
     std::map<std::pair<std::string, std::string>, std::string> m_reportedCutLinks;
     Host& m_studentHost;
     std::function<void(const std::string&)> m_onNodeDestroyed;
-    std::vector<NodeSlot> m_slots, m_removedSlots; ///< removed nodes keep their slots in case they are restored
+    /// The runtime state of the current nodes and of the removed nodes. A removed node's state is kept in case the node
+    /// is restored.
+    std::vector<NodeSlot> m_slots, m_removedSlots;
     std::set<std::string> m_formerAddresses;
     std::string m_sharedDiskHostName; ///< the host whose disk is shared; empty if there is none
     /// True for a user's own cluster, false for an exercise.

@@ -19,7 +19,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Limits memory use: at 50x speed, one hour produces two days of samples that nobody queries.
+/// Default sample retention of a lab's Prometheus. It is short to limit memory use: at 50x speed, one hour produces two
+/// days of samples that nobody queries.
 constexpr Duration retentionDefault = std::chrono::hours{6};
 
 constexpr std::uint16_t mailPort = 2525;
@@ -152,7 +153,8 @@ Result<std::unique_ptr<Node>> makeKubernetesNode(const NodeSpec& spec, Host& hos
 constexpr std::array prometheusPolledPaths{"/api/v1/targets", "/api/v1/rules", "/api/v1/alerts"};
 constexpr std::array alertmanagerPolledPaths{"/api/v2/status", "/api/v2/alerts", "/api/v2/silences"};
 constexpr std::array prometheusBinaries{"prometheus"};
-constexpr std::array alertmanagerBinaries{"alertmanager", "prometheus-alertmanager"}; ///< the second is Debian's name
+/// The possible file names of the Alertmanager executable. Debian uses "prometheus-alertmanager".
+constexpr std::array alertmanagerBinaries{"alertmanager", "prometheus-alertmanager"};
 constexpr std::array receiverPolledPaths{"/api/notifications"};
 
 constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({

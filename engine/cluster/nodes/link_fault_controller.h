@@ -38,7 +38,8 @@ private:
     std::set<std::pair<std::string, std::string>> m_linksWithHiddenFaults;
 };
 
-/// Returns a text such as "UDP, port 9094", or an empty string if nothing is blocked.
+/// Lists the protocols and ports that `faults` block, such as "UDP, port 9094". Returns an empty string if nothing is
+/// blocked.
 std::string describeBlockedTraffic(const LinkFaults& faults);
 /// Returns the fields of a link.changed event.
 Fields linkChangedFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);

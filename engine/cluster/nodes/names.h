@@ -33,8 +33,11 @@ private:
     kernel::HostAliasTable m_aliases;
 };
 
-/// Returns all aliases of a node, each with the node port that it leads to. An alias may name that port explicitly.
-/// Otherwise the alias's own port is used if the node listens on it, and the web port if not.
+/// Returns all host aliases of `node`, each with its destination port on the node. The destination is the first of
+/// these that applies:
+/// 1. The destination port that the alias specifies.
+/// 2. The alias's own port, if the node listens on that port.
+/// 3. The node's web port.
 std::vector<HostAlias> aliasesOf(const NodeSpec& node);
 
 } // namespace halab::lab

@@ -15,7 +15,7 @@ namespace {
 /// How often the state of each Prometheus is requested. This limits how long a change goes unnoticed.
 constexpr Duration refreshInterval = std::chrono::milliseconds{300};
 
-/// "http://alertmanager-1:9093/api/v2/alerts" → "alertmanager-1".
+/// Returns the host name in `url`, such as "alertmanager-1" for "http://alertmanager-1:9093/api/v2/alerts".
 std::string hostOfUrl(const std::string& url)
 {
     const auto parsed = parseUrl(url);

@@ -40,10 +40,14 @@ private:
     struct ServerState {
         /// The event of the server's latest start. When it changes, the server has restarted and this state is reset.
         EventId startedEvent = 0;
-        std::map<std::string, Time> lastRequestTimes; ///< identifies the last processed response, by path
-        std::map<std::string, TargetState> targets; ///< by job and instance
-        std::map<std::string, AlertState> alerts; ///< by their labels as text
-        std::map<std::string, SendCounters> sent; ///< by Alertmanager URL
+        /// For each API path, when the last processed response was requested. Used to recognize a response that was
+        /// already processed.
+        std::map<std::string, Time> lastRequestTimes;
+        /// The last observed state of each scrape target, keyed by job and instance.
+        std::map<std::string, TargetState> targets;
+        /// The last observed state of each alert, keyed by its formatted labels.
+        std::map<std::string, AlertState> alerts;
+        std::map<std::string, SendCounters> sent; ///< The server's counters of sent alerts, keyed by Alertmanager URL.
     };
 
     void pollServer(const Fleet::NodeSlot& slot);
@@ -56,7 +60,8 @@ private:
     const Fleet& m_fleet;
     Poller& m_poller;
     Clock& m_clock;
-    std::map<std::string, ServerState> m_serverStates; ///< by node
+    /// The last observed state of each Prometheus, keyed by node name.
+    std::map<std::string, ServerState> m_serverStates;
     Time m_lastRefreshAt = zeroTime;
 };
 

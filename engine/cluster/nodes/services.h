@@ -10,8 +10,8 @@
 namespace halab::lab {
 
 struct NotificationEndpoint {
-    std::string integration; ///< "slack"
-    Endpoint endpoint; ///< "hooks.slack.com", 443
+    std::string integration; ///< The type of the Alertmanager integration, such as "slack".
+    Endpoint endpoint; ///< The host and port that the integration sends to, such as hooks.slack.com:443.
 };
 
 /// Returns the distinct endpoints in receiver order, or an empty list if the configuration is invalid. Omits addresses

@@ -12,7 +12,8 @@ namespace halab::lab {
 
 class SharedDataDisk final : public Disk {
 public:
-    /// The directories of `mountedFiles`, the node's configuration, stay on `own`. All other paths go to `shared`.
+    /// Creates a disk that routes each path to `own` or `shared`. `mountedFiles` are the node's configuration files.
+    /// Paths in their directories go to `own`, and all other paths go to `shared`.
     SharedDataDisk(Disk& own, Disk& shared, const std::vector<std::string>& mountedFiles);
 
     Result<std::string> read(const std::string& path) const override { return diskFor(path).read(path); }

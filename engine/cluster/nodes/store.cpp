@@ -50,7 +50,7 @@ void bindFlags(Flags& flags, StoreOptions& options)
     flags.prometheusDuration("retention", options.retention, "How long samples are kept.");
 }
 
-/// The store is a Prometheus without scrape jobs.
+/// Creates a node that stores remote-write samples. It is implemented as a Prometheus without scrape jobs.
 std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options)
 {
     prometheus::Options out(prometheus::newestVerifiedRelease());

@@ -16,12 +16,21 @@ namespace halab::lab {
 
 struct StoreOptions {
     std::string listenAddress = ":9090";
-    std::string replicaMode = "elect"; ///< "elect", "merge", "dedup" or "keep"
-    /// How to treat a counter when merge mode switches to a replica with a lower value: "corrected" hides the drop, and
-    /// "raw" keeps it.
+    /// How the store handles samples from several Prometheus replicas:
+    /// "elect" accepts the samples of one replica.
+    /// "merge" reads all replicas as one series.
+    /// "dedup" reads one sample per interval.
+    /// "keep" returns all samples unchanged.
+    std::string replicaMode = "elect";
+    /// How counters are read when the series of several replicas are merged. Switching to a replica with a lower value
+    /// makes a counter drop. "corrected" hides that drop, and "raw" keeps it.
     std::string counterMode = "corrected";
-    std::string replicaLabel; ///< if empty, "__replica__" in elect mode and "replica" otherwise
-    prometheus::ReplicaOptions modeOptions; ///< mode-specific settings that flags set directly
+    /// The name of the label that distinguishes Prometheus replicas. If empty, defaults to "__replica__" when
+    /// `replicaMode` is "elect", and to "replica" otherwise.
+    std::string replicaLabel;
+    /// Further settings for handling Prometheus replicas, such as the failover timeout. Command-line flags set them
+    /// directly.
+    prometheus::ReplicaOptions modeOptions;
     Duration retention = std::chrono::hours{6};
 };
 

@@ -14,7 +14,8 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t delayedResponsesMax = 1000; ///< further responses are sent without delay
+/// Maximum number of responses that the target delays at the same time. Further responses are sent without delay.
+constexpr std::size_t delayedResponsesMax = 1000;
 constexpr long long requestsPerSecondMax = 1'000'000;
 
 class TargetNode final : public Node {

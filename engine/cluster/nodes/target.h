@@ -15,9 +15,11 @@ namespace halab::lab {
 
 struct TargetOptions {
     std::string listenAddress = ":8080";
-    Duration responseDelay{}; ///< simulates a slow target
-    long long responseStatus = 200; ///< an error status simulates a failing target
-    std::vector<std::string> extraSeries; ///< each is exposed with the value 1, such as app_ok{zone="a"}
+    Duration responseDelay{}; ///< The delay before each response to a scrape, to simulate a slow target.
+    /// HTTP status of the responses to scrapes. An error status simulates a failing target.
+    long long responseStatus = 200;
+    /// Additional series that the target exposes, such as app_ok{zone="a"}. Each has the value 1.
+    std::vector<std::string> extraSeries;
     long long requestsPerSecond = 0; ///< the rate of app_requests_total; 0 omits the counter
 };
 

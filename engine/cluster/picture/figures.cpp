@@ -34,7 +34,8 @@ struct DotGrid {
     double pitch; ///< the distance between dots, in em
 };
 
-/// Returns the height above the dots, in em. A job with one dot has no count line.
+/// Returns the height of the header of a scrape job's card, in em. The header is above the dots that represent the
+/// targets. It has a title line, plus a line with the count if there are several dots.
 double jobHeaderHeight(const JobCard& job)
 {
     return jobPadding * 0.7 + jobLineHeight * (job.dots.size() > 1 ? 2 : 1) + 0.15;

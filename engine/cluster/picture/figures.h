@@ -84,13 +84,15 @@ std::string nodeTagsText(const NodeView& node);
 Size jobCardSize(const JobCard& job, double em, const TextWidthFunction& textWidth);
 /// Returns the cell of one target's dot on a job card.
 Box dotBox(const DiagramScene& scene, const std::string& card, std::size_t dot);
-/// Adds the title, count and dots of a job card. The dot of `selected` gets a ring if the job has several nodes.
+/// Appends the shapes of a scrape job's card to `out`: the title, the target count and one dot per target. If the job
+/// has several nodes, the dot of the node `selected` gets a ring.
 void addJobCardContent(const DiagramScene& scene, const NodeView& card, const std::string& selected, Figures& out);
 
 enum class LinkVisibility { Hidden, Separate, InBundle };
-/// Decides whether a link is hidden, drawn separately or drawn as part of a bundle. Scrapes between servers are
-/// normally hidden to avoid clutter, but a fault or the focus can reveal them. A bundled link is drawn separately if it
-/// is in focus or faulty. A cut does not count as a fault if a cut-off frame already shows it.
+/// Decides whether a link is hidden, drawn as its own line, or merged with other links into a bundle. Scrape links
+/// between servers are normally hidden to avoid clutter; a fault, hovering or selection can reveal them. A link leaves
+/// its bundle if it is faulty or highlighted by `focus`. A cut does not count as a fault if the machine or zone is
+/// already drawn as cut off.
 LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus);
 Polyline linkPath(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus);
 /// Returns true if the link is drawn as busy. Gossip links are always active, and scrape links never are. Other links
@@ -98,7 +100,7 @@ Polyline linkPath(const DiagramScene& scene, const LinkView& link, const Diagram
 /// destination is down.
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link);
 void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus, Figures& out);
-/// Adds all bundles, and all links that are drawn separately.
+/// Adds the lines of all links in the diagram to `out`, whether the links are drawn as a bundle or individually.
 void addLines(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);
 
 } // namespace halab::lab::picture

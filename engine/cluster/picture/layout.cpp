@@ -25,8 +25,9 @@ struct LayoutBlock {
     const NodeView* card = nullptr;
     std::size_t frameIndex = 0;
     std::size_t firstColumn = columnCount, lastColumn = 0;
-    double height = 0, gap = 0; ///< `gap` is the distance to the block above or below
-    double y = 0; ///< relative to the enclosing frame
+    /// The height of this card or frame, and its distance to the card or frame above or below it.
+    double height = 0, gap = 0;
+    double y = 0; ///< The position of the top edge, relative to the enclosing machine or zone frame.
     std::vector<LayoutBlock> children = {};
 };
 
@@ -46,7 +47,8 @@ double stackBlocks(const std::vector<LayoutBlock*>& blocks, double extraGap)
     return height;
 }
 
-/// Groups blocks that share columns, directly or transitively. Within a group, wide blocks come first and stores last.
+/// Groups the diagram's layout blocks that share columns, directly or transitively. Within a group, blocks that span
+/// more columns come first. Among equally wide blocks, remote-write store nodes come last.
 std::vector<std::vector<LayoutBlock*>> groupBySharedColumns(std::vector<LayoutBlock>& blocks)
 {
     std::array<std::size_t, columnCount> groupStart{}; // the first column of each column's group
@@ -75,7 +77,8 @@ double minimumHeight(std::vector<LayoutBlock>& blocks)
     return height;
 }
 
-/// Centres each group of blocks within `height`. With `widensGaps`, spare height first widens the gaps.
+/// Centres the diagram's cards and frames (`blocks`) vertically within `height`. Blocks that share columns move as a
+/// group. If `widensGaps` is true, spare height is first used to widen the gaps within each group.
 void centerVertically(std::vector<LayoutBlock>& blocks, double height, bool widensGaps)
 {
     constexpr int bisectionSteps = 12;

@@ -22,7 +22,8 @@ struct DiagramMetrics {
 
     double em = 13; ///< the base font size in pixels
     std::map<std::string, Card> cards = {};
-    std::vector<double> titleWidths = {}; ///< one for each frame of the plan
+    /// The title width of each machine or zone frame, in the order of DiagramPlan::frames.
+    std::vector<double> titleWidths = {};
     /// minimum distances between columns, cards and Alertmanager cards
     double columnGap = 0, rowGap = 0, alertmanagerGap = 0;
 };
@@ -39,30 +40,35 @@ struct FrameGeometry {
 };
 
 struct ColumnGeometry {
-    double left = 0, right = 0; ///< equal if the column is empty
+    double left = 0, right = 0; ///< The x coordinates of the column's edges. Equal if the column is empty.
     double gapAfter = 0;
 };
 
 /// The lines of a link bundle: a shared trunk with a stub to each card.
 struct BundleGeometry {
-    /// The line from each card to the trunk, by card name. A gossip bundle has only source stubs.
+    /// The short lines that connect each source or target card to the bundle's shared line, by card name. A gossip
+    /// bundle uses only `sourceStubs`.
     std::map<std::string, Polyline> sourceStubs, targetStubs;
     std::vector<Polyline> trunk;
-    Polyline crossing; ///< the part of the trunk that crosses other columns, from sources to targets; may be empty
+    /// The part of the bundled links' shared line (the trunk) that crosses other columns of the diagram. It runs from
+    /// the sources to the targets, and may be empty.
+    Polyline crossing;
 };
 
 struct DiagramLayout {
-    Size size; ///< at least the available size
+    Size size; ///< The size of the whole diagram. It is never smaller than the space available for the layout.
     Size minimumSize;
-    double frameOverhang = 0; ///< how far frames extend beyond a column
+    double frameOverhang = 0; ///< How far the machine and zone frames extend sideways beyond a column of node cards.
     std::array<ColumnGeometry, columnCount> columns = {};
-    std::map<std::string, CardGeometry> cards = {}; ///< by card name
-    std::vector<FrameGeometry> frames = {}; ///< parallel to DiagramPlan::frames
-    std::vector<BundleGeometry> bundles = {}; ///< parallel to DiagramPlan::bundles
+    std::map<std::string, CardGeometry> cards = {}; ///< The position and size of each node card, keyed by card name.
+    /// The geometry of each machine or zone frame, in the order of DiagramPlan::frames.
+    std::vector<FrameGeometry> frames = {};
+    /// The geometry of each bundle (a set of links that are drawn together), in the order of DiagramPlan::bundles.
+    std::vector<BundleGeometry> bundles = {};
 };
 
 DiagramLayout layOut(const DiagramPlan& plan, const DiagramMetrics& metrics, const Size& available);
-/// Computes only DiagramLayout::minimumSize.
+/// Returns the smallest size that the diagram needs, without building the full layout.
 Size minimumDiagramSize(const DiagramPlan& plan, const DiagramMetrics& metrics);
 
 } // namespace halab::lab::picture

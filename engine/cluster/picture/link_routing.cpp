@@ -9,7 +9,8 @@ namespace halab::lab::picture {
 namespace {
 
 constexpr double linkClearance = 6; ///< the distance between a link and a card that it passes
-constexpr double layerOffset = 8; ///< separates links of different layers between the same nodes
+/// Sideways offset that keeps different kinds of links between the same nodes apart, such as scrapes and alerts.
+constexpr double layerOffset = 8;
 constexpr double trunkSpacing = 10;
 constexpr double trunkMargin = 18;
 
@@ -136,8 +137,9 @@ std::size_t columnOfCards(const DiagramPlan& plan, const std::set<std::string>& 
     return lab::columnOf(plan.cardOf(*cards.begin())->kind);
 }
 
-/// Returns the bundles that have a trunk between the adjacent non-empty columns `column` and `next`. `isGossip` selects
-/// the gossip bundles within `column` instead of the bundles that cross the gap.
+/// Returns the link bundles whose shared line (trunk) runs between `column` and the next non-empty column, `next`. If
+/// `isGossip` is true, returns only gossip bundles, which connect cards within `column`. Otherwise returns only bundles
+/// that connect different columns.
 std::vector<const LinkBundle*> trunksBetween(
     const DiagramPlan& plan, std::size_t column, std::size_t next, bool isGossip)
 {
@@ -151,7 +153,8 @@ std::vector<const LinkBundle*> trunksBetween(
     return out;
 }
 
-/// Reserves width for every possible gossip bundle, so that cards do not move when peers connect.
+/// Returns the width to reserve beside `column` for bundled gossip links. It allows for the largest possible number of
+/// bundles, so that cards do not move when peers connect.
 double gossipTrunkWidth(const DiagramPlan& plan, std::size_t column)
 {
     constexpr std::ptrdiff_t peersPerBundleMin = 4;
@@ -225,8 +228,8 @@ private:
         return from + (to - from) * lane / double(trunks.size() + 1);
     }
 
-    /// Adds a stub from each card to the trunk at `x`, and returns the points at which the stubs meet the trunk. Tries
-    /// several vertical offsets to avoid the stubs of other bundles.
+    /// Adds a short connecting line (stub) from each card to the bundle's shared vertical line at `x`, and returns the
+    /// junction points. Tries several vertical offsets to avoid the stubs of other bundles.
     Polyline addStubs(
         const LinkBundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Polyline>& stubs)
     {

@@ -17,7 +17,8 @@ Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link);
 /// Returns the width that links need between `column` and `next`, the next column with cards. For the last column,
 /// `next` equals `column`.
 double gapWidthForLinks(const DiagramPlan& plan, std::size_t column, std::size_t next);
-/// Routes all bundles. The cards and frames of `layout` must already be positioned.
+/// Computes the lines for the diagram's links. Links between the same two sets of node cards form a bundle, which is
+/// drawn with a shared trunk. The cards and frames of `layout` must already be positioned.
 std::vector<BundleGeometry> routeBundles(const DiagramPlan& plan, const DiagramLayout& layout);
 
 } // namespace halab::lab::picture

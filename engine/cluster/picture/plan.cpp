@@ -85,13 +85,15 @@ namespace {
 
 /// Up to this many targets get their own cards, because the steps of an exercise refer to them by name.
 constexpr std::size_t separateTargetsMax = 5;
-/// The limit on frames for target-only machines. If there are more such machines, none of them gets a frame.
+/// Maximum number of frames drawn around machines that host nothing but scrape targets. If the cluster has more such
+/// machines, all of them are drawn without a frame.
 constexpr std::size_t targetMachinesMax = 6;
 /// Limits above which links are drawn as a bundle: the number of links between two columns, the number of cards on
 /// either side, and the number of gossip peers. Exceeding one limit is enough.
 constexpr std::size_t unbundledLinksMax = 8, unbundledCardsMax = 4, unbundledPeersMax = 3;
 
-/// Adds the frames of zones and machines, and returns the machines that have one.
+/// Adds the frames that are drawn around zones and machines to `plan`. Returns the names of the machines that got a
+/// frame.
 std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<NodeView>& nodes, DiagramPlan& plan)
 {
     std::set<std::string> targetOnlyMachines, framed;
@@ -115,8 +117,9 @@ std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<Nod
     return framed;
 }
 
-/// Turns the first member's card into a job card for all `members`, which share a job, machine and zone. A single
-/// target keeps its ordinary card, unless `hasManyTargets` is true or the card lies directly in a zone.
+/// Replaces the diagram card of the first node in `members` with one job card for all of these nodes. They are scrape
+/// targets with the same job, machine and zone. A single target keeps its ordinary card, unless `hasManyTargets` is
+/// true or the card lies directly in a zone.
 void planJobCard(const std::string& name, JobCard job, const std::vector<const NodeView*>& members, bool hasManyTargets,
     DiagramPlan& plan)
 {
@@ -202,10 +205,11 @@ void planLinks(const Snapshot& snapshot, DiagramPlan& plan)
     }
 }
 
-/// Maps each card to the cards that link to it.
+/// Maps each node card of the diagram to the source cards of its incoming links. Cards are identified by name.
 using SourcesByCard = std::map<std::string, std::set<std::string>>;
 
-/// Splits the links into components that have no source in common.
+/// Groups the links in `sources` into connected components. Two destination cards belong to the same component if they
+/// share a source card.
 std::vector<LinkBundle> connectedComponents(LinkLayer layer, const SourcesByCard& sources)
 {
     std::vector<LinkBundle> parts;

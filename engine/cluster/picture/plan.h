@@ -31,7 +31,8 @@ struct JobCard {
     };
 
     std::string title;
-    std::string zone; ///< the enclosing zone, if the card is not inside a machine's frame
+    /// The name of the zone in which the card is drawn. Set only if the card is not inside a machine's frame.
+    std::string zone;
     std::vector<Dot> dots = {};
 
     bool operator==(const JobCard&) const = default;
@@ -63,14 +64,17 @@ struct DiagramPlan {
     /// Links between cards. The links of nodes that share a card are merged. A merged link is cut if all its parts are
     /// cut. It is degraded if only some parts are cut, or if any part is degraded.
     std::vector<LinkView> links;
-    std::map<std::string, JobCard> jobs; ///< by card name
-    std::vector<DiagramFrame> frames; ///< zones first
+    std::map<std::string, JobCard> jobs; ///< The cards that show the targets of a scrape job as dots, by card name.
+    std::vector<DiagramFrame> frames; ///< The frames drawn around zones and machines. Zone frames come first.
     std::vector<LinkBundle> bundles;
-    std::vector<LinkView> missingLinks; ///< links that a bundle suggests but that do not exist
-    /// index into `nodes`, by the name of a card or of a node on it
+    /// Links that appear to exist but do not. Many links are drawn as one bundle, which seems to connect every source
+    /// to every destination; these are the exceptions.
+    std::vector<LinkView> missingLinks;
+    /// Maps a card's name to the card's index in `nodes`. The name of each node shown on a card maps to the same index.
     std::map<std::string, std::size_t> cardIndexByName;
 
-    /// Returns the card that shows the node. Like the next two functions, returns nullptr if there is no match.
+    /// Returns the diagram card that shows `node`. cardOf(), jobOf() and bundleOf() return nullptr if there is no
+    /// match.
     const NodeView* cardOf(const std::string& node) const;
     const JobCard* jobOf(const std::string& card) const;
     const LinkBundle* bundleOf(const LinkView& link) const;

@@ -9,7 +9,7 @@
 namespace halab::lab::picture {
 
 struct DiagramSheet {
-    std::string title; ///< may be empty
+    std::string title; ///< The heading above the diagram. May be empty.
     Size size;
     Figures figures;
 };

@@ -17,7 +17,8 @@ namespace {
 /// Default settings of an official Prometheus or Alertmanager image.
 struct ImageDefaults {
     ServerKind kind;
-    std::string_view workingDirectory; ///< The image also declares an anonymous volume here.
+    /// The image's working directory. The image also declares an anonymous volume at this path.
+    std::string_view workingDirectory;
     std::string_view configPath;
     /// Name of the flag that sets the data directory.
     std::string_view dataFlag;

@@ -32,7 +32,8 @@ struct DockerContainer {
     std::string name, site, machine;
     SourceLocation location;
     SourceValue image;
-    std::optional<std::vector<SourceValue>> entrypoint, arguments; ///< std::nullopt means the image's default.
+    /// The container's entrypoint and its command arguments. Each is std::nullopt if the image's default applies.
+    std::optional<std::vector<SourceValue>> entrypoint, arguments;
     std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;
     std::vector<ContainerVolume> volumes;
@@ -41,12 +42,13 @@ struct DockerContainer {
     std::vector<std::string> names;
     /// Whether the container can detect an address of its own that its peers can reach.
     Tristate detectsOwnAddress = Tristate::Unknown;
-    /// True if other machines reach it only through published ports.
+    /// True if other machines can reach the container only through published ports.
     bool needsPublishedPorts = false;
     /// Identifies the Swarm nodes that may run the container. It is part of the storage identity, because nodes do not
     /// share their local data.
     std::string nodeConstraints;
-    bool reusesAnonymousVolumes = false; ///< True if Compose reuses its anonymous volumes when recreating it.
+    /// True if the container keeps its anonymous volumes when Compose recreates the container.
+    bool reusesAnonymousVolumes = false;
     std::vector<Gap> gaps = {};
 };
 
@@ -68,13 +70,14 @@ bool hasInputPath(const DeploymentInput& input, const std::string& name);
 /// returns a single entry that allows neither TCP nor UDP.
 std::vector<PublishedPort> findGossipPorts(const DeployedServer& server);
 
-/// Returns a gap saying that `hostPath` on the server's machine is assumed to be a copy of the input file or folder
-/// `inputPath`.
+/// Returns a Gap that records an assumption: `hostPath` on the server's machine is a copy of `inputPath`, a file or
+/// folder in the input.
 Gap assumedCopyGap(const std::string& hostPath, const std::string& inputPath, const SourceLocation& location);
-/// Returns a gap saying that the environment file `file` is not among the input files.
+/// Returns a note about missing information (a Gap): the environment file `file` is not among the input files.
 Gap missingEnvFileGap(const SourceValue& file);
 
-/// Assigns `server` to a new resource whose replica count is unknown.
+/// Records that the number of replicas of `server` is unknown, by assigning the server to a new WorkloadResource
+/// without a replica count.
 void markReplicaCountUnknown(Deployment& deployment, DeployedServer& server);
 
 /// Builds the server that runs in `container`, with its flags, files and storage, including the defaults of the

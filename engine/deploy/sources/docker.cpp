@@ -44,9 +44,10 @@ std::vector<std::string> knownFlagValues(const DockerContainer& container, std::
     return out;
 }
 
-/// Returns true if two containers with the same name appear to run on different machines. Otherwise they count as two
-/// ways to start one container. Different advertise addresses are enough evidence. Different peers or variables count
-/// only with `areScriptsNumbered`, which means that the script names differ only in digits.
+/// Returns true if two containers with the same name appear to run on different machines. False means that they are two
+/// ways to start one container.
+/// Different advertise addresses always indicate two machines. Different peers or environment variables do so only if
+/// `areScriptsNumbered`, that is, if the names of the start scripts differ only in digits.
 bool areOnTwoMachines(const DockerContainer& a, const DockerContainer& b, bool areScriptsNumbered)
 {
     const auto addressesA = knownFlagValues(a, "cluster.advertise-address"),

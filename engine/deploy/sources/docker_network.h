@@ -13,7 +13,7 @@ namespace halab::deploy {
 struct DockerNetwork {
     /// True for --internal, which blocks traffic to the outside.
     bool isInternal = false;
-    std::string subnet; ///< Empty if Docker chooses it.
+    std::string subnet; ///< The network's address range in CIDR notation. Empty if Docker chooses the range.
     bool isHostLocal = true; ///< True for a bridge. False for macvlan, ipvlan and overlay, which span machines.
 };
 

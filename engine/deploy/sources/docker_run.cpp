@@ -15,11 +15,11 @@ namespace halab::deploy {
 
 namespace {
 
-/// Options that take no value; all others do.
+/// The long options of the Docker command line that take no value. All other long options take a value.
 constexpr std::array<std::string_view, 20> runSwitches{"detach", "disable-content-trust", "help", "init", "interactive",
     "no-healthcheck", "no-hosts", "oom-kill-disable", "privileged", "publish-all", "quiet", "read-only", "replace",
     "rm", "rmi", "sig-proxy", "tls-verify", "tty", "attachable", "internal"};
-/// Single-character options that take no value.
+/// The single-letter options of the Docker command line that take no value.
 constexpr std::string_view shortSwitches = "ditPq";
 
 /// Returns the long form of a short option, or "?" for options that are ignored.

@@ -16,7 +16,7 @@ namespace halab::deploy {
 namespace {
 
 struct DockerfileInstruction {
-    std::string name; ///< In upper case, such as "COPY".
+    std::string name; ///< The instruction's keyword in upper case, such as "COPY".
     SourceValue arguments;
 };
 

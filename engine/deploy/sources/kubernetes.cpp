@@ -117,7 +117,9 @@ std::vector<Manifest> findOrphanResources(const std::vector<ManifestCluster>& cl
     return out;
 }
 
-/// Adds the `orphans` that `cluster` does not define itself, and records the assumption as a gap.
+/// Adds `orphans` to `cluster`, except for objects that it already defines. Orphans are operator resources and Secrets
+/// that no file applies together with a server. If an operator resource is added, records in `cluster.gaps` that this
+/// is an assumption.
 void adoptOrphanResources(const std::vector<Manifest>& orphans, ManifestCluster& cluster)
 {
     std::set<std::pair<std::string, std::string>> existing;
@@ -138,8 +140,8 @@ void adoptOrphanResources(const std::vector<Manifest>& orphans, ManifestCluster&
     }
 }
 
-/// Returns the Helm release name implied by the `release` label of `orphans`, or an empty string. kube-prometheus-stack
-/// selects rules and jobs by that label.
+/// Returns the Helm release name from the `release` label of `orphans`, or an empty string. Orphans are resources that
+/// no file applies together with a server. kube-prometheus-stack selects rules and jobs by that label.
 std::string inferHelmRelease(const std::vector<Manifest>& orphans)
 {
     for (const Manifest& manifest : orphans)

@@ -34,12 +34,12 @@ bool isOfficialImage(std::string_view image);
 /// vendors' images do.
 bool hasDirectEntrypoint(std::string_view image);
 
-/// Adds a Gap to `server` if a wrapper script or a custom image may change its flags. `hasEntrypoint` is true if the
-/// container specifies the program to start.
+/// Records in `server.gaps` that the server's flags are uncertain, if a wrapper script or a custom image may change
+/// them. `hasEntrypoint` is true if the container specifies the program to start.
 void addStartupGaps(DeployedServer& server, bool hasEntrypoint);
 
-/// Records a gap if the server's release is unknown or assumed. Clears the version if the tag of a custom image cannot
-/// be a release.
+/// Adds a note about missing information (a Gap) to `server` if its release is unknown or only assumed. Clears
+/// `server.version` if it cannot be a real release, as with the tag of some custom images.
 void validateRelease(DeployedServer& server);
 
 /// Returns false if an entire argument is unresolved, such as "$EXTRA_ARGS", and may therefore hold any flags.

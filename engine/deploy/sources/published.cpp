@@ -14,7 +14,7 @@ namespace {
 constexpr int portRangeSizeMax = 100; ///< A range with more ports than this is treated as "any port".
 
 struct PublishedRange {
-    int first = 0, last = 0; ///< Inclusive; 0 if unknown.
+    int first = 0, last = 0; ///< The first and last port of the range, inclusive. 0 if unknown.
 };
 
 /// Returns the port number, or 0 if `text` is not a valid port.

@@ -40,8 +40,8 @@ bool looksLikeDeploymentFile(std::string_view name, std::string_view text)
             mentionsServers(text));
 }
 
-/// Reports invalid YAML in files that a source or server would read. A template need not be valid YAML, so it yields a
-/// gap instead of an error.
+/// Reports YAML syntax errors in the deployment files and the servers' configuration files. A template need not be
+/// valid YAML, so it counts as missing information (a Gap) instead of an error.
 void reportInvalidYaml(DeploymentInput& input)
 {
     std::set<std::pair<std::string, int>> reported;

@@ -32,16 +32,20 @@ struct InputFiles {
 /// Marks a site as a possible alternative to other sites. For example, two compose files may deploy the same servers in
 /// different ways. A site is a Compose project, a cluster or a set of machines.
 struct DeploymentVariant {
-    /// Equal for sites that may be alternatives: the compose files of one folder, or all Kubernetes sites.
+    /// A key shared by deployments that may be alternatives to each other. The compose files of one folder share a key,
+    /// and so do all Kubernetes deployments.
     std::string family;
     std::string file; ///< The file that identifies the variant in messages.
 };
 
-/// The state that all sources share: the input files and the deployment read from them so far.
+/// The state shared by the readers of all deployment formats. It holds the input files and the deployment that has been
+/// built so far.
 struct DeploymentInput {
-    std::map<std::string, std::string> files; ///< File contents by path; see InputFiles.
-    /// Copies of InputFiles::unread and InputFiles::individualFiles. They prevent false reports of missing rule files:
-    /// a rule file may exist but be unread, or lie next to an individually given file.
+    /// The contents of the user's files, keyed by path from the user's working directory.
+    std::map<std::string, std::string> files;
+    /// `unread` lists files that exist but were not read. `individualFiles` lists files that were given without their
+    /// folder, so their sibling files are unknown. Both are copied from InputFiles, to avoid wrongly reporting a rule
+    /// file as missing.
     std::set<std::string> unread, individualFiles;
     /// The user's environment variables, which override .env files. Empty by default.
     std::map<std::string, std::string> variables;
@@ -50,17 +54,19 @@ struct DeploymentInput {
     std::vector<Error> errors; ///< Errors in files that appear to have a supported format.
     /// Parse cache shared by all sources; use documentsOf().
     std::map<std::string, std::vector<SourceDocument>> documents;
-    std::map<std::string, DeploymentVariant> variants; ///< Keyed by site name.
+    /// The sites that may be alternative ways to deploy the same servers, by site name. A site is a Compose project, a
+    /// cluster or a set of machines.
+    std::map<std::string, DeploymentVariant> variants;
 };
 
 /// The reader for one deployment format.
 struct DeploymentSource {
-    std::string_view name; ///< For example "compose".
+    std::string_view name; ///< The name of the deployment format, such as "compose".
     void (*read)(DeploymentInput& input);
 };
 
-/// Returns the sources in the order in which they run. Standalone configurations come last, because the others may
-/// mount them.
+/// Returns the readers of all deployment formats, in the order in which they run. The reader of standalone
+/// configuration files comes last, because deployments in the other formats may mount these files.
 std::span<const DeploymentSource> deploymentSources();
 
 /// Loads the files under `paths` that may describe a deployment, up to limits on number and size. Skips hidden folders
@@ -73,7 +79,8 @@ Result<InputFiles> collectFiles(const Disk& disk, const std::vector<std::string>
 /// followed.
 std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files);
 
-/// Runs every source on `files`, then parses the configurations of the servers found.
+/// Finds the servers in `files` by running the reader of every deployment format, such as Compose and Kubernetes. Then
+/// parses the servers' configurations.
 DeploymentInput readDeployment(InputFiles files);
 DeploymentInput readDeployment(std::map<std::string, std::string> texts);
 

@@ -11,7 +11,8 @@ namespace halab::deploy {
 namespace {
 
 constexpr int nestingMax = 20; ///< Maximum depth of nested expansions: ${A:-${B:-…}}.
-/// A text that grows by more than this during expansion becomes unknown.
+/// Maximum number of bytes that variable expansion may add to a text. Beyond this limit, the text's value is treated as
+/// unknown.
 constexpr std::size_t growthBytesMax = 16 * 1024;
 constexpr std::size_t variablesMax = 10'000; ///< Maximum number of variables read from one file.
 

@@ -18,8 +18,9 @@ struct VariantStack {
     std::vector<const DeployedServer*> servers;
 };
 
-/// Returns true if an Alertmanager has a peer outside `stack`. Only hosts with a dot count as external. Such a stack is
-/// part of a larger deployment, not a variant.
+/// Returns true if an Alertmanager in `stack` has a --cluster.peer outside `stack`. Only a host name with a dot can
+/// count as outside. A stack with such a peer is part of a larger deployment, not an alternative way to deploy the same
+/// servers.
 bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
 {
     std::set<std::string_view> names;
@@ -56,7 +57,8 @@ bool areVariants(const VariantStack& a, const VariantStack& b)
     return a.variant.family == b.variant.family && std::ranges::any_of(a.servers, isInOther);
 }
 
-/// Returns the stacks that may be variants, sorted by descending number of servers.
+/// Returns the sets of servers, such as Compose projects, that may be alternative ways to deploy the same servers. The
+/// sets with the most servers come first.
 std::vector<VariantStack> findVariantStacks(const DeploymentInput& input)
 {
     std::map<std::string, VariantStack> bySite;

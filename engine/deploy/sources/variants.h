@@ -7,9 +7,9 @@
 
 namespace halab::deploy {
 
-/// Returns the deployment with only one variant of each stack. The variant with the most servers is kept, and the
-/// others are listed as skipped in Deployment::gaps. If the input has no Prometheus or Alertmanager, returns an error
-/// with the likely reason.
+/// Returns the deployment without duplicate setups. The input may deploy the same servers in several alternative ways
+/// (variants). The variant with the most servers is kept, and the others are listed as skipped in Deployment::gaps. If
+/// the input has no Prometheus or Alertmanager, returns an error with the likely reason.
 Result<Deployment> selectDeploymentVariant(const DeploymentInput& input);
 
 } // namespace halab::deploy

@@ -27,7 +27,7 @@ private:
 
     MachineClocks m_clocks;
     Duration m_start;
-    int m_timerId = 0; ///< 0 if no timer is pending.
+    int m_timerId = 0; ///< The ID of the pending browser timeout, or 0 if none is pending.
 };
 
 } // namespace halab::browser

@@ -18,7 +18,7 @@ namespace {
 
 /// A time range in which a zone has a constant UTC offset.
 struct ZonePeriod {
-    std::int64_t start = 0; ///< seconds since 1970
+    std::int64_t start = 0; ///< The start of the period, in Unix seconds.
     int utcOffsetSeconds = 0;
     std::string abbreviation;
 };

@@ -18,8 +18,8 @@ DnsRecordType parseRecordType(std::string_view name);
 
 struct DnsRecord {
     DnsRecordType type = DnsRecordType::A;
-    std::string target; ///< An IP address, or a domain name with a trailing dot.
-    std::uint16_t port = 0; ///< Only for SRV records.
+    std::string target; ///< The record's value: an IP address, or a domain name with a trailing dot.
+    std::uint16_t port = 0; ///< The port of an SRV record. Unused for other record types.
 };
 
 struct DnsResponse {

@@ -56,7 +56,7 @@ bool CrossSiteGuard::isForeignOrigin(const std::string& url, const std::string& 
         !m_network.answersPagesOf(hostOfAuthority(parsed->authority()));
 }
 
-/// Requests from the address of a lab node never come from a browser.
+/// Returns true if `peer` is the address of a lab node. Requests from such an address never come from a browser.
 bool CrossSiteGuard::isLabNode(const SocketAddress& peer) const { return m_network.nameOf(peer) != peer.toString(); }
 
 std::optional<Response> CrossSiteGuard::rejectIfCrossSite(const Request& request) const

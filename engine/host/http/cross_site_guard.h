@@ -13,7 +13,8 @@ namespace halab::http {
 
 class CrossSiteGuard {
 public:
-    /// `network` is the server's network, which knows the trusted host names.
+    /// Creates a guard against cross-site requests for a server on `network`. The network supplies the trusted host
+    /// names.
     explicit CrossSiteGuard(const Network& network)
         : m_network(network)
         , m_allowsAllOrigins(network.answersPagesOf({}))

@@ -15,8 +15,9 @@ namespace halab::kernel {
 
 class HostAliasTable {
 public:
-    /// Marks an alias that resolves only on its host's machine, like a container name. When such an alias is resolved,
-    /// any text after a newline in a machine name is ignored. That text serves only to give a host its own localhost.
+    /// The suffix of an alias that resolves only on its host's machine, like a container name. When machine names are
+    /// compared for such an alias, any text after a newline is ignored. That text serves only to give a host its own
+    /// localhost.
     static constexpr std::string_view machineScopeSuffix = "@machine";
 
     /// The endpoints that an alias resolves to. Endpoint::host is a host's name, or its former IP address after
@@ -50,7 +51,7 @@ private:
         std::uint16_t port = 0, targetPort = 0;
     };
 
-    /// By normalized alias name.
+    /// The registered host aliases, keyed by normalized alias name.
     std::multimap<std::string, Entry, std::less<>> m_entries;
     std::set<std::string, std::less<>> m_plainTextHosts; ///< Hosts without a TLS certificate.
 };

@@ -58,7 +58,8 @@ bool isOnlyThread()
             : 1);
 }
 
-/// Runs one branch in a forked process. The destructor kills the process if it is still running.
+/// Forks a process that continues a shared simulation as one of its variants (a branch). The destructor kills the
+/// process if it is still running.
 class BranchProcess {
 public:
     BranchProcess(SimulationTrunk& trunk, std::size_t branch)

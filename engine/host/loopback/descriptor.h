@@ -35,7 +35,8 @@ private:
     int m_fd;
 };
 
-/// Returns false, with errno set, if not all bytes could be written.
+/// Writes all of `bytes` to `fd`, continuing after partial or interrupted writes. Returns false, with errno set, on
+/// failure.
 bool writeAll(int fd, std::string_view bytes);
 
 /// Makes a file's name survive a power failure, if the file system supports that.

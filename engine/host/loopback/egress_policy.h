@@ -27,7 +27,8 @@ public:
     void allowRepliesTo(const SocketAddress& from);
 
 private:
-    static constexpr std::size_t allowedPeersMax = 1024; ///< Further senders get no replies.
+    /// The maximum number of outside senders that the lab may reply to. Further senders get no replies.
+    static constexpr std::size_t allowedPeersMax = 1024;
 
     Reach m_reach;
     /// Outside addresses that have sent a datagram to the lab.

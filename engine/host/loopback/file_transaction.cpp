@@ -134,7 +134,8 @@ private:
     /// One staged change.
     struct Entry {
         std::string path, target;
-        std::string temporary = {}; ///< Empty for a removal.
+        /// Path of the temporary file that holds the new content. Empty if the change removes the file.
+        std::string temporary = {};
         std::string backup = {};
         bool exists = false, isApplied = false;
     };

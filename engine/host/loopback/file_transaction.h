@@ -13,7 +13,7 @@
 namespace halab::loopback {
 
 struct FileError {
-    std::string_view operation; ///< "open", "write", "rename" or "remove"
+    std::string_view operation; ///< The operation that failed: "open", "write", "rename" or "remove".
     std::string path; ///< The path as given in FileChanges, before it is mapped to the real file system.
     int errorNumber = 0; ///< The errno.
 };

@@ -38,9 +38,9 @@ LabTimeline::LabTimeline(double factor, MachineClocks clocks)
 
 LabTimeline::~LabTimeline() { clear(); }
 
-/// Returns the current time without skipping idle time. At speed factor 1, lab time keeps running while the machine
-/// stalls, because external programs share it. At any other factor, lab time omits stalls and never passes the next
-/// timer.
+/// Returns the current machine time and lab time, without fast-forwarding over idle periods. At speed factor 1, lab
+/// time keeps running while the machine stalls, because external programs share the lab's time. At any other factor,
+/// lab time omits stalls and never passes the next timer's deadline.
 LabTimeline::ClockReading LabTimeline::now() const
 {
     const auto machine = clocks().steady();

@@ -50,10 +50,13 @@ private:
     double m_factor;
     // Mutable because time advances lazily, whenever the clock is read.
     mutable ClockReading m_lastReading;
-    mutable ClockReading m_paceOrigin; ///< The instant from which targetReading() extrapolates.
+    /// A reference pair of machine time and lab time. targetReading() extrapolates the lab time from this pair, using
+    /// the speed factor.
+    mutable ClockReading m_paceOrigin;
     mutable ClockReading m_measurementStart; ///< Start of the current speed measurement.
     mutable double m_achievedFactor;
-    /// The last non-zero result of outsideAhead(), reused to keep it stable.
+    /// How far the machine's wall clock is ahead of the lab's clock. outsideAhead() caches its last non-zero result
+    /// here, so that clock jitter does not change the result.
     mutable Duration m_outsideAhead{};
 };
 

@@ -52,7 +52,7 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name)
 
 struct AsyncResolver::LookupRequest {
     Endpoint endpoint;
-    Network::ResolveCallback done; ///< Empty if the lookup was cancelled.
+    Network::ResolveCallback done; ///< The callback that receives the result. Empty if the lookup was cancelled.
     EventId cause;
 };
 

@@ -24,7 +24,7 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name);
 /// are skipped if they are cancelled meanwhile.
 class AsyncResolver {
 public:
-    /// Called on worker threads.
+    /// A function that resolves a host name to its IP addresses. It is called on worker threads.
     using LookupFunction = std::function<Result<std::vector<IpAddress>>(const std::string& name)>;
     static constexpr std::size_t concurrentLookupsMax = 64;
 
@@ -39,7 +39,8 @@ public:
 
 private:
     struct LookupRequest;
-    struct ResultQueue; ///< Shared with the worker threads, which may outlive this object.
+    /// The queue of finished lookups. It is shared with the worker threads, which may outlive the resolver.
+    struct ResultQueue;
 
     void startWaitingLookups();
     void deliverResults();

@@ -16,7 +16,8 @@ public:
     TemporaryFolder(const TemporaryFolder&) = delete;
     TemporaryFolder& operator=(const TemporaryFolder&) = delete;
 
-    const std::string& path() const { return m_path; } ///< Empty if the folder could not be created.
+    /// Returns the folder's path, or an empty string if the folder could not be created.
+    const std::string& path() const { return m_path; }
 
 private:
     std::string m_path;

@@ -13,7 +13,7 @@ namespace halab::outbound {
 
 namespace {
 
-/// Returns a timestamp such as 20261220T083707Z.
+/// Formats `now` for the X-Amz-Date header, such as 20261220T083707Z.
 std::string formatAmzDate(Time now)
 {
     auto text = formatRfc3339Milli(now).substr(0, std::string_view("2026-12-20T08:37:07").size());

@@ -23,7 +23,8 @@ struct TlsConfig {
     ValueOrFile ca, cert, key;
     std::string serverName;
     bool insecureSkipVerify = false;
-    std::string minVersion, maxVersion; ///< For example "TLS12". Empty means the default.
+    /// The lowest and highest allowed TLS version, such as "TLS12". An empty string selects the default.
+    std::string minVersion, maxVersion;
 
     bool operator==(const TlsConfig&) const = default;
 };
@@ -74,21 +75,25 @@ struct HeaderValues {
 /// Credentials and scope for signing requests to AWS.
 struct AwsKeys {
     std::string accessKey, secretKey;
-    std::string region, service; ///< "eu-west-1", "sns"
+    /// The AWS region and service for which requests are signed, such as "eu-west-1" and "sns".
+    std::string region, service;
 
     bool operator==(const AwsKeys&) const = default;
 };
 
 struct ClientConfig {
     std::optional<BasicAuth> basicAuth;
-    std::optional<Authorization> authorization; ///< Also represents bearer_token and bearer_token_file.
+    /// The settings for the Authorization header. bearer_token and bearer_token_file are also stored here.
+    std::optional<Authorization> authorization;
     std::optional<OAuth2> oauth2;
-    std::optional<AwsKeys> aws{}; ///< Not part of http_config; set by callers that sign their requests.
+    /// The AWS credentials for signing requests. They are set by the caller, and are not part of http_config.
+    std::optional<AwsKeys> aws{};
     std::optional<TlsConfig> tls;
     ProxyConfig proxy;
     std::map<std::string, HeaderValues> headers;
     bool followRedirects = true;
-    bool enableHttp2 = true; ///< Only stored for printing the configuration. HA Lab always uses HTTP/1.1.
+    /// The `enable_http2` setting. It is stored only for printing the configuration; HA Lab always uses HTTP/1.1.
+    bool enableHttp2 = true;
 
     bool operator==(const ClientConfig&) const = default;
 };

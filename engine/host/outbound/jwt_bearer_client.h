@@ -16,18 +16,19 @@ struct JwtBearerGrant {
     OAuth2 oauth2;
     ValueOrFile key; ///< RSA private key in PEM format.
     std::string keyId;
-    std::string algorithm; ///< RS256, RS384 or RS512. Empty means RS256.
-    std::string issuer; ///< Defaults to the client ID.
-    std::string audience; ///< Defaults to the token URL.
+    std::string algorithm; ///< The JWT signing algorithm: RS256, RS384 or RS512. Empty means RS256.
+    std::string issuer; ///< The JWT's `iss` claim. If empty, the client ID is used.
+    std::string audience; ///< The JWT's `aud` claim. If empty, the token URL is used.
     /// JSON values by claim name. They override standard claims of the same name.
     std::map<std::string, std::string> claims;
 };
 
-/// Works like Client, but fetches its token with the JWT bearer grant. The token is cached until ten seconds before it
-/// expires, or until the key file changes.
+/// An HTTP client that authenticates with an OAuth 2.0 token, fetched with the JWT bearer grant. The token is cached
+/// until ten seconds before it expires, or until the key file changes.
 class JwtBearerClient {
 public:
-    /// `config` applies to the actual requests, not to token requests. Its credentials are ignored.
+    /// `config` applies to the requests passed to send(), but not to the requests that fetch a token. Credentials in
+    /// `config` are ignored.
     JwtBearerClient(
         Host& host, http::Client& client, ClientConfig config, JwtBearerGrant grant, const ProgramHabits& habits = {});
 

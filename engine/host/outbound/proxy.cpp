@@ -67,7 +67,7 @@ std::optional<IpAddress> tryParseIp(const std::string& host)
     return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
-/// Returns std::nullopt unless `text` is a URL with a host.
+/// Parses a proxy URL. Returns std::nullopt if `text` is not a valid URL or has no host.
 std::optional<Url> parseProxyUrl(const std::string& text)
 {
     auto url = parseUrl(text);

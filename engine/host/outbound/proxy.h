@@ -15,7 +15,7 @@ namespace halab::outbound {
 /// The proxy variables of a process's environment.
 struct ProxyEnvironment {
     std::string http, https; ///< HTTP_PROXY and HTTPS_PROXY, or their names in lower case
-    std::string noProxy; ///< NO_PROXY
+    std::string noProxy; ///< The hosts that bypass the proxy, from NO_PROXY.
 };
 
 ProxyEnvironment readProxyEnvironment(const std::map<std::string, std::string>& environment);

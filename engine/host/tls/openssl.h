@@ -18,7 +18,7 @@ public:
     bool isAvailable() const { return m_isAvailable; }
 
     using Byte = unsigned char;
-    using Key = std::unique_ptr<void, void (*)(void*)>; ///< an EVP_PKEY
+    using Key = std::unique_ptr<void, void (*)(void*)>; ///< An owning pointer to an OpenSSL key (EVP_PKEY).
     /// Parses a PEM private key. Returns nullptr if it is invalid or encrypted, and never prompts for a password.
     Key readPrivateKey(std::string_view pem) const;
 

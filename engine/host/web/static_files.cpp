@@ -22,11 +22,12 @@ constexpr std::array<StringViewPair, 16> contentTypesByExtension{
         {"txt", "text/plain; charset=utf-8"}, {"svg", "image/svg+xml"}, {"png", "image/png"}, {"jpg", "image/jpeg"},
         {"ico", "image/x-icon"}, {"woff2", "font/woff2"}, {"ttf", "font/ttf"}, {"pdf", "application/pdf"}}};
 
-/// In order of preference. The last entry is the uncompressed file.
+/// The supported content encodings and their file name suffixes, in order of preference. The last entry is the
+/// uncompressed file.
 constexpr std::array<StringViewPair, 3> encodingSuffixes{{{"br", ".br"}, {"gzip", ".gz"}, {"", ""}}};
 
-/// Allows eval, because WebAssembly programs and their glue code generate code at run time. All resources must come
-/// from this server.
+/// The Content-Security-Policy for WebAssembly pages. It allows eval, because WebAssembly programs and their glue code
+/// generate code at run time. All resources must come from this server.
 constexpr char wasmContentPolicy[] = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:; object-src 'none'; "
                                      "base-uri 'self'; form-action 'none'; frame-ancestors 'self'";
 

@@ -21,7 +21,8 @@ public:
     /// large. Once `inFlightBytesMax` bytes of large files are being sent, further large files wait in a queue.
     static constexpr std::size_t largeFileBytes = 256 * 1024, inFlightBytesMax = 48 * 1024 * 1024;
 
-    /// The folder's content may change while it is served. `disk` must outlive this object.
+    /// Creates a handler that serves the files in `folder`. The files may change while they are served. `disk` must
+    /// outlive this object.
     StaticFiles(const Disk& disk, std::string folder);
 
     /// Serves GET and HEAD requests, and rejects all other methods.

@@ -15,7 +15,7 @@ struct GivenAnswers {
     std::vector<std::string> right, wrong; ///< Distinct answers, in the order of submission.
     std::string last;
     bool isLastRight = false;
-    Time lastAnsweredAt = zeroTime; ///< zeroTime if there is no answer yet.
+    Time lastAnsweredAt = zeroTime; ///< When the latest answer was submitted, or zeroTime if there is no answer yet.
 
     bool hasAllRightAnswers(const Question& question) const { return right.size() == question.correctChoices.size(); }
 };

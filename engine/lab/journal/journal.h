@@ -111,13 +111,14 @@ struct Journal {
     bool headless = false, solvedStepsKeepPoints = false;
     /// The saved progress from which the run started, if any.
     SavedRun resume{};
-    std::vector<JournalEntry> entries{}; ///< In chronological order.
+    std::vector<JournalEntry> entries{}; ///< The recorded inputs of the run, in chronological order.
 };
 
 /// Maximum number of entries in a journal. Further inputs are not recorded, and JournaledSession::isComplete() then
 /// returns false.
 inline constexpr std::size_t journalEntriesMax = 100'000;
-inline constexpr std::size_t journalBytesMax = 32 * 1024 * 1024; ///< Limit for the JSON form.
+/// Maximum size of a journal that is serialized as JSON.
+inline constexpr std::size_t journalBytesMax = 32 * 1024 * 1024;
 
 std::string toJson(const Journal& journal);
 /// Parses a journal. Errors name the problem and its entry. Unknown keys are errors, because they could have affected

@@ -35,8 +35,9 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
 
 JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
 
-/// Records the journal position at which an exercise step started. Unless an input caused the start, this runs inside a
-/// simulation step. The world has not counted that simulation step yet, so one is added.
+/// Records the journal position at which an exercise step started. A position includes the number of simulator steps
+/// executed. Unless a user input caused the start, a simulator step is still in progress and uncounted, so that number
+/// is increased by 1.
 void JournaledSession::onStepStarted(const Event& event)
 {
     auto now = position();

@@ -14,14 +14,15 @@ namespace halab::lab::journal {
 
 /// The position at which a step of the exercise started.
 struct StepStart {
-    std::string stepId; ///< Empty if no step has started.
+    std::string stepId; ///< The ID of the exercise step that started. Empty if no step has started.
     JournalPosition position;
     std::size_t entryCount = 0; ///< Number of journal entries before the step.
 };
 
 class JournaledSession final : public Session {
 public:
-    /// `session` must have just been opened with `options`.
+    /// Wraps `session` and records its inputs in a journal for later replay. `session` must have just been opened with
+    /// `options`.
     JournaledSession(std::unique_ptr<Session> session, const SessionOptions& options);
     ~JournaledSession() override;
 
@@ -49,7 +50,8 @@ public:
     Status solveStep() override;
     Status play() override;
     Status tryFork(std::size_t index) override;
-    /// Forwards the call without a journal entry. Rounds result from play(), which is already recorded in the journal.
+    /// Starts a round, which is one repetition of a step's experiment. Writes no journal entry, because rounds result
+    /// from play(), which the journal already records.
     void beginRound(const std::string& name, const std::string& title) override { m_session->beginRound(name, title); }
     bool isSolving() const override { return m_session->isSolving(); }
     bool isResuming() const override { return m_session->isResuming(); }
@@ -96,12 +98,13 @@ private:
     Journal m_journal;
     StepStart m_stepStart;
     int m_subscription = 0;
-    /// Number of inputs being executed. If positive, events stem from an input and not from a simulation step.
+    /// The number of journal inputs, such as user commands, that are currently executing. While it is positive, new
+    /// events are attributed to an input rather than to a simulation step.
     int m_activeInputs = 0;
     bool m_isComplete = true;
 };
 
-/// Opens a session like Session::open(), and wraps it in a JournaledSession.
+/// Opens a lab session and wraps it in a JournaledSession, which records the session's inputs for replay.
 Result<std::unique_ptr<JournaledSession>> open(const SessionOptions& options);
 
 } // namespace halab::lab::journal

@@ -37,7 +37,8 @@ bool hasPermanentlyFailedCheck(const JournaledSession& run)
     });
 }
 
-/// Returns a plan without the journal entries of the current step, but with the hints shown in it.
+/// Returns a plan for restarting the current step. The plan's journal ends where the step began. The hints shown during
+/// the step are preserved in the plan's `hints`.
 StepRestartPlan truncateAtStepStart(const Journal& journal, const StepStart& start)
 {
     StepRestartPlan out{.journal = journal, .until = start.position, .hints = {}};
@@ -51,7 +52,7 @@ StepRestartPlan truncateAtStepStart(const Journal& journal, const StepStart& sta
     return out;
 }
 
-/// Runs the world until the lab has solved the finished steps again.
+/// Runs the simulation until the lab has replayed the solutions of all steps that the student had already finished.
 Status runUntilResumed(JournaledSession& run, const ReplayProgressCallback& onProgress)
 {
     const auto end = run.world().now() + resumeDurationMax;

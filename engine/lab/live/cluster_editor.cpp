@@ -12,7 +12,7 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t nodesMax = 60; ///< Limit for a cluster that runs on one computer.
+constexpr std::size_t nodesMax = 60; ///< Maximum number of nodes in a cluster, because all of them run on one computer.
 
 auto findNodeByName(std::vector<NodeSpec>& nodes, const std::string& name)
 {

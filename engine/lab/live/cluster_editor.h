@@ -16,7 +16,7 @@ class SessionView;
 /// baseline configuration, to detect the student's edits.
 class ClusterEditor {
 public:
-    /// All arguments must outlive the editor.
+    /// Creates an editor for the running cluster of `exercise`. All arguments must outlive the editor.
     ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view);
 
     /// Adds and starts a node, and returns its name.
@@ -30,7 +30,8 @@ public:
 
     /// Returns a node's current and baseline files and flags.
     NodeSettings settings(const std::string& node) const;
-    /// Makes the file or flags that `command` has changed part of the baseline, so that they don't show as an edit.
+    /// Copies the file or flags that `command` changed into the node's baseline (its unedited settings). The change is
+    /// then not displayed as an edit.
     void addToBaseline(const LabCommand& command);
 
 private:
@@ -45,7 +46,7 @@ private:
     /// The machines and zones before a change.
     struct LayoutSnapshot {
         Site site;
-        /// By node name: its machine, and whether it may share that machine.
+        /// Maps each node's name to its machine, and to whether another node of the same kind may run on that machine.
         std::map<std::string, std::pair<std::string, bool>> placements = {};
     };
 
@@ -65,8 +66,10 @@ private:
     /// The node specs before and after each receiver was added, by receiver name. Used to restore the other nodes'
     /// files exactly if the receiver is removed before anything else changes.
     std::map<std::string, MembershipChange> m_receiverAdditions;
-    std::vector<LayoutSnapshot> m_layoutUndoStack; ///< Newest last.
-    std::map<std::string, NodeSpec> m_removedSpecs; ///< By node name. The fleet still refers to these specs.
+    /// The layout of machines and zones before each edit, for undo. The newest entry is last.
+    std::vector<LayoutSnapshot> m_layoutUndoStack;
+    /// The specs of removed nodes, by node name. Kept alive because the Fleet still refers to them.
+    std::map<std::string, NodeSpec> m_removedSpecs;
 };
 
 } // namespace halab::lab

@@ -27,7 +27,8 @@ public:
 private:
     static constexpr std::size_t trackedAlertsMax = 5000;
 
-    std::map<std::string, std::string> m_states; ///< "firing" or "resolved", by fingerprint
+    /// The last seen status of each alert, "firing" or "resolved", by fingerprint.
+    std::map<std::string, std::string> m_states;
     std::string m_fingerprint, m_alertname, m_instance;
     std::set<std::string> m_receivedBy;
     EventId m_firingEvent = 0, m_resolvedEvent = 0;

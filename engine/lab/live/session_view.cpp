@@ -124,7 +124,8 @@ std::string linkFaultText(const LinkView& link, const EventLog& events, Time sta
 
 /// Identifies an alert across groups. One alert can be in several groups, through different routes or replica labels.
 struct AlertIdentity {
-    std::string alertname, instance; ///< An empty value matches any value.
+    /// The alert's `alertname` and `instance` labels. An empty value matches any value.
+    std::string alertname, instance;
 
     bool matches(const AlertIdentity& other) const
     {

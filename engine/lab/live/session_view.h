@@ -21,11 +21,13 @@ namespace halab::lab {
 
 class SessionView {
 public:
-    /// All referenced objects must outlive the view.
+    /// Creates the view, which builds the displayed state of a session's nodes and links. All arguments passed by
+    /// reference must outlive the view.
     SessionView(World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet,
         const LinkFaultController& wires, Poller& poller);
 
-    /// Must be called for each trace event, in order.
+    /// Updates the displayed traffic, alert deliveries and links from `event`. Must be called for each trace event, in
+    /// order.
     void onEvent(const Event& event);
     /// Recomputes all links. Call it after nodes were added or removed.
     void rebuildLinks() { m_links = wiringOf(m_exercise); }
@@ -37,8 +39,8 @@ public:
 
     /// Returns the nodes, links, API responses and times. The session adds the guide and its own state.
     Snapshot snapshot();
-    /// Returns the latest polled response of `node` for `path`, or nullptr. In a real-time world it also keeps the path
-    /// polled.
+    /// Returns the latest polled API response of `node` for `path`, or nullptr. If the lab runs in real time, the call
+    /// also requests regular polling of `path`.
     const ApiResponse* latestResponse(const std::string& node, const std::string& path) const;
     /// Rewrites the node addresses in `command`. If another program occupies a node's default port, 127.0.0.1:PORT is
     /// replaced by the address at which the node is actually reachable.
@@ -73,13 +75,15 @@ private:
     Poller& m_poller;
     Time m_startedAt;
     std::uint64_t m_snapshotSerial = 0;
-    std::vector<LinkView> m_links; ///< Derived from the configuration that each node loaded last.
+    /// The links between the nodes, derived from the configuration that each node loaded last.
+    std::vector<LinkView> m_links;
     /// The cached number of healthy targets of one Prometheus.
     struct TargetsUp {
         std::uint64_t version = 0; ///< Version of the API response that was counted.
         int count = 0;
     };
-    std::map<std::string, TargetsUp> m_targetsUp; ///< Keyed by Prometheus node name.
+    /// The cached number of healthy targets of each Prometheus, keyed by node name.
+    std::map<std::string, TargetsUp> m_targetsUp;
     Traffic m_traffic;
     NewestAlert m_newestAlert;
     explain::NotificationClassifier m_judge;

@@ -36,13 +36,15 @@ public:
     /// Returns true if the lab must pause at `event`, and records that pause. Call it for each event, in order, while
     /// the lab runs.
     bool shouldPauseAt(const Event& event);
-    /// Returns true if the lab must pause before the solution answers `question`, and records that pause. This lets a
-    /// teacher ask the class first. Pauses only with RunUntil::Moment, and only once per question.
+    /// Returns true if the lab must pause before the automatic solution answers `question`, and records that pause.
+    /// This lets a teacher ask the class first. Pauses at most once per question, and only while running to the
+    /// exercise's next pause point (RunUntil::Moment).
     bool shouldPauseBeforeQuestion(const std::string& question);
     /// Tracks the user's actions. Call it for each event, also while the lab is paused.
     void onEvent(const Event& event);
-    /// Returns the latest pause. The text of an exercise's pause becomes outdated if the student makes the pause's
-    /// `when` condition false. A generic "still paused" message then replaces the text.
+    /// Returns the lab's latest pause, for display. A pause defined by the exercise may have a `when` condition. If the
+    /// student has since made that condition false, a generic "still paused" message replaces the pause's outdated
+    /// text.
     PauseView lastPause() const;
 
 private:
@@ -57,17 +59,18 @@ private:
     Evidence& m_evidence;
     RunUntil m_runUntil = RunUntil::Nothing;
     bool m_labPausesEnabled = false;
-    /// Whether to pause before a time-dependent step until it is displayed.
+    /// If true, the lab pauses at the start of a time-dependent step until the guide displays that step.
     bool m_waitsForReader = false;
-    /// When each exercise pause last saw its event, keyed by step id and pause index. Holds only pauses that have
-    /// triggered.
+    /// The time of the latest matching event for each pause that the exercise defines. Keyed by step ID and pause
+    /// index. A pause has an entry only after it has triggered once.
     std::map<std::pair<std::string, std::size_t>, Time> m_pauseTriggerTimes;
-    /// (causing event, recipient) of gossip messages already sent.
+    /// The gossip messages already sent, each identified by the event that caused it and by its recipient.
     std::set<std::pair<EventId, std::string>> m_seenGossip;
     std::set<std::string> m_pausedQuestions; ///< Questions before which the lab has already paused.
     EventId m_latestEvent = 0;
     PauseView m_lastPause;
-    PredicatePtr m_lastPauseCondition; ///< The `when` of m_lastPause; nullptr if it has none.
+    /// The `when` condition that the exercise defines for the latest pause, or nullptr if that pause has no condition.
+    PredicatePtr m_lastPauseCondition;
     EventId m_lastUserAction = 0; ///< The latest event caused by the student or through the API.
 };
 

@@ -18,22 +18,24 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::minutes;
 
-/// A starting Prometheus makes its first scrape after 5.3 to 6.1 s.
+/// The assumed time from the start of a Prometheus to its first scrape. The actual delay is 5.3 to 6.1 s.
 constexpr Duration firstScrapeDelay = std::chrono::seconds{6};
 /// Shortest safe resend delay if a node is paused: Prometheus waits this long for a hanging Alertmanager before it
 /// resends to the others.
 constexpr Duration resendDelayMinWithPause = std::chrono::seconds{5};
-/// Shortest safe timeout of a ready check that depends on a scrape.
+/// Shortest safe timeout for one of a lab's `ready` checks, if the check cannot pass until Prometheus has scraped.
 constexpr Duration readyTimeoutMin = std::chrono::seconds{10};
 
 std::string goDurationText(Duration d) { return formatGoDuration(d); }
 
 /// The settings of an exercise that determine its timing. Upstream defaults apply if no node sets them.
 struct TimingSettings {
-    Duration resendDelay = minutes{1}; ///< The shortest of all Prometheus servers.
+    /// The minimum wait before a Prometheus resends an alert. If the servers differ, this is the shortest value.
+    Duration resendDelay = minutes{1};
     Duration probeInterval = std::chrono::seconds{1};
     Duration repeatInterval = std::chrono::hours{4};
-    int alertmanagerCount = 0, prometheusCount = 0; ///< Only nodes that run from the start.
+    /// The numbers of Alertmanagers and Prometheus servers that run when the lab starts.
+    int alertmanagerCount = 0, prometheusCount = 0;
 };
 
 TimingSettings timingSettingsOf(const Exercise& exercise)
@@ -61,7 +63,8 @@ TimingSettings timingSettingsOf(const Exercise& exercise)
     return out;
 }
 
-/// The inputs of the advice rules, and the list to which they report.
+/// The input for the checks that warn a lab's author about problems in lab.yaml. The checks append their warnings to
+/// `advice`.
 struct AdviceContext {
     const Exercise& exercise;
     const yaml::Node& root;
@@ -192,9 +195,9 @@ std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
     return std::nullopt;
 }
 
-/// Predicts when `predicate` becomes true after a scrape target goes down. Applies if the step's anchor is on a
-/// receiver node, which is assumed to be that target. The window is calculated as if the node were a Prometheus.
-/// Returns std::nullopt for other steps.
+/// Predicts when `predicate` becomes true after a scrape target goes down. Returns std::nullopt unless an event on a
+/// receiver node starts the step's timer. That node is assumed to be the lost target. The time window is calculated as
+/// if the node were a Prometheus.
 std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {
@@ -263,8 +266,8 @@ void checkNonListValues(const AdviceContext& context)
         checkIsList(*context.stepNode(i), "hints");
 }
 
-/// Finds a word of `text` in the source `file`, and returns its line and column. `words` is the number of words before
-/// it. Words are counted instead of characters, because the file may wrap the text differently.
+/// Returns the line and column at which a word of `text` appears in the source `file`. `words` is the word's zero-based
+/// index in `text`. Words are counted instead of characters, because the file may wrap the text differently.
 std::pair<int, int> locateWord(std::string_view file, const SourceText& text, std::size_t words)
 {
     constexpr std::string_view whitespace = " \n";

@@ -11,9 +11,10 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t chaptersMax = 100, exercisesMax = 1000; ///< Sanity limits, far above any real course.
+/// Maximum numbers of chapters, and of exercises per chapter. These sanity limits are far above any real course.
+constexpr std::size_t chaptersMax = 100, exercisesMax = 1000;
 constexpr std::size_t tracksMax = 10, trackDaysMax = 10;
-constexpr int breakMinutesMax = 240; ///< Limit for a break or a discussion.
+constexpr int breakMinutesMax = 240; ///< Maximum length of a break or a discussion in a course schedule.
 
 /// Returns the elements of the list `key`. Reports an error and returns an empty list if it is missing, empty or longer
 /// than `max`.

@@ -15,7 +15,7 @@ namespace halab::lab {
 struct ChapterPlan {
     std::string title;
     std::string prerequisites; ///< What students should know beforehand.
-    std::vector<std::string> exercises; ///< Folder names.
+    std::vector<std::string> exercises; ///< The folder names of the chapter's exercises.
     std::string challenge = {}; ///< Folder of the chapter's final challenge; may be empty.
 };
 
@@ -24,7 +24,9 @@ struct CourseTrack {
     /// A lab or a break in the schedule.
     struct Item {
         std::string lab; ///< Folder of the lab; empty for a break.
-        int minutes = 0; ///< For a lab, loadCourse() fills this in, including the discussion.
+        /// Duration of the lab or break in minutes. For a lab, loadCourse() computes it and includes the discussion
+        /// time.
+        int minutes = 0;
     };
 
     std::string id, title, description;
@@ -43,15 +45,17 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
 
 /// A chapter with the exercises that were found on disk.
 struct CourseChapter {
-    std::string title; ///< Empty for the extra chapter of exercises that course.yaml does not list.
+    /// The chapter's title. Empty for the extra chapter that collects the exercises not listed in course.yaml.
+    std::string title;
     std::string prerequisites;
     std::vector<ExerciseSummary> exercises;
     bool endsWithChallenge = false; ///< The last of `exercises` is a challenge.
 };
 
 struct Course {
-    std::vector<CourseChapter> chapters; ///< Only chapters with at least one exercise.
-    std::vector<CourseTrack> tracks; ///< Without missing or unreadable labs.
+    std::vector<CourseChapter> chapters; ///< The course's chapters. Chapters without any exercise are omitted.
+    /// The course's teaching schedules. Missing or unreadable labs are removed from each schedule.
+    std::vector<CourseTrack> tracks;
     std::vector<std::string> missingExercises; ///< Listed in course.yaml, but not found on disk.
     std::optional<Error> error; ///< Error in course.yaml. If set, all exercises are in one chapter.
 };

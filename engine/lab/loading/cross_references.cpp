@@ -296,9 +296,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
-/// Validates `expect`, which lists the rules of `halab check` that the lab violates on purpose. Every entry must name
-/// an existing rule. A violation of a rule in `breaking` would break any lesson. Such a rule must be listed if and only
-/// if the lab violates it. The other violations are left to `halab lint`.
+/// Validates the lab's `expect` list, which names the `halab check` rules that the lab violates on purpose. Every entry
+/// must name an existing rule. A few rules, such as "shared-data-folder", detect mistakes that would break any lesson.
+/// These rules must be listed if and only if the lab violates them. Violations of other rules are left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};

@@ -50,8 +50,8 @@ Status validateBundleFiles(const LabBundle::Files& files)
     return {};
 }
 
-/// Checks that the lab loads in every timing. Returns the exercise for the first timing. Its `material` also includes
-/// the files of the other timings.
+/// Checks that the lab loads with each of its timing presets. Returns the exercise as loaded with the first preset. The
+/// result's `material` includes the files used by all presets.
 Result<Exercise> loadInAllTimings(const Disk& disk, const std::string& folder)
 {
     auto first = loadExercise(disk, folder);
@@ -72,8 +72,8 @@ bool isTranslationFileName(const std::string& name)
     return parts.size() == 3 && isValidLanguageCode(parts[1]) && name == translationFile(exerciseFile, parts[1]);
 }
 
-/// Adds the files that lab.yaml references to `files`. Files reached through ".." move into the lab folder, and their
-/// paths in lab.yaml are rewritten.
+/// Copies `material`, the files referenced by lab.yaml, into `files`. A file whose path contains ".." gets a new path
+/// inside the lab folder, and lab.yaml is updated to match.
 void addReferencedFiles(const LabBundle::Files& material, LabBundle::Files& files)
 {
     std::vector<std::string> outside;

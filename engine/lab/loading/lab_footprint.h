@@ -12,8 +12,9 @@ namespace halab::lab {
 
 /// The nodes, ports, files and external addresses that a lab uses.
 struct LabFootprint {
-    std::vector<std::string> nodes; ///< "alertmanager-1 (Alertmanager)"
-    std::vector<std::string> ports; ///< "127.0.0.1:9093 (alertmanager-1)"
+    std::vector<std::string> nodes; ///< The name and kind of each node, such as "alertmanager-1 (Alertmanager)".
+    /// The local ports that the lab exposes, as display text: "127.0.0.1:9093 (alertmanager-1)".
+    std::vector<std::string> ports;
     std::vector<std::string> files; ///< The nodes' files, by their paths in lab.yaml.
     std::vector<std::string> externalAddresses; ///< Addresses outside the lab in the nodes' configurations and flags.
     Reach requiredReach = Reach::Lab; ///< The least network access that covers externalAddresses.

@@ -25,7 +25,7 @@ yaml::Node substituteRound(yaml::Node node, const std::string& round)
     return node;
 }
 
-/// A round with the actions that start and end it.
+/// One repetition (round) of a step's experiment, with the actions that start and end the round.
 struct RoundDefinition {
     Round round;
     std::vector<Action> beginActions, endActions;

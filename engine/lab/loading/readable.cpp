@@ -40,7 +40,8 @@ constexpr std::array<TermReplacement, 17> termReplacements{{
 }};
 
 struct Sentence {
-    std::string words = " "; ///< Lowercase, each followed by a space. Code and placeholders become "-".
+    /// The sentence's words in lowercase, separated and surrounded by spaces. Code spans and placeholders become "-".
+    std::string words = " ";
     std::vector<std::size_t> wordOffsets; ///< Byte offset of each word in the original text.
     bool isStatement = false; ///< True if the sentence ends with a full stop.
     bool hasColon = false;

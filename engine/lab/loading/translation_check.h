@@ -13,7 +13,7 @@ namespace halab::lab {
 
 /// The source texts to translate, and the node names that must stay untranslated in them.
 struct TranslatableTexts {
-    std::vector<SourceText> texts; ///< Without duplicates, in file order.
+    std::vector<SourceText> texts; ///< The texts to translate, in file order and without duplicates.
     std::vector<std::string> nodeNames;
 };
 

@@ -12,13 +12,17 @@ namespace halab::lab {
 struct Variation {
     std::string labFolder = {}, timing = {};
     std::uint64_t seed = 0;
-    std::size_t index = 0; ///< Index of the fork, or of the step that has the slider.
-    std::optional<std::size_t> sliderValueIndex = {}; ///< Index into the slider's values; std::nullopt for a fork.
+    /// Selects the what-if variant. If `sliderValueIndex` is set, this is the index of the step that has the slider.
+    /// Otherwise it is an index into Exercise::forks.
+    std::size_t index = 0;
+    /// For a what-if run chosen with a slider, the index of the slider's value. std::nullopt for a run that plays one
+    /// of Exercise::forks.
+    std::optional<std::size_t> sliderValueIndex = {};
 };
 
-/// Loads the exercise for a what-if run. Applies the slider value, if any, to the nodes. Keeps only the selected fork.
-/// The fork's actions replace the solution of its starting step. Sets Exercise::picture to the diagram settings for the
-/// run.
+/// Loads the exercise, modified for a what-if run. Applies the slider value, if any, to the nodes. Keeps only the
+/// selected fork, which is an alternative list of actions for one step. These actions replace that step's solution.
+/// Sets Exercise::picture to the diagram settings for the run.
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
 /// Sets the slider's flag or file setting to `value` on each node that the slider names. Returns an error if such a

@@ -16,12 +16,14 @@ namespace halab::lab {
 
 class Autopilot {
 public:
-    /// All referenced objects must outlive the autopilot.
+    /// Creates the autopilot, which performs the session's automatic actions, such as setup and step solutions. All
+    /// arguments must outlive the autopilot.
     Autopilot(Session& session, Runner& runner, Clock& clock, const Solver::Resolve& resolve, const SavedRun& resume);
     Autopilot(const Autopilot&) = delete;
     Autopilot& operator=(const Autopilot&) = delete;
 
-    /// Returns Student, Solving or Resuming. The other modes involve a second run; see LessonController.
+    /// Returns who is driving the lab: LabMode::Student, Solving or Resuming. The other modes involve a second run,
+    /// which LessonController manages.
     LabMode mode() const;
     /// Advances the running actions. Call it after each evaluation of the checks.
     void tick();
@@ -48,7 +50,9 @@ private:
 
     const Exercise& m_exercise;
     Runner& m_runner;
-    Solver m_setupSolver, m_playSolver, m_solver; ///< Separate solvers, so that one can act while another waits.
+    /// These run the lab's setup actions, a step's `play` actions and a step's solution, respectively. They are
+    /// separate so that one solver can act while another waits.
+    Solver m_setupSolver, m_playSolver, m_solver;
     ExerciseSetup m_setup;
     Resumer m_resumer;
     int m_lastStartedStep = -1; ///< Index of the step that m_solver started last, or -1.

@@ -10,7 +10,7 @@ namespace halab::lab {
 
 class ExerciseSetup {
 public:
-    /// `solver` must act as Actor::Setup.
+    /// Prepares to run the exercise's setup actions through `solver`, which must act as Actor::Setup.
     ExerciseSetup(const Exercise& exercise, Solver& solver)
         : m_actions(exercise.setup)
         , m_solver(solver)

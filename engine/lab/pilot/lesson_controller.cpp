@@ -106,7 +106,7 @@ void LessonController::endRun()
     ++m_endedRunCount;
 }
 
-/// Opens a new run. If `play` is set, it advances the run to where the student takes over.
+/// Opens a new run. The optional callback `play` fast-forwards the run to the point at which the student takes over.
 void LessonController::startRun(const SessionOptions& options, const FastForward& play)
 {
     m_options = options;

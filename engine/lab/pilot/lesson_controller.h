@@ -33,7 +33,7 @@ public:
         virtual void onRunEnding() { }
         /// Called before the next run opens. All later events belong to that run.
         virtual void onRunOpening() { }
-        /// Called when the new run is ready. It is paused if it was replayed to this point.
+        /// Called when the new run is ready. A run that was restored by a replay starts out paused.
         virtual void onRunStarted() { }
         /// Called if the run could not be opened or replayed. There is no run afterwards.
         virtual void onRunFailed(const Error& /*error*/) { }
@@ -43,7 +43,7 @@ public:
         virtual void onNotice(const std::string& /*text*/) { }
     };
 
-    /// `listener` must outlive the controller.
+    /// Creates a controller that reports to `listener`, which must outlive the controller.
     explicit LessonController(Listener& listener)
         : m_listener(listener)
     {
@@ -60,7 +60,8 @@ public:
     void open(const SessionOptions& options);
     /// Takes over a run that the caller has opened with `options`.
     void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
-    /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, plays that fork there and continues to `end`.
+    /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, then starts the exercise's “What if” scenario with
+    /// that index, and runs on to `end`.
     void replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
         const journal::JournalPosition& end, const SessionOptions& options);
     /// Opens a simulated lab and runs its solution from the first step to the last.
@@ -83,8 +84,8 @@ public:
     /// Sets whether the lab pauses until a time-dependent step is displayed. Applies to this run and later runs.
     void setWaitsForReader(bool on);
 
-    /// Polls a running solution and returns true if the run must be replaced. It lets a caller release the run before
-    /// processRequests().
+    /// Returns true if a restart is pending that will replace the current run. First polls the automatic step solution,
+    /// which may request such a restart. This lets the caller release the old run before calling processRequests().
     bool needsNewRun();
     /// Carries out pending restarts. Call it after each request, and a few times per second.
     void processRequests();
@@ -106,8 +107,10 @@ private:
 
     Listener& m_listener;
     std::unique_ptr<journal::JournaledSession> m_run;
-    SessionOptions m_options; ///< The options of m_run.
-    std::optional<LabMode> m_modeOverride; ///< Set while a rehearsal or replay is in progress; overrides mode().
+    SessionOptions m_options; ///< The options with which the current run was opened.
+    /// The value that mode() returns during a replay or a hidden trial run of the current step. std::nullopt at other
+    /// times.
+    std::optional<LabMode> m_modeOverride;
     SolutionSupervisor m_solutionSupervisor;
     std::optional<PendingRestart> m_pendingRestart;
     std::uint64_t m_endedRunCount = 0;

@@ -12,8 +12,11 @@ namespace halab::lab {
 
 namespace {
 
-constexpr auto rehearsalPollInterval = std::chrono::seconds{1}; ///< Lab time between two polls of the solution.
-constexpr double typicalSolutionSeconds = 30; ///< Used to estimate progress, which a solution does not report.
+/// How often, in lab time, the hidden trial run checks whether the step's solution has finished.
+constexpr auto rehearsalPollInterval = std::chrono::seconds{1};
+/// The lab time that solving a step typically takes. Used to estimate the progress, because a running solution does not
+/// report it.
+constexpr double typicalSolutionSeconds = 30;
 
 /// Runs the current step's solution. Returns true if the step passes, and false if it needs a restart or is cancelled.
 bool solutionPasses(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)

@@ -14,7 +14,8 @@ namespace halab::lab {
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress = {});
 
-/// Returns the message for a student whose simulated step could not restart from its original state.
+/// Returns the notice that the lab has replayed the finished steps. The student sees it if a step of a simulated lab
+/// could not be restarted from its original state.
 std::string stepsReplayedNotice();
 
 /// Returns true if the student changed files or flags in the finished steps. Replaying the lab's solutions would

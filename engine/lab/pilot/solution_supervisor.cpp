@@ -12,7 +12,8 @@ namespace halab::lab {
 
 namespace {
 
-/// The states to restart from, in order, after the solution failed. The second also undoes mistakes from earlier steps.
+/// The ways to restart a step after its automatic solution failed, in the order in which they are tried. FromSolutions
+/// also undoes mistakes from earlier steps.
 constexpr std::array restartSequence{journal::StepRestartMode::ExactReplay, journal::StepRestartMode::FromSolutions};
 
 /// Returns the title of a check of the current step as the guide shows it, with this run's variables filled in.

@@ -16,8 +16,9 @@ public:
     void begin();
     bool isBusy() const { return m_state != State::Idle; }
 
-    /// Advances the solution. Returns the state from which the step must restart, or std::nullopt if no restart is
-    /// needed. Call it between events: after begin(), for each new run, and periodically.
+    /// Continues solving the current step automatically. If the caller must restart the step, returns how to restart
+    /// it; otherwise returns std::nullopt. Call this function between events: after begin(), for each new run, and
+    /// periodically.
     std::optional<journal::StepRestartMode> poll(journal::JournaledSession& run);
     /// Returns the reason why the supervisor gave up, and clears it. Returns an empty string if it has not given up.
     /// Giving up also restarts the step.

@@ -18,8 +18,8 @@ constexpr Duration variationTimeMax = std::chrono::hours{2}; ///< Limit for the 
 constexpr int targetFrameCount = 40;
 constexpr std::size_t listedNotificationsMax = 6;
 
-/// Estimates how long the effects of an action take: one alert passing through to the last Alertmanager, plus a second
-/// alert caused by it.
+/// Estimates how long it takes until all effects of an action have occurred. Allows time for one alert to pass through
+/// to the last Alertmanager, and then for a second alert that results from the first.
 Duration settleTimeOf(const Exercise& exercise)
 {
     const auto intervals = intervalsOf(exercise);
@@ -70,7 +70,8 @@ Result<std::unique_ptr<VariationRun>> VariationRun::open(const Variation& variat
     return run;
 }
 
-/// Does one slice of work towards the fork: solves the preceding steps, then starts the fork's actions.
+/// Advances the simulation by a short interval towards the step at which the what-if scenario begins (the fork).
+/// Repeated calls solve the preceding steps and then start the scenario's actions.
 Status VariationRun::advanceToFork()
 {
     const auto& runner = m_session->runner();

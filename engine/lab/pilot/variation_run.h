@@ -13,9 +13,9 @@ namespace halab::lab {
 
 struct VariationResult {
     std::vector<Event> events; ///< All events of the run, including the preceding steps.
-    std::vector<SnapshotPtr> frames; ///< Snapshots from the fork's first action to the end.
+    std::vector<SnapshotPtr> frames; ///< Snapshots of the lab, from the variation's first action to the end of the run.
     TopologyDisplayOptions diagram;
-    std::string summary; ///< "2 notifications in 20.0 s"
+    std::string summary; ///< The run's outcome in one line, such as "2 notifications in 20.0 s".
     std::string details; ///< When each notification arrived; empty if there were none.
 };
 
@@ -38,9 +38,10 @@ private:
     void captureFrame() { m_result.frames.push_back(std::make_shared<const Snapshot>(m_session->snapshot())); }
 
     VariationResult m_result;
-    std::unique_ptr<Session> m_session; ///< Writes its events into m_result.
+    /// The lab session that runs the “What if” scenario. It writes its events into m_result.
+    std::unique_ptr<Session> m_session;
     Duration m_settleTime{}; ///< how long the effects of an action may take
-    Time m_end = zeroTime; ///< When the run ends; zeroTime until the fork starts.
+    Time m_end = zeroTime; ///< When the run ends. It is zeroTime until the actions of the what-if scenario start.
     int m_lastStartedStep = -1; ///< Index of the last step whose solution was started, or -1.
 };
 

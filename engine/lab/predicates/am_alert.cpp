@@ -66,8 +66,8 @@ private:
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
     }
 
-    /// Returns whether all `equal_on` nodes have the alert. Returns std::nullopt if any of these nodes has not
-    /// responded yet.
+    /// Returns whether every node in the predicate's `equal_on` list has an alert with this fingerprint. Returns
+    /// std::nullopt if any of these nodes has not responded yet.
     std::optional<bool> existsOnOtherNodes(
         const std::string& fingerprint, const EvidenceScope& scope, Evidence& evidence) const
     {

@@ -149,7 +149,8 @@ struct ConditionalAnswer {
     PredicatePtr when;
 };
 
-/// Parses `instead: {CHOICE: CONDITION}`.
+/// Parses a question's `instead: {CHOICE: CONDITION}` map. Each choice replaces the default correct answer when its
+/// condition holds.
 std::vector<ConditionalAnswer> readConditionalAnswers(const yaml::Node& map, const Question& question, Reading& reading)
 {
     std::vector<ConditionalAnswer> out;

@@ -20,8 +20,8 @@ struct Reading;
 const ApiResponse* freshResponse(
     const std::string& node, const std::string& path, const EvidenceScope& scope, Evidence& evidence);
 
-/// Returns whether the JSON map `labels` contains all of `wanted`, or std::nullopt if a value refers to a role that is
-/// not resolved yet.
+/// Returns whether the JSON map `labels` contains all of `wanted`. A wanted value may refer to a node by its role, such
+/// as the first Alertmanager. Returns std::nullopt if that node is not known yet.
 std::optional<bool> hasLabels(
     const json::Value& labels, const std::map<std::string, std::string>& wanted, const Evidence& evidence);
 

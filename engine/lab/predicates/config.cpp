@@ -101,7 +101,8 @@ private:
         return file != spec.files.end() && !parseYamlCached(file->second);
     }
 
-    /// Returns true if no other node in `at` has the same value for the setting.
+    /// Returns true if the node `spec` has a unique value for the checked setting. It is compared with the other nodes
+    /// listed under the predicate's `at` key.
     bool hasUniqueValue(const NodeSpec& spec, const Evidence& evidence) const
     {
         const auto value = valueOf(spec);

@@ -8,8 +8,9 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns a true result if exactly `wanted` of the results are true. Any unknown result makes the outcome unknown.
-/// `holder` names a node on which the predicate holds, and is stored as a template value.
+/// Combines the per-node results in `findings`. The combined result is true if exactly `wanted` of them are true, and
+/// unknown if any of them is unknown. `holder` names a node on which the predicate is true. A true result stores that
+/// name for use in message templates.
 PredicateResult exactlyNOf(int wanted, const std::vector<PredicateResult>& findings, const std::string& holder)
 {
     int trueCount = 0;

@@ -23,15 +23,16 @@ struct ComparedCheck {
     Side left, right;
 };
 
-/// The first narrated events that differ between two runs. If one run has no further narrated events, its side has an
-/// empty text.
+/// The point at which two runs first differ, with one narrated event from each run. If a run has no more narrated
+/// events, its entry (`left` or `right`) has an empty text.
 struct FirstDifference {
     NarratedMoment left, right;
 };
 
 struct RunComparison {
     std::vector<ComparedCheck> checks;
-    /// std::nullopt if the narrated events of both runs have the same texts in the same order.
+    /// The first pair of events whose descriptions differ between the two runs. std::nullopt if both runs have the same
+    /// descriptions in the same order.
     std::optional<FirstDifference> firstDifference;
 };
 

@@ -16,13 +16,14 @@ inline constexpr GzipLineLimits lineLimits{.textBytesMax = 1024UL * 1024 * 1024,
 /// Returns the number of a response body. Each body is stored in a line of its own, and other lines refer to it by
 /// number.
 using BodyNumberLookup = std::function<std::size_t(const SharedText&)>;
-/// Returns the response body with the given number, or nullptr.
+/// Callback that looks up an API response body by its number in the recording. Returns nullptr for an unknown number.
 using BodyLookup = std::function<SharedText(std::size_t number)>;
 
 std::string formatHeader(const RecordedLab& lab);
 std::string formatFile(const std::string& path, const std::string& text);
 std::string formatBody(std::size_t number, const std::string& text);
-/// Formats a body as a diff against the body `baseNumber`.
+/// Formats the recording line for the API response body `number`. The body is stored as `change`, a diff against the
+/// earlier body `baseNumber`.
 std::string formatBody(std::size_t number, std::size_t baseNumber, const TextDelta& change);
 std::string formatEvent(const Event& event, Time start, bool isSecret);
 std::string formatFact(const EvidenceFact& fact);

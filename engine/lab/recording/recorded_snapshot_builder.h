@@ -12,7 +12,8 @@ public:
     explicit RecordedSnapshotBuilder(const RecordedLab& lab);
 
     void apply(const ViewChange& change);
-    /// Returns the state after the changes applied so far. Its guide is empty.
+    /// Returns the lab's state after the changes applied so far. Snapshot::guide, the progress of the exercise, is left
+    /// empty.
     const Snapshot& snapshot() const { return m_snapshot; }
 
 private:

@@ -16,7 +16,7 @@ namespace halab::lab {
 
 class Recorder final : public Evidence {
 public:
-    /// `run` must outlive the recorder, and its exercise must already be loaded.
+    /// Starts a recording of `run`. The run must outlive the recorder, and the run's exercise must already be loaded.
     Recorder(Evidence& run, const RecordedLab& lab);
 
     /// Calls `update` to evaluate the checks, and records that evaluation. now() is frozen during the call.
@@ -40,7 +40,8 @@ public:
     Duration delay() const override;
     Duration late(Time since) const override;
     bool isGuest(const std::string& address) const override;
-    /// Needs no recording: the findings derive from the nodes' files and flags, which are recorded.
+    /// Returns the run's lint findings without recording them. They can be recomputed from the nodes' recorded files
+    /// and flags.
     const std::vector<LintFinding>* linted() override { return m_run.linted(); }
     double speed() const override;
     bool tells(std::string_view kind) const override { return m_run.tells(kind); }

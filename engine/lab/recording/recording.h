@@ -31,8 +31,8 @@ struct RecordedLab {
     std::string runtime, timing;
     std::uint64_t seed = 0;
     bool isCluster = false; ///< True for a user's own cluster, which has no checks.
-    /// As in SessionOptions: `headless` skips the checks about the GUI, and `solveCounts` lets steps that the lab
-    /// solved keep their points.
+    /// The session options of the recorded run. If `headless` is true, checks about the GUI are skipped. If
+    /// `solveCounts` is true, automatically solved steps still earn points.
     bool headless = false, solveCounts = false;
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
@@ -46,7 +46,8 @@ struct RecordedEvent {
     bool isSecret = false;
 };
 
-/// The result of one Evidence query, valid from this entry on.
+/// A recorded value that the exercise's checks read through Evidence, such as a node's state. It applies from this
+/// point of the recording on.
 struct EvidenceFact {
     /// What was queried: a node's state, a role, whether a peer is external, the polling delay, the timer lag, or the
     /// speed.
@@ -66,7 +67,7 @@ struct RecordedApiResponse {
     SharedText body;
 };
 
-/// A node's files and flags from this entry on.
+/// A recording entry with a node's configuration files and flags. They apply from this point of the recording on.
 struct RecordedNodeConfig {
     std::string node;
     std::map<std::string, std::string> files;
@@ -86,9 +87,9 @@ struct ViewChange {
     /// Nodes that are new or changed.
     std::vector<NodeView> nodes;
     std::vector<std::string> removedNodes;
-    std::vector<LinkView> links; ///< The complete list; empty if unchanged.
+    std::vector<LinkView> links; ///< The complete list of links between nodes, or an empty list if no link has changed.
     std::vector<ResponseView> responses;
-    std::optional<SiteView> site = {}; ///< std::nullopt if unchanged.
+    std::optional<SiteView> site = {}; ///< The new state of the machines and zones, or std::nullopt if it is unchanged.
 };
 
 using RecordedEntry = std::variant<RecordedEvent, EvidenceFact, RecordedApiResponse, RecordedNodeConfig,

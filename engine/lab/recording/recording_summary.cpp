@@ -75,8 +75,8 @@ public:
     }
 
 private:
-    /// Adds `block` as a narrated event to the step in which the block began. Repeated reminders and events over the
-    /// limit are only counted.
+    /// Adds a line that describes the activity `block` to the summary of the step in which the activity began. Repeated
+    /// reminders and lines beyond momentsPerStepMax are counted but not listed. Commands are always listed.
     void addMoment(const StoryBlock& block, Time end)
     {
         const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
@@ -112,8 +112,9 @@ private:
         m_summary.steps[next].from = event.at;
     }
 
-    /// Selects up to two events of the step to illustrate with a diagram: the last command before the verdict, and the
-    /// verdict. The verdict is skipped in predictions and quizzes, and if it closely follows the command.
+    /// Selects up to two events of the step to illustrate with a diagram: the step's last check verdict, and the last
+    /// command before that verdict. Omits the verdict for prediction and quiz steps. Also omits a verdict that closely
+    /// follows the command.
     static void chooseDecisiveMoments(RecordedStepSummary& step, const LastVerdict& verdict)
     {
         const NarratedMoment* command = nullptr; // earlier commands may have been mistakes
@@ -133,7 +134,7 @@ private:
     RecordingSummary& m_summary;
     std::vector<LastVerdict> m_lastVerdicts;
     std::size_t m_currentStep = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
-    std::vector<StepStartEvent> m_stepStarts; ///< Sorted by event id.
+    std::vector<StepStartEvent> m_stepStarts; ///< The events at which the exercise's steps started, sorted by event id.
     StoryBuilder m_story;
 };
 

@@ -23,17 +23,22 @@ struct NarratedMoment {
 struct RecordedStepSummary {
     StepView step; ///< The step's state at the end of the run.
     Time from = zeroTime, to = zeroTime; ///< When the step was the current one; zeroTime if it never was.
-    std::vector<NarratedMoment> moments; ///< In chronological order.
-    std::size_t omittedMoments = 0; ///< Number of moments left out of `moments`.
-    std::vector<NarratedMoment> decisiveMoments; ///< The moments to illustrate with a diagram.
+    std::vector<NarratedMoment> moments; ///< The step's notable events with their descriptions, in chronological order.
+    /// Number of events left out of the step's event list, `moments`, because the list was full or they were repeated
+    /// reminders.
+    std::size_t omittedMoments = 0;
+    /// The step's key events, each of which is illustrated with a diagram of the cluster.
+    std::vector<NarratedMoment> decisiveMoments;
 };
 
 struct RecordingSummary {
     RecordedLab lab;
     Duration length{};
     GuideView guide; ///< The result of evaluating the recording again.
-    bool matchesRecordedResult = true; ///< True if the recording stores the same points and verdict.
-    std::vector<RecordedStepSummary> steps; ///< A user's cluster has a single untitled step.
+    /// True if evaluating the checks again gave the same points and verdict as the recording stores.
+    bool matchesRecordedResult = true;
+    /// One summary per exercise step. A recording of a user's own cluster has a single untitled step.
+    std::vector<RecordedStepSummary> steps;
 };
 
 /// Evaluates the recording's checks again and builds its summary.

@@ -19,8 +19,8 @@ public:
     /// Recording stops at this compressed size, although the run continues. The margin leaves space for the end line.
     static constexpr std::size_t bytesMax = Recording::fileBytesMax - 4UL * 1024 * 1024;
 
-    /// Limit for the uncompressed size, estimated as the reader does. `bytesMax` alone is not enough, because
-    /// repetitive text compresses to almost nothing.
+    /// Recording stops at this uncompressed size in bytes, estimated in the same way as when a recording is loaded. The
+    /// limit on the compressed size (`bytesMax`) is not enough, because repetitive text compresses to almost nothing.
     static constexpr std::size_t memoryMax = 900UL * 1024 * 1024;
 
     explicit RecordingWriter(const RecordedLab& lab);
@@ -35,7 +35,7 @@ public:
     void add(const RunnerCommand& command);
     void add(const Snapshot& snapshot);
 
-    /// Returns the bytes of the file, without secrets. Fails if redactRecording() does.
+    /// Returns the bytes of the recording file, with secrets redacted. Returns an error if the redaction fails.
     Result<std::string> serialize(RecordedResult result) const;
 
 private:
@@ -44,10 +44,11 @@ private:
         std::string text;
         std::size_t number = 0;
     };
-    using RequestKey = std::pair<std::string, std::string>; ///< (node, path)
+    using RequestKey = std::pair<std::string, std::string>; ///< Identifies an API request by node name and URL path.
 
     void write(const std::string& lines);
-    /// Returns the number of the body `text`. Writes it first if it differs from the last body for `key`.
+    /// Returns the ID of the response body `text` in the recording. If `text` differs from the last body for `key`,
+    /// first writes the body under a new ID.
     std::size_t internBody(const RequestKey& key, const std::string& text);
 
     Time m_start;
@@ -66,7 +67,8 @@ private:
     std::map<std::string, NodeView> m_lastNodes;
     std::vector<LinkView> m_lastLinks;
     SiteView m_lastSite;
-    std::map<RequestKey, std::size_t> m_snapshotBodyNumbers; ///< Number of the body last recorded with a snapshot.
+    /// For each node and API path, the ID of the response body that was last recorded with a snapshot.
+    std::map<RequestKey, std::size_t> m_snapshotBodyNumbers;
 };
 
 } // namespace halab::lab

@@ -16,7 +16,8 @@ namespace {
 /// Redacts the lines of a recording that hold the user's input: files, node settings and the journal.
 class InputLineRedactor {
 public:
-    /// `line` and the result end with a line break. Other kinds of lines are returned unchanged.
+    /// Returns one line of a recording with its secrets redacted. A line without user input is returned unchanged. Both
+    /// `line` and the result end with a line break.
     std::string redactLine(const std::string& line)
     {
         const auto parse = [&] { return json::parse(line).value_or(json::Value()); };

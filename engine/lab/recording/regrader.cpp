@@ -116,8 +116,8 @@ void Regrader::apply(const RecordedNodeConfig& fact)
     node->arguments = fact.flags;
 }
 
-/// Queues up to `eventCount` upcoming events in m_pendingEvents. Facts and API responses along the way are applied
-/// immediately. Stops at any other kind of entry.
+/// Reads ahead in the recording and queues up to `eventCount` events in m_pendingEvents. Recorded API responses and
+/// query results (EvidenceFact) between these events are applied immediately. Stops at any other kind of entry.
 void Regrader::readAhead(std::size_t eventCount)
 {
     for (const auto& entries = m_recording.entries; eventCount > 0 && m_nextEntry < entries.size(); ++m_nextEntry) {
@@ -135,7 +135,8 @@ void Regrader::readAhead(std::size_t eventCount)
     }
 }
 
-/// Applies the pending events that this version's Runner did not emit itself, and unfreezes the time.
+/// Applies the remaining recorded events that the Runner did not emit again during regrading. Then lets the replay's
+/// time advance again.
 void Regrader::flushPendingEvents()
 {
     while (!m_pendingEvents.empty()) {

@@ -71,7 +71,8 @@ private:
     bool replaySetup();
 
     const Recording& m_recording;
-    Exercise m_exercise; ///< Has the nodes' files and flags as of the current position.
+    /// The exercise being graded. Its nodes' files and flags are updated as the recording is replayed.
+    Exercise m_exercise;
     NodeLintCache m_linted;
     std::size_t m_nextEntry = 0;
     Time m_now;
@@ -79,7 +80,8 @@ private:
     EventId m_latestEvent = 0;
     std::size_t m_guideRevision = 0;
     std::deque<const RecordedEvent*> m_pendingEvents; ///< Unprocessed events of the evaluation or command in progress.
-    bool m_isTimeFrozen = false; ///< True during an evaluation or command.
+    /// True while the lab time must not advance, because a recorded check evaluation or command is being replayed.
+    bool m_isTimeFrozen = false;
     std::map<std::pair<EvidenceFact::Kind, std::string>, std::optional<std::string>> m_facts;
     std::map<std::pair<std::string, std::string>, ApiResponse> m_responses;
     std::unique_ptr<Runner> m_runner;

@@ -18,7 +18,8 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t recentMovesMax = 6;
-/// If more lines than this lie between the first and the last change, they all count as changed.
+/// The maximum number of lines to diff, counted from the first changed line to the last. In a longer range, every line
+/// counts as changed.
 constexpr std::size_t comparedLinesMax = 2000;
 
 using LineSpan = std::span<const std::string>;
@@ -127,8 +128,8 @@ void ChallengeTracker::noteCommand(const LabCommand& command)
         !isReverseDirection && !changesConfiguration(command), std::ranges::any_of(m_rules->spared, isTargeted));
 }
 
-/// Counts a silence as a move, unless the step's button created it. The event does not name its actor, so the button's
-/// silences are recognized by their comment.
+/// Counts a silence as one of the player's moves in the challenge. Skips silences that the step's action button
+/// created. The event does not name its actor, so the button's silences are recognized by their comment.
 void ChallengeTracker::noteSilence(const Event& event)
 {
     const auto createsThisSilence = [&](const Action& action) {

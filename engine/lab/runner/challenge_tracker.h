@@ -17,12 +17,13 @@ int countChangedLines(const std::string& before, const std::string& after);
 
 class ChallengeTracker {
 public:
-    /// `exercise` must be a challenge and must outlive the tracker.
+    /// Creates a tracker for the student's moves in `exercise`. The exercise must be a challenge and must outlive the
+    /// tracker.
     explicit ChallengeTracker(const Exercise& exercise);
 
     void onEvent(const Event& event);
-    /// Checks the move limit and the loss conditions. `since` is the first event of the step, or 0 if it has not
-    /// started.
+    /// Marks the challenge as lost if the student has made too many changes, or if one of its loss conditions holds.
+    /// `since` is the first event of the challenge's step, or 0 if the step has not started.
     void evaluate(EventId since, Evidence& evidence);
 
     /// Returns why the challenge can no longer be passed, or an empty string if it can.
@@ -35,18 +36,18 @@ private:
     int moveCount() const { return m_rules->countsLines ? m_changedLineCount : m_actionCount; }
     void noteCommand(const LabCommand& command);
     void noteSilence(const Event& event);
-    /// Checks a move against the rules, and counts it if `counts` is set. The challenge is lost if this kind of move is
-    /// forbidden or the move hits a protected node.
+    /// Checks a move (one action by the student) against the challenge's rules. Adds it to the move count if `counts`
+    /// is true. The challenge is lost if `moveKind` is forbidden or `hitsProtectedNode` is true.
     void addMove(const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode);
     void lose(std::string reason);
 
     const Exercise* m_exercise;
     const Challenge* m_rules;
     std::vector<NodeSpec> m_initialNodes; ///< The nodes at the start of the challenge.
-    std::vector<std::string> m_recentMoves; ///< Display names of the latest moves.
+    std::vector<std::string> m_recentMoves; ///< Display names of the student's latest actions in the challenge.
     LabCommand m_lastCommand;
     int m_actionCount = 0, m_changedLineCount = 0;
-    bool m_isEdited = false; ///< True if files or flags changed since the lines were counted.
+    bool m_isEdited = false; ///< True if files or flags were edited since m_changedLineCount was last computed.
     std::string m_lossReason;
 };
 

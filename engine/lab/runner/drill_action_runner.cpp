@@ -52,7 +52,7 @@ std::vector<NodeSpec> withOriginalIntervals(std::vector<NodeSpec> nodes)
     return nodes;
 }
 
-/// Describes the broken promises, or why none could be evaluated.
+/// Describes the alerting guarantees that the failure drill found violated, or why no guarantee could be evaluated.
 std::string formatDrillFindings(const drill::DrillReport& report)
 {
     std::vector<std::string> lines;

@@ -10,8 +10,8 @@ namespace halab::lab {
 /// Returns false if that event is no longer in the log.
 bool isInSolution(const Step& step, EventId command, const Evidence& evidence);
 
-/// Like isInSolution(), but more lenient. Also accepts the actions of the step's button, and the step's anchor event.
-/// Treats a kill and a stop as equivalent.
+/// Returns true if the exercise step expects `command`. The command must match the step's solution, an action of the
+/// step's button, or the event that starts the step's clock. Killing a node and stopping it count as the same command.
 bool isAcceptedByStep(const Step& step, const Event& command, const Evidence& evidence);
 
 /// Returns true if `event` undoes `earlier`: the node runs again, the link is restored, or the silence has expired.

@@ -14,11 +14,12 @@ namespace halab::lab {
 /// Returns true if the exercise asked for the command that the event reports.
 using IsExpectedCommand = std::function<bool(const Event& command)>;
 
-/// Returns the student's unrequested faults that are still active, each with the command that repairs it. Nodes come
-/// first.
+/// Returns the active faults that the student caused without being asked to. Each comes with the command that repairs
+/// it. Node faults are listed before link faults.
 std::vector<Obstacle> findLeftoverFaults(const Evidence& evidence, const IsExpectedCommand& isExpected);
 
-/// Returns an obstacle for a node that is down, with the command that brings it back.
+/// Describes the unavailable `node` as a problem that blocks the current step. The result includes the command that
+/// brings the node back.
 Obstacle nodeDownObstacle(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

@@ -21,7 +21,7 @@ struct PostedAlert {
     std::map<std::string, std::string> labels;
     Duration age{}; ///< How long the alert has been firing when it is first posted.
     Duration duration{}; ///< Time from the first post to the resolution; 0 for no end.
-    Duration resendInterval{}; ///< 0 to post only once.
+    Duration resendInterval{}; ///< How often the alert is posted again. 0 posts it only once.
 };
 
 class PostedAlerts {

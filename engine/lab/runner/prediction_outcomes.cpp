@@ -21,8 +21,9 @@ std::string formatTenths(Duration time)
     return out;
 }
 
-/// Returns true if the check has no question, or if the last answer was the question's default right answer. A
-/// conditional answer (`instead`) gives false: the cluster is then not in the state that the author expected.
+/// Returns true if the check has no question, or if the last answer was the question's default correct answer. Returns
+/// false for an answer that is correct only under an `instead` condition. In that case, the cluster is not in the state
+/// that the lab's author expected.
 bool passedWithDefaultAnswer(const Judge& judge, const Evidence& evidence)
 {
     const auto* question = judge.check().predicate->question();

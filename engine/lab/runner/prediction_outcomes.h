@@ -15,7 +15,7 @@ class PredictionOutcomes {
 public:
     using FindJudge = std::function<const Judge*(const std::string& checkId)>;
 
-    /// Updates the outcome of `question` if its checks have determined it.
+    /// Records the measured result for the prediction `question`, once the checks that measure the result have passed.
     void update(const Question& question, const FindJudge& findJudge, Evidence& evidence);
     /// Adds the question's outcome, if known, to `view`.
     void fill(GuideQuestionView& view) const;
@@ -26,11 +26,14 @@ private:
     struct Outcome {
         std::string text, explanation;
         std::vector<LatencyPart> breakdown;
-        const std::vector<std::string>* checks = nullptr; ///< The question's check ids; nullptr until they have passed.
+        /// The ids of the checks that determine the prediction's actual answer. nullptr until all these checks have
+        /// passed.
+        const std::vector<std::string>* checks = nullptr;
         bool isFinal = false; ///< True if later events cannot change the outcome.
     };
 
-    std::map<std::string, Outcome> m_outcomes; ///< Keyed by question id.
+    /// The measured outcome of each prediction question, keyed by question ID.
+    std::map<std::string, Outcome> m_outcomes;
 };
 
 } // namespace halab::lab

@@ -13,7 +13,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns the notifications that `judges` counted, in chronological order. Empty if any check counts something else.
+/// Returns the notifications that the given checks counted, in chronological order. Each Judge evaluates one check.
+/// Returns an empty list if any check is not about notifications.
 std::vector<const Event*> countedNotifications(const std::vector<const Judge*>& judges, Evidence& evidence)
 {
     std::vector<const Event*> out;

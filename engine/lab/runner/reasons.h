@@ -10,8 +10,9 @@
 
 namespace halab::lab {
 
-/// Explains the outcome that `judges` measured for a prediction. If the judges counted one or two notifications, tries
-/// to explain these from the trace. Falls back to the messages of the checks that passed.
+/// Explains the actual outcome of a prediction question. `judges` are the evaluators of the checks that measured the
+/// outcome. If they counted one or two notifications, the explanation comes from the trace if possible. Otherwise it
+/// consists of the messages of the passed checks.
 std::string explainPredictionOutcome(
     PredictionOutcome::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
 

@@ -14,7 +14,7 @@ namespace halab::lab {
 
 class RoundTracker {
 public:
-    RoundTracker() = default; ///< For a step without rounds.
+    RoundTracker() = default; ///< Creates a tracker that does nothing, for a step that defines no `rounds` in lab.yaml.
     explicit RoundTracker(const Step& step)
         : m_step(&step)
     {
@@ -25,7 +25,8 @@ public:
     bool update(EventId since, const Evidence& evidence);
     const Judge::Anchor& anchor(const std::string& round) const;
 
-    /// Returns the display state of each round. `checks` and `judges` are parallel lists.
+    /// Returns the title, points and verdict of each round (a named part of the exercise step), for display.
+    /// `judges[i]` is the evaluator of `checks[i]`.
     std::vector<RoundView> view(
         const std::vector<CheckView>& checks, const std::vector<Judge>& judges, const Evidence& evidence) const;
 

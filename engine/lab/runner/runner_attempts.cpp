@@ -32,8 +32,9 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
                                                            : StepAttempt::Outcome::Open;
 }
 
-/// Returns true if the step is retried automatically. That applies if nothing else can begin a new attempt: the step
-/// has neither an anchor (an event that starts its clock) nor rounds. Challenges are never retried.
+/// Returns true if the step is retried automatically, because nothing else could begin a new attempt. Returns false if
+/// the step has an anchor (an event that starts its clock) or rounds (repetitions with different failures). Challenges
+/// are never retried.
 bool retriesAutomatically(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
 } // namespace
@@ -86,9 +87,10 @@ void Runner::restartNow(Progress& progress, StepAttempt::RestartCause cause) con
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
-/// Discards an unsuccessful attempt that the student made before the step asked for it. The attempt is unsuccessful if
-/// it failed, or if the started node is down again. An early attempt that succeeded still counts. Applies only to
-/// starts and reloads, which can simply be repeated. For other actions, the student needs to read what went wrong.
+/// Resets a step if the student started or reloaded a node before being asked to, and that attempt was unsuccessful.
+/// Unsuccessful means that the attempt failed or the started node is down again. A successful early attempt still
+/// counts. Only starts and reloads are discarded, because they can simply be repeated. After other actions, the student
+/// needs to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
     auto& attempt = progress.attempt;
@@ -101,9 +103,9 @@ void Runner::forgetEarlyFailure(Progress& progress) const
         attempt.restart(StepAttempt::RestartCause::EarlyFailure, progress.seenSince);
 }
 
-/// Resets the step if its anchor was a node's stop and that stop was undone too early. This happens in a restart: the
-/// node runs again before any check sees an effect. The step then waits for the next stop. Does not apply to
-/// challenges, because their button stops and starts nodes.
+/// Resets a step whose timer was started by stopping a node, if the node is running again before any check saw an
+/// effect. This happens when the student restarts the node. The step then waits for the next stop. Does not apply to
+/// challenges, because their test button itself stops and starts nodes.
 void Runner::forgetStopTakenBack(std::size_t index)
 {
     const auto& progress = m_steps[index];

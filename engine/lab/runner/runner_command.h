@@ -16,13 +16,15 @@ struct RunnerCommand {
         Solve, ///< The lab starts to solve the current step.
         Replay, ///< The lab replays the current step to resume a saved run.
         EndSolving,
-        RestorePoints, ///< `number` is the step, and `saved` holds what it had earned.
-        RestoreHintCost, ///< `number` is the points spent on hints in the saved run.
-        Play, ///< The actions of the current step's button start.
+        /// Restores a step's points from a saved run. `number` is the step's index, and `saved` holds the points
+        /// earned.
+        RestorePoints,
+        RestoreHintCost, ///< Restores the cost of the hints taken in a saved run. `number` is that cost in points.
+        Play, ///< The current step's scripted `play` actions start. The step's button triggers them.
     };
 
     Kind kind = Kind::ShowHint;
-    /// The command's argument; see Kind.
+    /// The command's numeric argument. Its meaning depends on `kind`.
     std::size_t number = 0;
     SavedStep saved = {};
 };

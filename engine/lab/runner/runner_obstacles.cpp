@@ -46,8 +46,8 @@ std::vector<Obstacle> Runner::missedNodes() const
     return out;
 }
 
-/// Returns true if a step accepts `command`. The search starts at the step that was current when the command was
-/// performed. It ends one step past the current step, because a student may act one step ahead.
+/// Returns true if any step in the following range accepts `command`. The first step is the one during which the
+/// command was performed. The last is the step after the current step, because a student may act one step ahead.
 bool Runner::isWanted(const Event& command) const
 {
     const auto current = static_cast<std::size_t>(m_current);

@@ -19,16 +19,16 @@ constexpr std::array<std::array<AttemptPhase, 4>, 5> nextPhase{{
     {AttemptPhase::Passed, AttemptPhase::Passed, AttemptPhase::Passed, AttemptPhase::Passed},
 }};
 
-/// What a restart does to the attempt's clock.
+/// What happens to a step's timer when the attempt at that step restarts.
 enum class ClockAction {
     Keep,
-    Start, ///< Starts the clock at the event that is passed to restart().
+    Start, ///< Starts the step's timer at the event that is passed to StepAttempt::restart().
     /// Stops the clock until an event matches the step's `anchor` pattern. Only events after the one passed to
     /// restart() count.
     WaitForAnchor,
 };
 
-/// The checks whose verdicts a restart resets.
+/// Selects which checks lose their verdicts when a step restarts.
 enum class ResetScope { None, Unsuccessful, AllButAnswers, All };
 
 struct RestartRule {

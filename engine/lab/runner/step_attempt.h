@@ -23,7 +23,7 @@ public:
         Running,
         Doubtful, ///< A check is inconclusive because this computer was too slow.
         Failed,
-        Passed, ///< Final, even across restarts.
+        Passed, ///< The step has passed. This phase is final, even if the attempt is restarted.
     };
 
     /// The combined result of the step's checks.
@@ -31,18 +31,20 @@ public:
 
     /// Why a new attempt begins. Each value says which event to pass to restart().
     enum class RestartCause {
-        /// The student has not acted yet. Used when a step without an anchor event begins, or when a check's time
-        /// window expires first. Pass the latest event to restart().
+        /// The student has not acted yet. Used at the beginning of a step whose clock needs no event to start it. Also
+        /// used when a check's time window expires before the student acts. Pass the latest event to restart().
         Untouched,
-        /// A step without an anchor event is tried again. Either it failed and the student has acted since, or a check
-        /// was inconclusive. Pass the latest event to restart().
+        /// The step is tried again, because it failed and the student has acted since, or because a check was
+        /// inconclusive. Used only for steps that have no anchor event to start their timer. Pass the latest event to
+        /// restart().
         Retry,
         Anchor, ///< An event matched the step's `anchor` pattern, which starts its clock. Pass that event to restart().
-        NewTrial, ///< The step's rounds are played again. restart() needs no event.
-        EarlierStep, ///< A step that this one builds on has restarted. restart() needs no event.
+        NewTrial, ///< The step's series of failure experiments (its rounds) is played again. restart() needs no event.
+        /// An earlier step has restarted, and this step depends on it. No event has to be passed to restart().
+        EarlierStep,
         EarlyFailure, ///< The step failed before it became the current step. Pass the step's first event to restart().
-        /// A node's stop started the step's clock, but the node is running again. Pass the node's start event to
-        /// restart().
+        /// The step's clock began when a node stopped, but that node is now running again. Pass the node's start event
+        /// to restart().
         StopUndone,
     };
 
@@ -69,7 +71,8 @@ public:
     /// Returns where in the trace to start searching for a new attempt's anchor, the event that starts its clock.
     /// Returns std::nullopt if no new anchor is needed. `earliest` is the first event after the previous step's anchor.
     std::optional<EventId> anchorSearchStart(EventId earliest) const;
-    /// Returns true if the attempt is waiting because anchorNode() was started again at or after `event`.
+    /// Returns true if the attempt is waiting because a node's stop was undone. That stop had started the step's clock,
+    /// and the node was started again at or after `event`.
     bool wasStopUndoneSince(EventId event) const
     {
         return m_cause == RestartCause::StopUndone && m_earliestAnchor > event;

@@ -14,7 +14,7 @@ namespace {
 
 struct NumberedLine {
     std::string text;
-    int number = 0; ///< 1-based
+    int number = 0; ///< The 1-based line number in the file.
 };
 
 /// Returns the trimmed lines of `file`, without comments and empty lines.

@@ -16,7 +16,8 @@ namespace halab::lab {
 
 class StepLog {
 public:
-    static constexpr std::size_t entriesMax = 20; ///< Limit for each list of a step.
+    /// The maximum length of each recorded list, such as a step's commands or mistakes.
+    static constexpr std::size_t entriesMax = 20;
 
     /// The kind of message that a check or invariant shows while it has not passed.
     enum class FeedbackKind { Advice, Failure, WrongAnswer };
@@ -36,11 +37,12 @@ public:
         m_hasReloaded = m_isRepairing = false;
         m_openComplaints.clear();
     }
-    /// Returns the student's latest command in this step, or 0.
+    /// Returns the event ID of the student's latest command in this step, or 0 if there was no command.
     EventId lastCommand() const { return m_lastCommandEvent; }
     /// Returns true if any node has attempted a configuration reload in this step, even with an unchanged file.
     bool hasReloaded() const { return m_hasReloaded; }
-    /// Logs a hidden command of the lab, which the student has to find out.
+    /// Records a command that the lab performed without telling the student. The student's task is to discover what the
+    /// lab did.
     void onSecretEvent(const Event& event);
     /// Returns e.g. "What you had to find out: the lab had cut the link from a to b.", or an empty string if there were
     /// no hidden commands.
@@ -60,14 +62,15 @@ private:
         std::map<std::string, std::string> lastMessages; ///< The latest message of each check and invariant.
     };
 
-    /// Returns "reloaded NODE" if `event` is a successful reload after startup, and otherwise std::nullopt. Such events
-    /// do not name their actor.
+    /// Returns "reloaded NODE" if `event` is a successful reload after startup, and otherwise std::nullopt. Reload
+    /// events do not say who triggered them.
     std::optional<std::string> describeReload(const Event& event);
 
     std::vector<StepEntries> m_steps;
     std::set<std::string> m_startingNodes; ///< Nodes that are starting; their initial load is not a reload.
     std::vector<std::string> m_secretCommands;
-    std::string m_lastAnswer; ///< The student's last command as a sentence if it was an answer; otherwise empty.
+    /// A sentence that quotes the student's last answer. Empty if the student's last command was not an answer.
+    std::string m_lastAnswer;
     EventId m_lastCommandEvent = 0;
     /// The ids of the checks and invariants that have reported a mistake in this step and still show a message.
     std::set<std::string> m_openComplaints;

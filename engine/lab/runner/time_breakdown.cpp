@@ -17,7 +17,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// A stage of the breakdown, with the event that ended it.
+/// One stage of the time until a notification, with the event that ended the stage.
 struct StageEnd {
     const Event* event = nullptr;
     const char* label = "";
@@ -202,7 +202,8 @@ void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageE
         out.push_back({&*created, I18n::trNoop("until the group is created"), "pending"});
 }
 
-/// Returns all stages in chronological order. Their events may point into `group`.
+/// Splits the time until the notification `arrival` into stages, in chronological order. The stages' event pointers may
+/// point into `group`.
 std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredicate& predicate,
     const explain::GroupDeliveryState& group, const Event& arrival, Evidence& evidence)
 {

@@ -55,8 +55,8 @@ std::string stateOrVerdictText(const std::string& name)
     return found == texts.end() ? name : I18n::tr(found->second);
 }
 
-/// Returns a decision's full explanation if nothing was sent. Otherwise returns only its remark, because the receiver's
-/// event shows what was sent.
+/// Returns the detail text for an Alertmanager's decision whether to notify. If nothing was sent, this is the event's
+/// full explanation. Otherwise it is only the "remark" field, because the receiver's event shows what was sent.
 std::string decisionDetail(const Event& event)
 {
     return event.fieldText("outcome") == "sent" ? event.fieldText("remark") : event.text;

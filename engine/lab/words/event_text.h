@@ -15,9 +15,11 @@ namespace halab::lab {
 
 /// The grammatical subject of an event's text. It determines how the node's name is prefixed.
 enum class EventSubject {
-    Node, ///< The event's node: "prometheus-1 has stopped".
-    Other, ///< Something that the node reports on: "prometheus-1: InstanceDown fires".
-    Lab, ///< No particular node: "the link from a to b is cut".
+    Node, ///< The subject of the sentence is the node on which the event occurred: "prometheus-1 has stopped".
+    /// The subject is not the node but something that it reports on, such as an alert: "prometheus-1: InstanceDown
+    /// fires".
+    Other,
+    Lab, ///< The event's text is about no particular node, as in "the link from a to b is cut".
 };
 
 /// The untranslated text templates for one kind of event.
@@ -35,13 +37,14 @@ struct EventTemplates {
 
 const std::map<std::string_view, EventTemplates>& eventTemplates();
 
-/// Formats `event` without its node, e.g. "finds webhook down: connection refused". Returns an empty string for a kind
-/// without an entry.
+/// Formats `event` without its node's name, e.g. "finds webhook down: connection refused". Returns an empty string if
+/// eventTemplates() has no text for this kind of event.
 std::string formatEventText(const Event& event);
-/// Returns the short form for the node's row, or an empty string if the story (step_story.h) omits this kind of event.
+/// Returns a short label for `event`, shown in its node's row of the step timeline (step_story.h). Returns an empty
+/// string if the timeline omits this kind of event.
 std::string formatEventBrief(const Event& event);
-/// Like formatEventText(), but returns an empty string for routine events that are not shown live. Decisions always
-/// have a text, including their reason.
+/// Returns a description of `event` for live display, without the node's name. Returns an empty string for routine
+/// events. A notification decision always gets a description, which includes its reason.
 std::string formatNotableEvent(const Event& event);
 /// Describes a deliberate action, e.g. "stopped prometheus-2". Returns std::nullopt for any other event.
 std::optional<std::string> formatEventAsCommand(const Event& event);

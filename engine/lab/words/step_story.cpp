@@ -215,7 +215,8 @@ void StoryBuilder::onStepPassed(const Event& event)
     ++m_revision;
 }
 
-/// Adds a hidden block that marks where the time axis starts.
+/// Adds a hidden timeline entry at the start of a round, so that the time axis begins at that point. A round is one
+/// repetition of a step's experiment.
 void StoryBuilder::onRoundStarted(const Event& event)
 {
     auto& block = appendBlock(event, StoryBlock::Kind::Changed);
@@ -245,8 +246,8 @@ StoryBlock* StoryBuilder::recentKubernetesBlock(const Event& event)
     return isRecentDecision ? &*last : nullptr;
 }
 
-/// Merges simultaneous Kubernetes decisions into one block, because separate blocks would have no space for their
-/// labels.
+/// Adds a Kubernetes event to the timeline. Events of one node within a second share one timeline item, because
+/// separate items would have no space for their labels.
 void StoryBuilder::onKubernetesEvent(const Event& event)
 {
     auto* block = recentKubernetesBlock(event);
@@ -325,7 +326,7 @@ void StoryBuilder::onConfigReloaded(const Event& event)
     appendEvent(event);
 }
 
-/// Combines the events of both directions into one block for the link.
+/// Handles a change of a network link. Combines the events of the link's two directions into one diagram item.
 void StoryBuilder::onLinkChanged(const Event& event)
 {
     const auto from = event.fieldText("from"), to = event.fieldText("to");

@@ -20,13 +20,13 @@
 
 namespace halab::lab {
 
-/// The blocks of one node, or of the link between `node` and `peer`.
+/// One row of a step's timeline. It holds the entries of one node, or of the link between `node` and `peer`.
 struct StoryRow {
     std::string node, peer;
-    std::vector<StoryBlock> blocks; ///< Sorted by start time.
+    std::vector<StoryBlock> blocks; ///< The actions and events shown in this timeline row, sorted by start time.
 };
 
-/// The time range that the story's axis covers.
+/// The time range that the axis of a step's timeline covers.
 struct StoryPeriod {
     Time from = zeroTime, to = zeroTime;
 };
@@ -47,7 +47,8 @@ public:
     StoryBuilder(const StoryBuilder&) = delete;
     StoryBuilder& operator=(const StoryBuilder&) = delete;
 
-    /// Processes the next trace event. Clears the story first if the event's id shows that a new run has started.
+    /// Adds the next trace event to the timeline. Clears the timeline first if the event's ID shows that a new run has
+    /// started.
     void onEvent(const Event& event);
     void clear();
 
@@ -55,8 +56,8 @@ public:
     /// Returns the visible blocks that overlap the time range. Blocks that end after `until` are returned as still
     /// open.
     std::vector<StoryBlock> blocks(Time since = zeroTime, Time until = Time::max()) const;
-    /// Arranges the blocks and ticks of `period` in rows. Each of `nodes` gets a row, in that order. A link or any
-    /// other node gets a row only if it has blocks. Scrapes are included only if there are no alerts.
+    /// Arranges the timeline entries of `period` in rows. Each of `nodes` gets a row, in that order. Links and other
+    /// nodes get a row only if they have entries. Scrapes are included only if there are no alerts.
     std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
     /// Chooses the time range to show for a step. The range covers the step's effects and their causes, and leaves out
     /// most idle time. For a step with rounds, it covers the last round. `passedAt` is zeroTime until the step passes.
@@ -74,21 +75,24 @@ private:
     StoryBlock& openBlock(const Event& event, StoryBlock::Kind kind);
     void closeBlock(StoryBlock* block, Time at);
     StoryBlock* findBlock(EventId event);
-    /// Returns the open block that started with `event`, or nullptr.
+    /// Returns the timeline item that started with `event` and has not ended yet, or nullptr.
     StoryBlock* findOpenBlockStartedBy(const std::optional<Event>& event) const;
     StoryBlock* findOpenBlock(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
-    /// Closes the open blocks of a node that went down or reloaded, except for downtime and link blocks. Returns true
-    /// if a group was still waiting for its first flush.
+    /// Ends the ongoing timeline bars of a node that went down or reloaded. Bars that show downtime or a link's state
+    /// continue. Returns true if one of the node's alert groups was still waiting for its first flush.
     bool closeNodeBlocks(const Event& event);
 
     void onStepStarted(const Event& event);
     void onStepPassed(const Event& event);
     void onRoundStarted(const Event& event);
-    void appendEvent(const Event& event); ///< Appends the default block for `event`.
-    /// Like appendEvent(), but does nothing if the node's last block is in the current step and has the same text.
+    /// Appends the standard timeline entry (StoryBlock) for `event`, if its kind has one.
+    void appendEvent(const Event& event);
+    /// Appends a timeline block for `event`, unless it would be a repeat. It is a repeat if the node's last block is in
+    /// the current step and has the same text.
     void appendEventOnce(const Event& event);
     void onKubernetesEvent(const Event& event);
-    /// Returns the node's last block if it is a Kubernetes decision from within the last second; otherwise nullptr.
+    /// Returns the last timeline item of the event's node if that item is a Kubernetes decision less than a second old.
+    /// Otherwise returns nullptr.
     StoryBlock* recentKubernetesBlock(const Event& event);
     void onNodeDown(const Event& event);
     void onNodeUp(const Event& event);
@@ -119,19 +123,19 @@ private:
     bool isInCurrentStep(const StoryBlock& block) const;
     void closeDowntimeBlock(const Event& event);
     void updateLinkBlock(const Event& event, const std::string& link);
-    /// Hides the latest TargetUp or TargetDown block for the alert's instance. The alert's own block already shows that
-    /// change.
+    /// Hides the latest TargetUp or TargetDown item on the timeline for the alert's instance. The alert's own item
+    /// already shows that change.
     void hideTarget(const Event& alert);
     /// Returns a short label for the alert, e.g. "app-1 is down" or "HighLoad for app-1".
     std::string alertLabel(const Event& alert) const;
     /// Returns the target's host (`app`), with its port (`app:9100`) if another port of that host is up.
     std::string targetLabel(const Event& event) const;
-    /// Records that `alert` still fires on `prometheus`, reopening its block if a reload closed it. Returns the block,
-    /// or nullptr if none is known.
+    /// Records that `alert` still fires on `prometheus`. Reopens the alert's timeline entry if a reload closed it.
+    /// Returns that entry, or nullptr if none is known.
     StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
     /// Returns the alert.post event that caused `event`, possibly through a load balancer, or nullptr.
     const Event* findCausingPost(const Event& event) const;
-    /// Labels the block of a received notification with its classification, e.g. "duplicate".
+    /// Labels the timeline entry of a received notification with its classification, e.g. "duplicate".
     void labelReceivedNotification(const explain::ClassifiedNotification& judged);
 
     EventId m_firstEvent = 0; ///< The first event of the run; used to detect a new run.
@@ -143,19 +147,26 @@ private:
     /// The group, delivery and attempt in m_deliveries to which the current event belongs.
     explain::DeliveryTracker::EventContext m_eventContext;
     std::set<std::string> m_readyNodes; ///< Nodes that have finished starting.
-    std::set<std::string> m_downTargets; ///< Keyed by nodeKey() of Prometheus and instance.
-    std::set<std::string> m_upTargets; ///< Keyed like m_downTargets.
-    std::set<std::string> m_lostPeers; ///< Keyed by nodeKey() of an Alertmanager and the peer that it declared dead.
+    /// The scrape targets that are down. Each entry is the nodeKey() of the scraping Prometheus and the target's
+    /// instance.
+    std::set<std::string> m_downTargets;
+    /// The scrape targets that are up. Each entry is the nodeKey() of the scraping Prometheus and the target's
+    /// instance.
+    std::set<std::string> m_upTargets;
+    /// The peers that an Alertmanager currently considers dead. Each entry is a nodeKey() made of that Alertmanager and
+    /// the peer.
+    std::set<std::string> m_lostPeers;
     /// The event of each active fault, by link and source node.
     std::map<std::string, std::map<std::string, Event>> m_linkFaults;
-    std::set<std::string> m_routineFlushes; ///< Groups whose current flush repeats the previous one.
+    /// The alert groups whose current flush only repeats their previous flush, keyed by node, group and receiver.
+    std::set<std::string> m_routineFlushes;
     /// The event with which each alert began to fire, by Prometheus, alert name and instance.
     std::map<std::string, EventId> m_firingAlerts;
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
     /// Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
     std::set<std::string> m_receivedAlerts;
-    /// The Alertmanagers that have a local update to gossip. Used to show the update's loss at a cut link only once:
-    /// showing the loss removes the entry. Keyed by nodeKey() of the Alertmanager and "nflog" or "silence".
+    /// The Alertmanagers that have a local update to gossip, keyed by nodeKey() of the Alertmanager and "nflog" or
+    /// "silence". An entry is removed when its update is shown as lost at a cut link, so each loss is shown only once.
     std::set<std::string> m_pendingGossip;
     explain::NotificationClassifier m_judge;
     std::uint64_t m_revision = 0;

@@ -14,7 +14,8 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t recentPostsMax = 100;
-/// A post that comes later than this after the alert started firing counts as a resend.
+/// Time after an alert starts firing in which a POST to an Alertmanager counts as the first send. A later POST counts
+/// as a resend.
 constexpr auto firstPostWindow = std::chrono::milliseconds{900};
 
 /// Returns a key made of the Prometheus server, alert name and instance. The fingerprint would not work, because an

@@ -14,7 +14,7 @@ namespace halab::lab {
 
 namespace {
 
-/// Shorter group waits are not shown.
+/// The shortest group_wait period that the timeline shows.
 constexpr auto shownGroupWaitMin = std::chrono::milliseconds{50};
 
 /// Returns the decision of the group's previous flush for `integration`, or nullptr.
@@ -198,7 +198,7 @@ void StoryBuilder::onDecision(const Event& event)
 
 void StoryBuilder::onNflogLogged(const Event& event) { m_pendingGossip.insert(nodeKey(event, "nflog")); }
 
-/// Adds a block if a gossiped log entry or silence is lost at a cut link. Retransmissions add no further block.
+/// Adds a timeline entry if a gossiped log entry or silence is lost at a cut link. Retransmissions are not shown again.
 void StoryBuilder::onGossipSent(const Event& event)
 {
     const auto message = event.fieldText("message");
@@ -219,7 +219,8 @@ void StoryBuilder::onGossipSent(const Event& event)
     block.brief = isSilence ? I18n::tr("silence lost") : I18n::tr("log entry lost");
 }
 
-/// Shows a received log entry only if the node is in a visible peer wait for that group.
+/// Adds the arrival of a gossiped notification log entry to the timeline. Does so only if the timeline shows the node
+/// waiting for its peers for the same alert group.
 void StoryBuilder::onNflogMerged(const Event& event)
 {
     const auto about = groupReceiverKey(event);

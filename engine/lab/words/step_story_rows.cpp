@@ -18,14 +18,16 @@ namespace {
 using namespace std::chrono_literals;
 using BlockKind = StoryBlock::Kind;
 
-/// If a command follows this much idle time, the timeline shows only the activity from that command on.
+/// The idle time that separates two bursts of activity. If a command or a new alert group follows a longer idle period,
+/// the timeline omits the earlier activity.
 constexpr auto episodeGap = 10s;
-/// Limits for extending the time axis backwards. `waitLookback` applies to the start of a wait in progress.
-/// `originalLookback` applies to the original of a duplicate notification.
+/// How far the time axis may be extended backwards. `waitLookback` is the limit for including the start of a wait in
+/// progress. `originalLookback` is the limit for including the earlier notification that a duplicate repeats.
 constexpr auto waitLookback = 30s, originalLookback = 120s;
-/// Idle time to show after the last block, because the absence of events is informative too.
+/// How far the time axis extends past the last event, because the absence of events is informative too.
 constexpr auto trailingIdleTime = 20s;
-/// The length of time to show if there are only routine, timer-driven blocks, such as flushes and scrapes.
+/// The time span that a step's timeline shows if it has only routine, timer-driven entries, such as flushes and
+/// scrapes.
 constexpr auto ticksOnlyPeriod = 60s;
 /// Maximum number of notifications on the time axis, so that each has space for its marker.
 constexpr std::size_t shownNotificationsMax = 16;
@@ -38,8 +40,8 @@ std::string shortInstance(const std::string& instance, const std::set<std::strin
     return std::ranges::count_if(instances, isOfHost) > 1 ? instance : host;
 }
 
-/// Returns a short display name for each group, e.g. "app-2". The name lists the group's values of the labels that
-/// differ between groups. Without such labels, the name is the receiver.
+/// Returns a short display name for each alert group, such as "app-2". The name lists the label values that set the
+/// group apart from the other groups. If no label differs, the receiver's name is used.
 std::map<std::string, std::string> groupNames(const std::set<std::string>& groups)
 {
     std::map<std::string, std::set<std::string>> values; // by label
@@ -78,8 +80,8 @@ void assignGroupNames(std::vector<StoryBlock>& blocks)
             block.group = names[block.subjectKey];
 }
 
-/// Merges the blocks of old alerts into one summary block, if there are at least two. An alert is old if it started
-/// firing before `since` and still fires.
+/// Replaces the timeline bars of old alerts in `row` with one bar, "N earlier alerts are firing". An alert is old if it
+/// started firing before `since` and still fires. Does nothing if fewer than two alerts are old.
 void collapseOldAlerts(StoryRow& row, Time since)
 {
     const auto isOld = [&](const StoryBlock& block) {
@@ -94,7 +96,8 @@ void collapseOldAlerts(StoryRow& row, Time since)
     row.blocks.insert(row.blocks.begin(), std::move(summary));
 }
 
-/// Returns the row for `block`, inserting it if needed. A link's row goes below that of its first node.
+/// Returns the timeline row for the node or link of `block`, inserting the row if needed. A link's row goes below the
+/// row of its first node.
 StoryRow& findOrInsertRow(std::vector<StoryRow>& rows, const StoryBlock& block)
 {
     const auto existing = std::ranges::find_if(
@@ -107,7 +110,8 @@ StoryRow& findOrInsertRow(std::vector<StoryRow>& rows, const StoryBlock& block)
     return *rows.insert(position, {.node = block.node, .peer = block.peer, .blocks = {}});
 }
 
-/// Returns the block's last activity: the end of a wait (`until` if it is still open), or the start of any other block.
+/// Returns when a timeline item was last active. For a wait, this is its end time, or `until` if it has not ended. For
+/// any other item, this is its start time.
 Time lastActivityOf(const StoryBlock& block, Time until)
 {
     if (!isWait(block.kind))
@@ -131,7 +135,8 @@ Time lastEpisodeStart(const std::vector<StoryBlock>& blocks, Time since, Time un
     return start;
 }
 
-/// Returns the earliest time that must be shown to explain the blocks from `start` on.
+/// Returns where the timeline must begin in order to show what caused the events from `start` on. Looks back a limited
+/// time for blocks that span `start`, such as waits, and for the originals of unwanted notifications.
 Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time start)
 {
     Time first = start;
@@ -147,8 +152,8 @@ Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time s
     return first;
 }
 
-/// Returns an axis length for `needed` plus space for the last label. It uses a few fixed lengths so that the axis
-/// rarely rescales as the story grows.
+/// Returns a length for the time axis that covers `needed` and leaves space for the last label. Rounds up to one of a
+/// few fixed lengths, so that the axis rarely rescales as events are added.
 Duration axisLength(Duration needed)
 {
     static constexpr std::array lengths{15s, 20s, 25s, 30s, 40s, 50s, 60s, 75s, 90s, 120s, 150s, 180s, 240s};

@@ -78,7 +78,8 @@ const std::map<std::string_view, StoryKind>& blockKindsByEvent()
     return table;
 }
 
-/// Returns the formatted duration of `block`, or an empty string if it is zero or not shown.
+/// Formats the duration of a timeline entry. Returns an empty string if the duration is zero or `block.showsDuration`
+/// is false.
 std::string blockDurationText(const StoryBlock& block, Time now)
 {
     using std::chrono::floor, std::chrono::seconds;

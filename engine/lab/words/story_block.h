@@ -39,7 +39,7 @@ struct StoryBlock {
         PeerWait, ///< An Alertmanager waits for the peers at earlier positions.
         Notification, ///< An Alertmanager sends a notification.
         Retry, ///< The time from a failed notification attempt to the last attempt.
-        FailedRetry, ///< One failed attempt within a Retry.
+        FailedRetry, ///< One failed attempt to send a notification, within a series of retries.
         Received, ///< A receiver got a notification.
         LogEntry, ///< A notification log entry arrived from a peer, or was lost in transit.
         NotSent,
@@ -50,17 +50,21 @@ struct StoryBlock {
 
     Kind kind = Kind::Changed;
     EventId event = 0; ///< The event with which the block starts.
-    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the block is open.
+    /// The start and end of this timeline entry. `to` is zeroTime until the entry has ended.
+    Time from = zeroTime, to = zeroTime;
     std::string node; ///< The node in whose row the block is shown.
-    std::string peer = {}; ///< the other end of a link
-    std::string subjectKey = {}; ///< What the block concerns, e.g. an alert's fingerprint, or a group and its receiver.
-    std::string text = {}; ///< "not sent: already notified"
+    std::string peer = {}; ///< If this timeline entry is about a network link: the node at the link's other end.
+    /// Identifies what this timeline entry concerns, such as an alert's fingerprint, or a group and its receiver.
+    std::string subjectKey = {};
+    std::string text = {}; ///< The label shown on the timeline, e.g. "not sent: already notified".
     std::string brief = {}; ///< Short form of `text`, e.g. "already notified".
-    std::string group = {}; ///< The alert group's display name if the story has several groups, e.g. "app-2".
+    /// The alert group's display name, such as "app-2". Set only if the timeline shows several groups.
+    std::string group = {};
     std::string sentence = {}; ///< The full description, e.g. "alertmanager-2 does not send: …".
-    /// Classification of a Received block.
+    /// How a received notification is classified, e.g. as firing or as a duplicate. Used only for Kind::Received.
     explain::NotificationKind notificationKind = explain::NotificationKind::Firing;
-    /// For a Received block: the arrival time of the earlier notification that this one repeats or contradicts.
+    /// When the original notification arrived, if this block is a received notification (Kind::Received) that repeats
+    /// or contradicts an earlier notification.
     Time originalAt = zeroTime;
     bool showsDuration = false; ///< True if the block's duration is appended to its text.
     bool isFailed = false; ///< True for a failed notification or scrape, or for lost gossip.
@@ -72,12 +76,12 @@ struct StoryBlock {
     bool isOpen() const { return isZero(to); }
 };
 
-/// Returns the kind of block for `event`, without looking at other events. Returns std::nullopt if the event is not
-/// part of the story or adds nothing new.
+/// Returns the kind of timeline item that represents `event`, without looking at other events. Returns std::nullopt if
+/// the step's timeline omits such events, or if the event adds nothing new.
 std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 
-/// Returns the block's text with its duration, e.g. "app-1 is down: pending 4 s". An open block is measured up to
-/// `now`.
+/// Returns the label of a timeline element with its duration, e.g. "app-1 is down: pending 4 s". If `block` is still in
+/// progress, its duration is measured up to `now`.
 std::string storyText(const StoryBlock& block, Time now);
 
 /// Returns alternative labels for `block`, from the most detailed to the shortest, so that the caller can pick one that
@@ -95,14 +99,16 @@ bool isRoutineSkipReason(std::string_view skipReason);
 std::string storySentence(const Event& event);
 
 bool isDowntime(StoryBlock::Kind kind);
-/// Returns true for the stages of an alert group, from the group wait to the receiver.
+/// Returns true if `kind` is a stage in notifying about an alert group: group wait, flush, peer wait, sending, retry,
+/// receipt, or the decision not to send.
 bool isGroupBlock(StoryBlock::Kind kind);
 bool isAlertBlock(StoryBlock::Kind kind);
 /// Returns true for blocks that wait for something: a pending alert, a group wait, a peer wait or a retry.
 bool isWait(StoryBlock::Kind kind);
-/// Returns true for blocks that have a start and an end.
+/// Returns true if timeline entries of this kind cover a period of time, as a wait or an outage does.
 bool hasDuration(StoryBlock::Kind kind);
-/// Returns true for routine, timer-driven blocks: flushes, failed retries and scrapes.
+/// Returns true for the kinds of timeline entries that are routine and timer-driven: flushes, failed retries and
+/// scrapes.
 bool isTick(StoryBlock::Kind kind);
 
 } // namespace halab::lab

@@ -76,7 +76,8 @@ std::string validateClientHeaders(const std::map<std::string, outbound::HeaderVa
     return {};
 }
 
-/// Normalizes the type, which defaults to "Bearer". Returns an error message, or an empty string if the block is valid.
+/// Validates an `authorization` block. Returns an error message, or an empty string if the block is valid. Also trims
+/// its `type`, and sets an empty type to "Bearer".
 std::string validateAuthorization(outbound::Authorization& authorization)
 {
     if (areSeveralSet({&authorization.credentials.value, &authorization.credentials.file}))

@@ -57,7 +57,8 @@ struct DockerDiscovery {
         bool operator==(const Filter&) const = default;
     };
 
-    std::string host; ///< unix:///var/run/docker.sock, tcp://127.0.0.1:2375, http://…
+    /// Address of the Docker daemon, such as unix:///var/run/docker.sock, tcp://127.0.0.1:2375 or an HTTP URL.
+    std::string host;
     long long port = 80;
     std::vector<Filter> filters;
     std::string hostNetworkingHost = "localhost";
@@ -76,13 +77,17 @@ struct KubernetesDiscovery {
         bool operator==(const Selector&) const = default;
     };
 
-    std::string role; ///< node, service, pod, endpoints, endpointslice or ingress
-    std::string apiServer; ///< empty = use kubeconfigFile or the in-cluster configuration
+    /// The kind of Kubernetes object to discover: node, service, pod, endpoints, endpointslice or ingress.
+    std::string role;
+    /// Address of the Kubernetes API server. If empty, kubeconfigFile or the in-cluster configuration is used.
+    std::string apiServer;
     std::string kubeconfigFile;
     bool ownNamespace = false;
-    std::vector<std::string> namespaces; ///< empty = all
+    /// The namespaces in which to discover targets. An empty list means all namespaces, unless `ownNamespace` is set.
+    std::vector<std::string> namespaces;
     std::vector<Selector> selectors;
-    bool attachNode = false, attachNamespace = false; ///< attach_metadata
+    /// The attach_metadata settings: whether targets get the metadata of their node and of their namespace.
+    bool attachNode = false, attachNamespace = false;
     outbound::ClientConfig client;
 
     bool operator==(const KubernetesDiscovery&) const = default;

@@ -148,7 +148,9 @@ void keysOf(ConfigVisitor& keys, AttachMetadataBlock& attached)
         keys.ignoredBoolean(ConfigKey(name).addedIn(311));
 }
 
-/// Describes a YAML block whose values are stored directly in `discovery`. `Part` is the block's wrapper type.
+/// Returns the descriptor of a nested YAML mapping in kubernetes_sd_configs. The mapping's values are stored directly
+/// in `discovery`, not in a nested struct. `Part` wraps `discovery` and selects the keysOf() overload that visits the
+/// mapping's keys.
 template <class Part>
 ConfigVisitor::Block flattenedKubernetesBlock(KubernetesDiscovery& discovery, const char* type, bool isPresent)
 {

@@ -16,7 +16,9 @@ namespace halab::prometheus {
 
 struct RuntimeConfig {
     long long gogc = 75;
-    std::string logLevel; ///< since 3.15; takes effect and overrides --log.level
+    /// The log level from the configuration file, supported since 3.15. The emulation applies it, overriding
+    /// --log.level.
+    std::string logLevel;
 
     bool operator==(const RuntimeConfig&) const = default;
 };
@@ -68,7 +70,7 @@ struct RemoteReadConfig {
 struct NativeHistogramConfig {
     std::uint64_t bucketLimit = 0;
     double minBucketFactor = 0;
-    bool scrapeClassic = false; ///< scrape_classic_histograms, 2.45 to 2.55
+    bool scrapeClassic = false; ///< The value of `scrape_classic_histograms`, a key of Prometheus 2.45 to 2.55.
     std::optional<bool> alwaysScrapeClassic, convertClassic, scrapeNative;
 
     bool operator==(const NativeHistogramConfig&) const = default;

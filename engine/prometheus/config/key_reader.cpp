@@ -18,8 +18,9 @@ bool isNullOrEmptyCollection(const yaml::Node& node)
 
 namespace {
 
-/// Returns true if `key` is supported, but --enable-feature=pass-over-unsupported still skips it when emulating 2.42.
-/// Existing programs rely on these keys being skipped. If --like selects a newer release, the keys take effect.
+/// Returns true for a supported configuration key that --enable-feature=pass-over-unsupported skips anyway, because
+/// existing programs rely on that. The key is skipped only when emulating Prometheus 2.42. It takes effect if --like
+/// selects a newer release.
 bool isLegacySkippedKey(std::string_view key)
 {
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",

@@ -14,7 +14,7 @@ namespace halab::prometheus {
 
 class KeyReader final : public ConfigVisitor {
 public:
-    /// `type` is the block's Go type name, for error messages.
+    /// Creates a reader for the YAML block `node`. `type` is the block's Go type name, for error messages.
     KeyReader(const yaml::Node& node, std::string type, Reading& context, bool isNew = true);
 
     /// Parses the values of the visited keys. If there are no errors, runs the block's validators until one fails.

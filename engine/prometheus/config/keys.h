@@ -77,7 +77,9 @@ struct BlockError {
     std::string text;
     /// The key at which the error is reported, or empty for the block itself.
     const char* key = "";
-    std::size_t item = 0; ///< 1-based index in the key's list; 0 = the entire value
+    /// If the key's value is a list, the 1-based index of the item that has the error. 0 if the error concerns the
+    /// entire value.
+    std::size_t item = 0;
 
     BlockError() = default;
     BlockError(std::string message, const char* keyName = "", std::size_t itemNumber = 0)
@@ -192,8 +194,9 @@ public:
 
     /// The texts used in error messages about a list.
     struct ListType {
-        const char* goListType; ///< "[]*config.RemoteWriteConfig"
-        const char* goItemType; ///< "config.plain"
+        /// The list's Go type as it appears in error messages, such as "[]*config.RemoteWriteConfig".
+        const char* goListType;
+        const char* goItemType; ///< The Go type name of a list item for error messages, such as "config.plain".
         /// The error for a null item, or empty if null items are allowed. If it ends in a space, the key name is
         /// appended.
         const char* nullItemError;

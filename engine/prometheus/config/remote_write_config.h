@@ -19,8 +19,8 @@ struct QueueConfig {
     long long maxSamplesPerSend = 2'000;
     Duration batchSendDeadline = std::chrono::seconds{5};
     Duration minBackoff = std::chrono::milliseconds{30}, maxBackoff = std::chrono::seconds{5};
-    bool retryOnRateLimit = false; ///< retry_on_http_429
-    Duration sampleAgeLimit{}; ///< 0 = no limit
+    bool retryOnRateLimit = false; ///< Whether to retry a request that got HTTP 429. The YAML key is retry_on_http_429.
+    Duration sampleAgeLimit{}; ///< Remote write drops samples older than this (sample_age_limit). 0 means no limit.
 
     bool operator==(const QueueConfig&) const = default;
 };
@@ -28,7 +28,8 @@ struct QueueConfig {
 struct MetadataConfig {
     bool send = true;
     Duration sendInterval = std::chrono::minutes{1};
-    long long maxSamplesPerSend = 500; ///< the default is 2000 since 2.44
+    /// Maximum number of metadata entries per remote write request. Since Prometheus 2.44, the default is 2000.
+    long long maxSamplesPerSend = 500;
 
     bool operator==(const MetadataConfig&) const = default;
 };
@@ -38,7 +39,8 @@ struct RemoteWriteConfig {
     Duration remoteTimeout = std::chrono::seconds{30};
     std::map<std::string, std::string> headers;
     RelabelConfigs writeRelabelConfigs;
-    std::string name; ///< empty = use a hash of this configuration, as Prometheus does
+    /// The name of the remote write queue. If empty, a hash of this configuration is used, as in Prometheus.
+    std::string name;
     bool sendExemplars = false, sendNativeHistograms = false, roundRobinDns = false;
     /// The message type to send: prometheus.WriteRequest for protocol 1.0, or io.prometheus.write.v2.Request for 2.0.
     std::string protobufMessage = "prometheus.WriteRequest";

@@ -25,7 +25,8 @@ DockerSource::DockerSource(DockerDiscovery config, TargetSourceContext context)
 {
 }
 
-/// Accepts unix:///var/run/docker.sock, tcp://127.0.0.1:2375, and http:// and https:// URLs.
+/// Parses the Docker daemon's address from the `host` setting. Accepts the forms unix:///var/run/docker.sock and
+/// tcp://127.0.0.1:2375, and http:// and https:// URLs.
 Status DockerSource::parseDaemonAddress()
 {
     constexpr std::string_view unixScheme = "unix://";

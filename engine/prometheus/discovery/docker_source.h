@@ -33,7 +33,8 @@ private:
     std::unique_ptr<outbound::Client> m_client;
     Url m_daemonUrl;
     std::string m_socketPath; ///< the daemon's Unix socket; empty for TCP
-    std::string m_apiVersionPrefix; ///< such as "/v1.43"; empty until the daemon has reported it
+    /// The version prefix of Docker API paths, such as "/v1.43". Empty until the daemon has reported its version.
+    std::string m_apiVersionPrefix;
     Call m_pendingRequest;
 };
 

@@ -10,9 +10,10 @@
 namespace halab::prometheus {
 
 struct DockerTargetOptions {
-    long long port = 80; ///< used for containers without a TCP port
+    long long port = 80; ///< The port to scrape on containers that expose no TCP port.
     std::string hostNetworkingHost;
-    bool matchFirstNetwork = false; ///< use only a container's first network, by name
+    /// If true, only one network of each container is used: the network whose name sorts first.
+    bool matchFirstNetwork = false;
     /// Since 3.0: a container that shares another container's network gets that container's address.
     bool followsSharedNetworks = false;
 };

@@ -11,7 +11,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// The Prometheus release from which the endpoint roles include init containers.
+/// The first Prometheus release (300 means 3.0) in which the endpoints and endpointslice roles include init containers.
 constexpr int initContainersSince = 300;
 
 /// A resource type of the Kubernetes API, and the role whose selectors apply to it.

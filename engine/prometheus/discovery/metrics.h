@@ -25,7 +25,7 @@ struct KubernetesQueueMetrics {
 
 /// Updates the metrics of one discovery manager in the server's registry.
 struct DiscoveryMetrics {
-    /// `name` is the manager's name: "scrape" or "notify".
+    /// Registers the metrics in `registry`. `name` is the discovery manager's name: "scrape" or "notify".
     DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits);
 
     /// Adds 2 to prometheus_sd_received_updates_total for each static target list. One update stands for the list's
@@ -35,9 +35,10 @@ struct DiscoveryMetrics {
     void countReceivedUpdate();
     /// Counts an update forwarded to the consumer.
     void countSentUpdate();
-    /// Sets the number of discovered targets of a job or an Alertmanager block.
+    /// Sets the number of discovered targets for `config`, which names a scrape job or an `alertmanagers` entry.
     void setDiscoveredTargets(const std::string& config, std::size_t targets);
-    /// Removes the series of a job or block that is no longer configured, if the emulated release does so.
+    /// Removes the discovered-targets series of a scrape job or `alertmanagers` entry that is no longer configured.
+    /// Does nothing if the emulated release keeps such series.
     void removeConfig(const std::string& config);
 
 private:

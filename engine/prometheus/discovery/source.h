@@ -23,12 +23,13 @@ using SourceConfig = std::variant<FileDiscovery, DnsDiscovery, HttpDiscovery, Do
 /// The services and callbacks that the discovery manager gives to a target source.
 struct TargetSourceContext {
     Services& services;
-    std::string managerName; ///< "scrape" or "notify"
+    std::string managerName; ///< The name of the discovery manager: "scrape" or "notify".
     std::string jobName; ///< the first job that uses this source
     /// Receives all current targets of one origin, such as a file, a DNS name or a URL. An empty list removes its
     /// previous targets.
     std::function<void(const std::string& origin, std::vector<TargetGroup> groups)> onTargets;
-    /// Called when an origin could not be read. Its previous targets are retained.
+    /// Called when an origin of targets (a file, a DNS name or a URL) could not be read. The origin's previous targets
+    /// are retained.
     std::function<void(const std::string& origin, const std::string& error)> onError;
 };
 

@@ -14,8 +14,8 @@ namespace halab::prometheus {
 inline constexpr std::size_t targetListBytesMax = 16UL * 1024 * 1024;
 inline constexpr std::size_t sourceTargetsMax = 100'000; ///< Maximum number of targets from one file or URL.
 
-/// Both functions parse a target list and return Go's error messages. If `allowsUtf8` is true, label names may be any
-/// UTF-8, as in 3.0 and later.
+/// readJsonTargets() and readYamlTargets() parse a service discovery target list. Errors use Go's wording. If
+/// `allowsUtf8` is true, label names may be any UTF-8, as in Prometheus 3.0 and later.
 Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool allowsUtf8);
 Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool allowsUtf8);
 

@@ -11,8 +11,8 @@ namespace halab::prometheus {
 namespace {
 
 struct FlagRow : ReleaseFlag {
-    /// The default value of a flag that has no effect here, or nullptr for other flags. "true" and "false" make it a
-    /// boolean flag.
+    /// Set only for a flag that HA Lab accepts but ignores, and holds that flag's default value. A default of "true" or
+    /// "false" marks a boolean flag.
     const char* ignoredFlagDefault = nullptr;
 };
 

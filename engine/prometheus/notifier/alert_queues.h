@@ -21,11 +21,13 @@ namespace halab::prometheus {
 struct AlertmanagerBlock {
     AlertmanagerConfig config;
     std::vector<AlertmanagerTarget> targets;
-    std::shared_ptr<outbound::Client> client; ///< shared, so that pending requests survive a reload
+    /// The HTTP client for these Alertmanagers. It is shared so that pending requests survive a reload.
+    std::shared_ptr<outbound::Client> client;
 };
 using AlertmanagerBlocks = std::vector<AlertmanagerBlock>;
 
-/// Queues alerts and sends them. It is owned by a Notifier and reads that Notifier's blocks.
+/// Queues alerts and sends them to the Alertmanagers. It is owned by a Notifier, and reads the destinations from that
+/// Notifier's `alertmanagers` configuration blocks.
 class AlertQueues {
 public:
     virtual ~AlertQueues() = default;
@@ -50,7 +52,7 @@ std::unique_ptr<AlertQueues> makePerAlertmanagerQueues(
 
 /// A batch of alerts, encoded for one request to an Alertmanager.
 struct AlertRequest {
-    /// `alerts` must not be empty.
+    /// Encodes `alerts` for the Alertmanager API version in `config`. `alerts` must not be empty.
     AlertRequest(const std::vector<OutgoingAlert>& alerts, const AlertmanagerConfig& config);
 
     std::int64_t count = 0, resolvedCount = 0;
@@ -65,7 +67,8 @@ struct AlertRequest {
 Call postAlerts(Services& services, outbound::Client& client, const AlertmanagerTarget& target,
     const AlertRequest& alerts, std::function<void(bool isAccepted)> done);
 
-/// Returns the alerts after applying the block's own alert_relabel_configs, which may drop some.
+/// Returns `alerts` after applying the alert_relabel_configs of `config`, which is one entry of
+/// `alerting.alertmanagers`. The relabelling may drop alerts.
 std::vector<OutgoingAlert> relabelAlertsForBlock(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts);
 
 /// Removes and returns the oldest alerts of the queue, up to the batch size.

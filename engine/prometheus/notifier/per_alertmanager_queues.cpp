@@ -127,10 +127,11 @@ public:
 private:
     using Loops = std::vector<std::unique_ptr<SendLoop>>;
 
-    /// Stops the loops and queues them for draining. If draining is disabled, their queued alerts are discarded.
+    /// Stops the given send loops and schedules their remaining alerts to be sent (drained). If draining is disabled,
+    /// those alerts are discarded.
     void retireLoops(Loops loops);
-    /// Sends the next batch of a retired loop. Once all retired loops are empty, resumes normal sending or completes
-    /// stop().
+    /// Sends the next batch of alerts left in the queue of a stopped send loop. Once all such queues are empty, resumes
+    /// normal sending or completes stop().
     void drain();
     void scheduleDrain();
     bool hasActiveLoop(const std::string& url) const;
@@ -139,15 +140,19 @@ private:
     const AlertmanagerBlocks& m_blocks;
     std::function<void()> m_onResume;
     NotifierMetrics m_metrics;
-    std::vector<Loops> m_loops; ///< indexed like m_blocks
-    std::deque<std::unique_ptr<SendLoop>> m_loopsToDrain; ///< the first one is being drained
-    Loops m_drainedLoops; ///< kept alive until their last request has ended
+    /// The active send loops, one per Alertmanager. m_loops[i] holds the loops for the `alertmanagers` entry
+    /// m_blocks[i].
+    std::vector<Loops> m_loops;
+    /// Stopped send loops that still have alerts to send. They are drained one at a time, from the front.
+    std::deque<std::unique_ptr<SendLoop>> m_loopsToDrain;
+    /// Stopped send loops whose queues have been drained. They are kept alive until their last request has ended.
+    Loops m_drainedLoops;
     /// Alerts that were added while a removed Alertmanager's queue is being drained. Each rule group adds the alerts of
     /// at most one evaluation, because the group then waits for the drain to end.
     std::vector<OutgoingAlert> m_heldAlerts;
     bool m_isDraining = false;
     Timer m_drainTimer;
-    std::function<void()> m_onStopped; ///< set while stopping
+    std::function<void()> m_onStopped; ///< The callback to run when stop() completes. Set only while stopping.
 };
 
 void PerAlertmanagerQueues::update()

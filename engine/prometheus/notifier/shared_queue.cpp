@@ -56,7 +56,8 @@ private:
     std::deque<OutgoingAlert> m_queue;
     std::optional<Batch> m_batch;
     Timer m_sendTimer;
-    std::function<void()> m_onStopped; ///< set while stopping
+    /// The callback to run once the queue has stopped. Set only while the queue is stopping.
+    std::function<void()> m_onStopped;
 };
 
 bool SharedQueue::add(std::vector<OutgoingAlert> alerts)
@@ -159,9 +160,11 @@ void SharedQueue::onPostFinished(std::size_t blockIndex, const std::string& url,
         finishBatch();
 }
 
-/// Completes the current batch of alerts and schedules the next batch. Before Prometheus 3.3, the batch counts as
-/// dropped if no Alertmanager accepted it. Since 3.3, the batch counts as dropped if every request to one
-/// `alertmanagers` block failed. A batch with no Alertmanager to go to no longer counts as dropped.
+/// Completes the current batch of alerts and schedules the next batch. Whether the batch counts as dropped depends on
+/// the Prometheus release:
+/// - Before 3.3: if no Alertmanager accepted it.
+/// - Since 3.3: if all requests failed for at least one entry of the `alertmanagers` list. If there was no Alertmanager
+/// to send to, the batch does not count as dropped.
 void SharedQueue::finishBatch()
 {
     const std::vector<bool>& accepted = m_batch->acceptedByBlock;

@@ -16,9 +16,9 @@ namespace halab::prometheus {
 using AlertmanagerTarget = TargetUrl;
 
 struct DiscoveredAlertmanagers {
-    std::vector<AlertmanagerTarget> targets; ///< without duplicates
+    std::vector<AlertmanagerTarget> targets; ///< The endpoints to send alerts to, without duplicates.
     std::vector<std::string> dropped; ///< the URLs dropped by relabelling
-    std::vector<Error> errors; ///< one for each invalid target
+    std::vector<Error> errors; ///< One error for each discovered Alertmanager target that is invalid.
 };
 
 DiscoveredAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups);

@@ -18,7 +18,8 @@ public:
     /// Returns the current metadata, sorted and without duplicates.
     using MetadataProvider = std::function<std::vector<OutgoingMetadata>()>;
 
-    /// All arguments must outlive the sender.
+    /// Creates a sender for the metric metadata from `provider`. Nothing is sent until start(). All arguments must
+    /// outlive the sender.
     MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const MetadataProvider& provider);
 
     void start();
@@ -33,7 +34,8 @@ private:
     const WriteRoute& m_route;
     WriteMetrics& m_metrics;
     const MetadataProvider& m_provider;
-    std::vector<OutgoingMetadata> m_unsent; ///< the rest of the current round
+    /// The metric metadata that has been collected for sending but not sent yet.
+    std::vector<OutgoingMetadata> m_unsent;
     std::unique_ptr<WriteDelivery> m_delivery;
     Ticker m_ticker;
     Timer m_nextBatchTimer;

@@ -108,7 +108,8 @@ private:
         return m_seriesBuffer;
     }
 
-    std::vector<std::string_view> m_symbols{""}; ///< views into the labels of the samples
+    /// The symbol table of the Remote Write 2.0 request. Its strings are views into the labels of the samples.
+    std::vector<std::string_view> m_symbols{""};
     std::unordered_map<std::string_view, std::uint64_t> m_symbolIndexes{{"", 0}};
     std::string m_seriesBuffer, m_sampleBuffer, m_labelRefsBuffer;
 };

@@ -17,7 +17,7 @@ namespace halab::prometheus {
 /// A sample or an exemplar to be sent by remote write.
 struct OutgoingSample {
     model::Labels series;
-    std::int64_t t = 0; ///< milliseconds since 1970
+    std::int64_t t = 0; ///< The timestamp, in milliseconds since the Unix epoch.
     double v = 0;
     bool isExemplar = false;
     model::Labels exemplarLabels;
@@ -32,7 +32,7 @@ struct OutgoingMetadata {
 
 enum class WriteProtocol { V1, V2 };
 
-/// The message names, as used in protobuf_message.
+/// The values of the `protobuf_message` setting that select remote write protocol 1.0 and 2.0.
 inline constexpr std::string_view messageNameV1 = "prometheus.WriteRequest";
 inline constexpr std::string_view messageNameV2 = "io.prometheus.write.v2.Request";
 

@@ -59,7 +59,8 @@ RemoteWriter::RemoteWriter(Services& services, Storage& storage, MetadataSender:
 
 RemoteWriter::~RemoteWriter() { m_storage.onLogged({}); }
 
-/// These metrics are for features that we lack. They stay 0, but dashboards query them.
+/// Registers the metrics of Prometheus features that we do not implement. They stay 0, and exist because dashboards
+/// query them.
 void RemoteWriter::declarePlaceholderMetrics()
 {
     m_services.metrics.counter("prometheus_remote_storage_histograms_in_total",

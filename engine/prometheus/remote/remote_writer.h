@@ -48,7 +48,8 @@ private:
     exposition::Scalar& m_samplesInCounter;
     exposition::Scalar& m_highestTimestampGauge;
     model::Labels m_externalLabels;
-    std::map<std::pair<std::string, std::string>, std::weak_ptr<WriteMetrics>> m_metrics; ///< by name and URL
+    /// The metrics of each remote write queue, keyed by the queue's name and URL.
+    std::map<std::pair<std::string, std::string>, std::weak_ptr<WriteMetrics>> m_metrics;
     std::vector<std::unique_ptr<WriteQueue>> m_queues;
     std::vector<std::unique_ptr<WriteQueue>> m_retired; ///< stopped queues that are still flushing
     std::function<void()> m_onStopped;

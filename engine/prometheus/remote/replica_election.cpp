@@ -10,7 +10,8 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Limits memory use, because senders choose their own cluster names.
+/// Maximum number of clusters for which an elected replica is tracked. It bounds memory use, because senders choose
+/// their own cluster names.
 constexpr std::size_t clustersMax = 1000;
 
 } // namespace

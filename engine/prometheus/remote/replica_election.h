@@ -23,7 +23,7 @@ public:
         std::string electedReplica;
         bool isNewlyElected = false; ///< this request caused an election
         std::string previousReplica = {}; ///< the replaced replica; empty unless this is a failover
-        Duration previousIdleTime{}; ///< how long the replaced replica had sent nothing
+        Duration previousIdleTime{}; ///< On a failover, how long the previously elected replica had been silent.
     };
 
     /// Restores the elected replicas from the state file, if the options specify one.
@@ -35,7 +35,8 @@ public:
 private:
     struct ElectedReplica {
         std::string replica;
-        Time lastSeenAt = zeroTime; ///< saved to the state file once per update timeout
+        /// When the elected replica last sent a request. Saved to the state file once per update timeout.
+        Time lastSeenAt = zeroTime;
         std::optional<Time> otherReplicaSeenAt = {}; ///< the time of the last request from any other replica
     };
 
@@ -45,7 +46,8 @@ private:
 
     const ReplicaOptions& m_options;
     Disk& m_disk;
-    std::map<std::string, ElectedReplica> m_elected; ///< by cluster; at most clustersMax
+    /// The elected Prometheus replica of each HA cluster, keyed by cluster name. Holds at most clustersMax entries.
+    std::map<std::string, ElectedReplica> m_elected;
 };
 
 } // namespace halab::prometheus

@@ -13,7 +13,7 @@ constexpr double ewmaWeight = 0.2;
 constexpr double reshardTolerance = 0.3;
 /// The fraction of the backlog to send per second.
 constexpr double backlogCatchUpFraction = 0.05;
-/// A queue that lags further behind than this does not reduce its shards.
+/// A remote write queue does not reduce its number of shards while it lags by more than this many seconds.
 constexpr double scaleDownDelaySecondsMax = 10;
 
 } // namespace

@@ -34,7 +34,7 @@ class WriteDelivery {
 public:
     /// The outcome of one attempt to send the message.
     struct AttemptResult {
-        std::string error; ///< empty if the message was accepted
+        std::string error; ///< Why the attempt failed. Empty if the message was accepted.
         bool isFinal = false; ///< true if accepted or permanently rejected; false if a retry follows
         Duration retryDelay{};
         Duration duration{};

@@ -95,8 +95,8 @@ WriteMetrics::~WriteMetrics()
             m_registry.remove(name, values);
 }
 
-/// Returns a prometheus_wal_watcher_* metric of this queue. The metric must not be cached: a replaced queue with the
-/// same name shares the series, and removes the series when that queue is destroyed.
+/// Returns a prometheus_wal_watcher_* metric of this queue. Do not keep the reference. If this queue replaces an older
+/// queue of the same name, both share the series, and destroying the older queue removes the series.
 exposition::Scalar& WriteMetrics::walWatcherMetric(bool isCounter, std::string_view name, std::string_view help)
 {
     const std::pair series("prometheus_wal_watcher_" + std::string(name), exposition::LabelValues{m_labels.front()});
@@ -176,7 +176,8 @@ exposition::Histogram& WriteMetrics::declareBatchDuration()
         {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 60, 120, 300}, {"remote_name", "url"}, m_labels);
 }
 
-/// We have no native histograms, so these metrics stay 0, but dashboards query them.
+/// Registers the remote-write metrics for native histograms, because dashboards query them. The metrics stay 0, since
+/// HA Lab sends no native histograms.
 void WriteMetrics::declareNativeHistogramMetrics()
 {
     declareScalar(true, "histograms_total", "Total number of histograms sent to remote storage.");

@@ -59,9 +59,12 @@ private:
 
     exposition::Registry& m_registry;
     const Traits& m_traits;
-    exposition::LabelValues m_labels; ///< remote_name, url
+    /// The values of the labels remote_name and url, which identify this queue's metrics.
+    exposition::LabelValues m_labels;
     exposition::Scalar *m_highestSent = nullptr, *m_highestQueued = nullptr;
-    std::vector<std::pair<std::string, exposition::LabelValues>> m_registeredSeries; ///< removed by the destructor
+    /// The metric name and label values of each series that this object registered. The destructor removes these
+    /// series.
+    std::vector<std::pair<std::string, exposition::LabelValues>> m_registeredSeries;
 
 public:
     SampleExemplarMetrics total, failed, retried, pending;

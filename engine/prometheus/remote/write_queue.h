@@ -51,7 +51,8 @@ public:
 
 private:
     struct Series {
-        model::Labels labels; ///< after external labels and relabelling are applied
+        /// The labels with which the series is sent, after external labels and relabelling are applied.
+        model::Labels labels;
         bool isDropped = false;
     };
 
@@ -80,7 +81,7 @@ private:
     const model::Labels m_externalLabels;
     const std::unique_ptr<outbound::Client> m_client;
     WriteRoute m_route;
-    /// May be shared with a queue of the same name that is still flushing.
+    /// The queue's metrics. They may be shared with an older queue of the same name that is still flushing.
     const std::shared_ptr<WriteMetrics> m_sharedMetrics;
     WriteMetrics& m_metrics;
     ShardCalculator m_shardCalculator;
@@ -88,7 +89,8 @@ private:
 
     tsdb::wal::LogTail m_tail;
     tsdb::wal::RecordDecoder m_decoder;
-    std::size_t m_nextSample = 0, m_nextExemplar = 0; ///< indexes into the last decoded record
+    /// Indexes of the next sample and the next exemplar to process in the last decoded WAL record.
+    std::size_t m_nextSample = 0, m_nextExemplar = 0;
     std::unordered_map<tsdb::SeriesRef, Series> m_series;
     std::vector<std::unique_ptr<WriteShard>> m_shards;
     long long m_pendingShardCount = 0; ///< the new shard count while the old shards are flushed; otherwise 0

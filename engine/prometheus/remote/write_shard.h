@@ -22,7 +22,8 @@ struct WriteShardCallbacks {
 
 class WriteShard {
 public:
-    /// All arguments must outlive the shard.
+    /// Creates a remote write shard, which buffers samples and sends them in batches. All arguments must outlive the
+    /// shard.
     WriteShard(const WriteRoute& route, WriteMetrics& metrics, ShardCalculator& calculator,
         const WriteShardCallbacks& callbacks);
 

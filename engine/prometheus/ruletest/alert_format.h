@@ -14,7 +14,7 @@ namespace halab::prometheus {
 using LabelPairs = std::vector<model::Labels::Pair>;
 
 struct RuleTestAlert {
-    LabelPairs labels, annotations; ///< sorted by name
+    LabelPairs labels, annotations; ///< The alert's labels and annotations, each sorted by name.
     auto operator<=>(const RuleTestAlert&) const = default;
 };
 

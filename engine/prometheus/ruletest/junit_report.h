@@ -15,7 +15,8 @@ struct RuleTestCase {
 /// The results of one test file.
 struct RuleTestSuite {
     std::string file;
-    std::string startTime; ///< formatted as 2006-01-02T15:04:05; empty if the file could not be read
+    /// When the file's tests started, formatted as 2006-01-02T15:04:05. Empty if the file could not be read.
+    std::string startTime;
     std::vector<RuleTestCase> cases;
     std::string error; ///< why the tests could not run; empty if they did
 

@@ -11,7 +11,8 @@ using Wal = tsdb::wal::WriteAheadLog;
 
 struct WriteLogMetric {
     const char* type;
-    const char* name; ///< the suffix after prometheus_tsdb_wal_ or prometheus_tsdb_out_of_order_wbl_
+    /// The metric name without its prefix, which is prometheus_tsdb_wal_ or prometheus_tsdb_out_of_order_wbl_.
+    const char* name;
     const char* help;
     int sinceVersion;
     double (*value)(const Wal&);
@@ -27,7 +28,8 @@ constexpr WriteLogMetric writeLogSizeMetrics[] = {
         [](const Wal& log) { return static_cast<double>(log.writes().partBytes); }},
 };
 
-/// The metrics of the out-of-order log. The main WAL has the same metrics in every release.
+/// The metrics of the write log for out-of-order samples. The main WAL has equivalent metrics in every Prometheus
+/// release.
 constexpr WriteLogMetric outOfOrderLogMetrics[] = {
     {"counter", "completed_pages_total", "Total number of completed pages.", 0,
         [](const Wal& log) { return static_cast<double>(log.writes().completedPages); }},

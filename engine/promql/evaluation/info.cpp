@@ -26,7 +26,8 @@ std::string instanceJobKey(const model::Labels& labels)
 
 class InfoLabelJoiner {
 public:
-    /// `info` holds the series of the info metrics, with each sample's timestamp in place of its value.
+    /// Indexes the info metrics by instance and job, for PromQL's info() function. `info` holds their series, with each
+    /// sample's timestamp in place of its value.
     InfoLabelJoiner(const std::vector<model::Matcher>& matchers, const Block& info)
         : m_matchers(matchers)
         , m_info(info)
@@ -100,7 +101,8 @@ private:
 
     const std::vector<model::Matcher>& m_matchers;
     const Block& m_info;
-    std::unordered_map<std::string, std::vector<const Row*>> m_rows; ///< by instance and job
+    /// The series of the info metrics, keyed by their `instance` and `job` labels.
+    std::unordered_map<std::string, std::vector<const Row*>> m_rows;
     bool m_copiesAllLabels = false;
 };
 

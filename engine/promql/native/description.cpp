@@ -173,7 +173,8 @@ private:
 
     bool parseInt(int& out)
     {
-        constexpr int magnitudeMax = 1 << 20; ///< larger than any bucket index
+        /// The largest absolute value that is accepted. It exceeds any histogram bucket index.
+        constexpr int magnitudeMax = 1 << 20;
         const auto begin = m_position;
         const auto text = readNumberText();
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
@@ -209,7 +210,7 @@ private:
     }
 
     std::string_view m_text;
-    std::size_t m_position = 2; ///< starts after "{{"
+    std::size_t m_position = 2; ///< The read offset in m_text. Starts after the opening "{{".
     FloatHistogram m_histogram;
     std::vector<double> m_positiveCounts, m_negativeCounts;
     int m_positiveOffset = 0, m_negativeOffset = 0;

@@ -33,8 +33,9 @@ double storeCombined(HistogramStore& store, const std::vector<const FloatHistogr
     return store.add(std::move(out));
 }
 
-/// Returns the sum or mean of each group's histograms. A group with incompatible histograms at a step has no result at
-/// that step. The group's values at that step, including floats, are then removed from `block`.
+/// Returns the sum or mean of the histograms in each aggregation group. If a group's histograms are incompatible at an
+/// evaluation step, the group has no result at that step. All its values at that step, including floats, are then
+/// removed from the input `block`.
 Block aggregateHistograms(const AggregationContext& context, Block& block)
 {
     HistogramStore& store = *context.semantics.histograms;

@@ -16,7 +16,8 @@ namespace halab::promql::native {
 bool hasHistogram(std::span<const double> values);
 bool hasHistogram(std::span<const model::Sample> samples);
 
-/// Applies a binary operator. At least one operand must be a boxed histogram.
+/// Applies a PromQL binary operator. At least one operand must be a boxed histogram: a NaN whose bits refer to a native
+/// histogram in `store`.
 Outcome applyBinaryOperator(HistogramStore& store, Token op, double left, double right);
 
 /// Handles the native histograms in the input of an aggregation. Returns the result if the operator is sum or avg and
@@ -31,7 +32,8 @@ bool callRangeFunction(const Function& function, const Window& window, double& r
 /// histograms. For any other call, returns an empty block.
 Block consumeHistogramArguments(const BlockCall& call);
 
-/// Formats a float or a boxed histogram for use as a label value.
+/// Formats a sample value for use as a label value. `value` is either a float or a NaN-boxed reference to a native
+/// histogram.
 std::string formatAsLabelValue(const Semantics& semantics, double value);
 
 } // namespace halab::promql::native

@@ -30,7 +30,8 @@ BucketCounts mergeCounts(const BucketCounts& a, const BucketCounts& b, double fa
     return out;
 }
 
-/// Returns the counts for a schema that is lower by `steps`.
+/// Returns a native histogram's bucket counts at a lower resolution. The schema decreases by `steps`, and each step
+/// merges pairs of adjacent buckets.
 BucketCounts reduceCounts(const BucketCounts& counts, int steps)
 {
     BucketCounts out;

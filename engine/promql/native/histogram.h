@@ -59,7 +59,8 @@ void compact(FloatHistogram& histogram);
 bool areEqual(const FloatHistogram& a, const FloatHistogram& b);
 /// Returns true if the counter was reset between the two histograms. An explicit hint in `current` takes precedence.
 bool isCounterReset(const FloatHistogram& current, const FloatHistogram& previous);
-/// Detects a counter reset from the counts and the bucket layout, ignoring the hints.
+/// Returns true if the counts or the bucket layout show a counter reset between two native histograms. Ignores the
+/// histograms' counter reset hints.
 bool detectResetFromCounts(const FloatHistogram& current, const FloatHistogram& previous);
 
 double quantileOf(const FloatHistogram& histogram, double q);

@@ -12,8 +12,8 @@
 
 namespace halab::promql::native {
 
-/// The bit pattern of a boxed histogram. Like the staleness marker it is a signalling NaN, which arithmetic never
-/// produces.
+/// The high bits that mark a double as a reference to a histogram in a HistogramStore (NaN-boxing). Like the staleness
+/// marker, such a value is a signalling NaN, which arithmetic never produces.
 inline constexpr std::uint64_t boxBits = 0x7ff4000000000000ULL;
 inline bool isBoxedHistogram(double value) { return std::bit_cast<std::uint64_t>(value) >> 48 == boxBits >> 48; }
 
@@ -36,7 +36,8 @@ public:
     bool isFull() const { return m_histograms.size() > histogramsMax; }
 
 private:
-    std::deque<FloatHistogram> m_histograms; ///< a deque, so that references stay valid
+    /// The stored histograms. A deque keeps references to them valid when more are added.
+    std::deque<FloatHistogram> m_histograms;
 };
 
 } // namespace halab::promql::native

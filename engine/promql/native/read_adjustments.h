@@ -17,7 +17,8 @@ namespace halab::promql::native {
 /// inside histogram_count(), histogram_sum() or histogram_avg(), and nullptr otherwise. As in Prometheus, later
 /// selectors are ignored. A call at the root of `expr` counts only if it is step-invariant.
 const VectorSelector* findStatsOnlySelector(const Expr& expr);
-/// Replaces each boxed histogram with one that has only its count, sum and reset hint.
+/// Replaces each native histogram in `values` with a copy that has only its count, sum and reset hint. A histogram is
+/// encoded as a NaN that refers to an entry of `store`.
 void stripBuckets(HistogramStore& store, std::span<double> values);
 void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples);
 

@@ -24,8 +24,8 @@ bool losesNotifications(const NotificationCounters& notifications)
     return notifications.failed > 0 && notifications.failed >= notifications.started * minRatio;
 }
 
-/// Returns whether `dropped` is more than a startup explains. Until it has discovered its Alertmanagers, Prometheus
-/// drops each firing alert once per send.
+/// Returns whether Prometheus dropped more alerts than is normal during its startup. Until it has discovered its
+/// Alertmanagers, Prometheus drops each firing alert once per send.
 bool exceedsStartupDrops(const PrometheusFacts& facts, double dropped)
 {
     constexpr double minRatio = 0.01;
@@ -60,7 +60,8 @@ bool discoversNoAlertmanager(const LiveServer& member)
         !startedWithin(member, discoveryTime) && setup && std::ranges::any_of(setup->alertmanagers, usesDiscovery);
 }
 
-/// Returns whether an Alertmanager's own counters already cause a finding for `integration`.
+/// Returns whether any Alertmanager's notification counters show that `integration` is failing or losing notifications.
+/// Such a problem already has its own finding.
 bool hasCounterFinding(const LiveCluster& cluster, const std::string& integration)
 {
     return std::ranges::any_of(cluster.alertmanagers, [&](const LiveServer& member) {

@@ -31,7 +31,7 @@ struct LiveServer {
 
 /// The input of the live rules: all queried servers, and the facts of those that responded.
 struct LiveCluster {
-    /// `input` must have been built from `observed`.
+    /// Collects the facts about the servers in `observed`. `input` must have been built from the same observation.
     LiveCluster(const ClusterObservation& observed, const deploy::DeploymentInput& input);
 
     const ClusterObservation& observation;

@@ -72,9 +72,10 @@ PossibleAlerts predictAlerts(const LiveCluster& cluster)
     return out;
 }
 
-/// Returns whether `matcher` matches every alert that an alerting rule can produce. `alert` holds the rule's predicted
-/// labels. For a label with an unknown value, the matcher must accept any value. A matcher for a specific alert name
-/// always yields false. Such a matcher targets one alert on purpose, even if no other alert exists.
+/// Returns true if `matcher` matches every alert that one alerting rule can produce. `alert` holds the rule's predicted
+/// labels. If a label's value is unknown, the matcher must accept any value.
+/// Returns false for a matcher that selects a specific alert name. Such a matcher targets one alert on purpose, even if
+/// no other alert exists.
 bool alwaysMatches(const Matcher& matcher, const Labels& alert)
 {
     const auto value = alert.get(matcher.name());
@@ -112,7 +113,8 @@ std::string describeMutedAlerts(const PossibleAlerts& possible, const std::funct
     return {};
 }
 
-/// Reports the active silences that mute all alerts or all urgent ones. `handled` prevents duplicate findings.
+/// Reports the active silences that mute all alerts or all urgent alerts. `handled` collects the IDs of the silences
+/// already checked, to prevent duplicate findings.
 void checkBroadSilences(
     const LiveServer& member, const PossibleAlerts& possible, std::set<std::string>& handled, RuleReporter& report)
 {
@@ -185,7 +187,8 @@ std::vector<ParsedInhibitRule> parseInhibitRules(const LiveServer& member)
     return out;
 }
 
-/// Reports the alerts that inhibit all alerts or all urgent ones. `handled` prevents duplicate findings.
+/// Reports each firing alert on the Alertmanager `member` that inhibits every alert, or every urgent alert. `handled`
+/// collects the reported alert names, to prevent duplicate findings.
 void checkBroadInhibitions(
     const LiveServer& member, const PossibleAlerts& possible, std::set<std::string>& handled, RuleReporter& report)
 {

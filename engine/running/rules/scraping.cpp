@@ -29,8 +29,9 @@ bool isLoopbackTarget(const TargetFact& target)
     return url && (url->host == "localhost" || url->host == "127.0.0.1" || url->host == "::1");
 }
 
-/// Returns whether the job uses, or may use, service discovery. Static target lists are not compared here, but by the
-/// check of the configurations. That check allows each server to list itself as a target.
+/// Returns whether `job` uses, or may use, service discovery on the Prometheus `member`. Only the targets of such jobs
+/// are compared here. Static target lists are compared by the configuration check, which allows each server to list
+/// itself as a target.
 bool usesServiceDiscovery(const LiveServer& member, const std::string& job)
 {
     const auto& setup = member.server->prometheus;

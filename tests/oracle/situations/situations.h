@@ -9,7 +9,7 @@
 namespace halab::test {
 
 struct MonitoringSituation {
-    std::string name; ///< Used as the name of the scrape job and the rule group.
+    std::string name; ///< The situation's name. It is also the name of the situation's scrape job and rule group.
     std::string metricsText; ///< What the target exposes, in the Prometheus text format.
     std::string jobYaml; ///< Extra lines of the scrape job, indented by two spaces.
     std::string rulesYaml; ///< The rules of this situation's group, indented by two spaces.

@@ -48,7 +48,7 @@ public:
     }
 
 private:
-    /// Reserved pixels, by line number.
+    /// The extra space reserved below each text line, in pixels, keyed by line number.
     QHash<int, int> m_spaceBelow;
 };
 

@@ -46,8 +46,8 @@ public:
     /// A line in one of a node's files, or the node's flags.
     struct Location {
         QString node;
-        QString file; ///< Empty for the flags.
-        int line = 0; ///< 1-based.
+        QString file; ///< The path of the file. Empty if the location is the node's flags.
+        int line = 0; ///< The 1-based line number in `file`.
     };
     /// Navigates to `location` as soon as its node is shown.
     void navigateTo(const Location& location);
@@ -76,7 +76,9 @@ public:
 
     FileEditor* editor() const { return m_editor; }
     FlagList* flags() const { return m_flags; }
-    TabStrip* fileTabs() const { return m_fileTabs; } ///< The tab IDs are the file paths, followed by flagsTab.
+    /// Returns the tab strip, which has one tab per file and then the Flags tab. A file tab's ID is the file's path,
+    /// and the last tab's ID is `flagsTab`.
+    TabStrip* fileTabs() const { return m_fileTabs; }
     static constexpr QLatin1String flagsTab{"--"}; ///< The ID of the Flags tab. No lab file has this path.
     QString statusText() const; ///< Returns the status message in the footer.
 
@@ -152,11 +154,11 @@ private:
     void updateLayout();
 
     LabAccess& m_controller;
-    QMap<QString, NodeEditState> m_nodeStates; ///< By node name.
+    QMap<QString, NodeEditState> m_nodeStates; ///< The editing state of each node's configuration, by node name.
     QString m_lastFileName; ///< The name of the file last shown for any node, or flagsTab.
     QMap<QString, LineFolds> m_folds; ///< The folds of files not currently shown, by node name and path.
     lab::NodeView m_node;
-    QMap<QString, lab::NodeKind> m_nodeKinds; ///< All nodes of the lab, by name.
+    QMap<QString, lab::NodeKind> m_nodeKinds; ///< The kind of each node in the lab, keyed by node name.
     Time m_labStartedAt = zeroTime;
     quint64 m_generation = 0; ///< Incremented when commands are sent, so that stale settings responses can be dropped.
     /// Delays validation until typing pauses.

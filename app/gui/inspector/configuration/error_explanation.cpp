@@ -31,7 +31,8 @@ constexpr auto goListTypes = R"(\[\]\S+|config\.AlertmanagerConfigs|model\.Label
 constexpr auto goMapTypes = R"(map\[\S+|\w+\.plain|config\.\w+Config|config\.Receiver|model\.LabelSet|rulefmt\.\w+)";
 constexpr auto goScalarTypes = R"(string|u?int\d*|float64|bool|time\.Duration|model\.LabelValue|config\.Secret)";
 
-/// Returns the table of explanations. The first match wins.
+/// Returns the patterns of configuration errors, each with a plain-language explanation. The first matching pattern
+/// wins.
 const std::vector<ErrorExplanation>& errorExplanations()
 {
     static const std::vector<ErrorExplanation> explanations{

@@ -16,7 +16,7 @@ struct FileCompletions {
     int start = 0; ///< The column from which the chosen completion replaces the text.
     /// The text already typed between `start` and the cursor.
     QString prefix;
-    QList<Completion> candidates; ///< A candidate's `text` is what gets inserted.
+    QList<Completion> candidates; ///< The completions to offer. Choosing a completion inserts its `text`.
 
     /// The PromQL expression around the cursor in a rule. Needed to insert a completion together with its brackets.
     struct Expression {

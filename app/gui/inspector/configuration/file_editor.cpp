@@ -43,7 +43,8 @@ private:
 namespace {
 
 constexpr int changeBarWidth = 3, gutterPadding = 8, noteRightMargin = 8, noteVerticalMargin = 2;
-constexpr int foldMarkerWidth = 15; ///< Between the change bar and the text.
+/// The width of the fold marker column, in pixels. The column lies between the change bar and the text.
+constexpr int foldMarkerWidth = 15;
 /// At most this many removed lines are shown for one hunk.
 constexpr int removedLinesShownMax = 8;
 
@@ -146,7 +147,7 @@ void FileEditor::showAllFindings()
     layoutNotes();
 }
 
-/// Findings on the line being edited are hidden, since it may be unfinished.
+/// Returns false for a finding on the line being edited, because that line may be unfinished.
 bool FileEditor::isFindingVisible(const EditorFinding& finding) const { return finding.line != m_lineBeingEdited; }
 
 void FileEditor::showDifference(const LineDifference& difference)

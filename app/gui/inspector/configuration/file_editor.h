@@ -120,11 +120,12 @@ private:
     void showKeyHelp(const QTextCursor& position);
     void loadDroppedFile(const QList<QUrl>& files);
 
-    AnnotatedTextLayout* m_layout = nullptr; ///< Owned by the document.
+    /// The text layout, which reserves space below lines for the notes on findings. Owned by the document.
+    AnnotatedTextLayout* m_layout = nullptr;
     QWidget* m_gutter = nullptr;
     FindBar* m_findBar = nullptr;
     QList<EditorFinding> m_findings;
-    QList<LineNote*> m_notes; ///< One for each entry of m_findings.
+    QList<LineNote*> m_notes; ///< The widgets that show findings below their lines, in the same order as m_findings.
     LineDifference m_difference;
     QString m_lastText; ///< The text at the last edited() signal or loadText() call.
     int m_highlightedLine = -1;

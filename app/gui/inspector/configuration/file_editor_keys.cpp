@@ -340,7 +340,7 @@ QString FileEditor::keyHelpFor(const QTextCursor& position) const
     return m_keyHelpProvider ? m_keyHelpProvider(position.blockNumber(), position.positionInBlock()) : QString();
 }
 
-/// Shows the help below the line, like the completion popup.
+/// Shows the help for the YAML key at `position` in a tooltip below that line.
 void FileEditor::showKeyHelp(const QTextCursor& position)
 {
     const auto line = cursorRect(position);

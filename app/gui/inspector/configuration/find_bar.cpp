@@ -18,7 +18,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int searchMatchesMax = 2000; ///< Further matches are ignored.
+constexpr int searchMatchesMax = 2000; ///< Maximum number of matches that a search finds. Further matches are ignored.
 constexpr int findBarMargin = 10, queryFieldCharsMin = 5, queryFieldCharsMax = 12;
 
 } // namespace

@@ -19,11 +19,12 @@ class FlagRow : public QWidget {
 
 public:
     struct FlagInfo {
-        QString defaultValue; ///< Applies if the flag is not set.
+        QString defaultValue; ///< The value that applies if the flag is not set.
         QString description;
     };
 
-    /// If `flag` has no name or is invalid, the name is editable too, with `names` as completions.
+    /// Creates a row for editing the value of `flag`. If the flag is unnamed or invalid, its name is editable too, with
+    /// `names` as completions.
     FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent);
 
     /// Returns the flag parsed from the fields. If isSet() is false, the value is empty and the name may be empty too.
@@ -51,11 +52,11 @@ private:
     void normalizeFields();
 
     QBoxLayout* m_layout = nullptr;
-    /// The flag counts as set even if its value is empty.
+    /// If true, the row adds its flag to the command line even when the value field is empty.
     bool m_isExplicit = false;
-    FlagText m_initialFlag; ///< As passed to the constructor.
+    FlagText m_initialFlag; ///< The flag's name and value before any edit, as passed to the constructor.
     QLabel* m_nameLabel = nullptr;
-    QLineEdit* m_nameField = nullptr; ///< nullptr unless the name is editable.
+    QLineEdit* m_nameField = nullptr; ///< The input field for the flag's name, or nullptr if the name is not editable.
     QLineEdit* m_valueField = nullptr;
     QLabel* m_note = nullptr;
     QToolButton* m_removeButton = nullptr;

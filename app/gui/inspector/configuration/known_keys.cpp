@@ -15,11 +15,13 @@ namespace {
 using KeyType = KnownKey::ValueType;
 
 struct KeyTableRow {
-    const char* block; ///< The ID of the block that contains this key.
+    const char* block; ///< The ID of the configuration section (a YAML mapping) that contains this key.
     const char* key;
     KeyType type;
     const char* description;
-    const char* childBlock = ""; ///< The ID of the block nested under this key.
+    /// The ID of the YAML section nested under this key; rows whose `block` equals this ID describe that section's
+    /// keys. Empty if there is none.
+    const char* childBlock = "";
     bool isList = false;
 };
 

@@ -18,7 +18,7 @@ struct KnownKey {
         Duration,
         Boolean,
         Number,
-        /// HOST:PORT.
+        /// A network address in the form HOST:PORT.
         Address,
         Url,
         /// A label name.

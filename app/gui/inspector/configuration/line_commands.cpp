@@ -15,7 +15,8 @@ struct SelectedLines {
     QTextBlock first, last;
 
     int begin() const { return first.position(); }
-    int end() const { return last.position() + last.length() - 1; } ///< Excludes the last line's newline.
+    /// Returns the document position of the end of the last line, before its newline.
+    int end() const { return last.position() + last.length() - 1; }
     QString text() const
     {
         QStringList lines;

@@ -10,7 +10,7 @@ namespace halab::app {
 struct LineDifference {
     /// Consecutive lines of the original that are missing from the text.
     struct Removed {
-        /// The 0-based line of the text that precedes the removed lines; -1 at the start of the text.
+        /// Where the lines were removed: after this 0-based line of the edited text. -1 means before the first line.
         int afterLine = -1;
         QStringList lines;
         bool operator==(const Removed&) const = default;

@@ -74,7 +74,8 @@ private:
     static constexpr int undoStatesMax = 50;
 
     QList<File> m_files;
-    /// The flags as edited, as last sent to the node, and as in the lab.
+    /// Three versions of the node's flags: the user's draft, the flags last sent to the node, and the lab's original
+    /// flags.
     QList<FlagText> m_flags, m_mountedFlags, m_originalFlags;
     QList<UndoState> m_undoStack;
     bool m_isUndoing = false; ///< The next commit() is an undo and adds no undo state.

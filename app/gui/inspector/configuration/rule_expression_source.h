@@ -12,7 +12,7 @@ namespace halab::app {
 /// The source text of a rule's `expr` value, which may span several lines.
 struct RuleExpressionSource {
     QString text;
-    qsizetype position = 0; ///< The offset of its first character in the file.
+    qsizetype position = 0; ///< The offset in the file of the expression's first character.
     QChar quote; ///< The enclosing YAML quote, or a null QChar.
 };
 

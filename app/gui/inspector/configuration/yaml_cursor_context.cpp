@@ -10,7 +10,7 @@ namespace {
 struct YamlLineHead {
     int dashColumn = -1; ///< The column of the first dash; -1 if there is none.
     int contentColumn = 0; ///< The first column after indentation and dashes.
-    QString key; ///< Without the colon; empty if there is none.
+    QString key; ///< The mapping key on this line, without the colon. Empty if the line has no key.
 };
 
 YamlLineHead parseYamlLineHead(const QString& line)

@@ -45,7 +45,8 @@ protected:
 private:
     void acceptCompletion();
 
-    CompletionPopup* m_popup = nullptr; ///< Owned by the window; created on first use.
+    /// The popup that lists completions. It is created on first use and owned by the window.
+    CompletionPopup* m_popup = nullptr;
     bool m_isCompletionRequested = false;
     bool m_hasNavigatedPopup = false;
 };

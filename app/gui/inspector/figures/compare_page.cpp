@@ -18,7 +18,8 @@ namespace halab::app {
 struct ComparePage::Aspect {
     lab::NodeKind nodeKind;
     QString title;
-    QByteArray apiPath; ///< Empty if the data comes from the trace.
+    /// The API path from which each node's data is requested. Empty if the data comes from the lab's event trace.
+    QByteArray apiPath;
     QList<Card> (*toCards)(const json::Value& response, const lab::Snapshot& lab);
     /// Extracts the values to compare from a card.
     CardState (*stateOf)(const Card& card);
@@ -52,7 +53,8 @@ CardState logEntryState(const Card& card)
 
 CardState peerSeenState(const Card&) { return {.state = ComparePage::tr("seen")}; }
 
-/// Returns cards for the members that a node sees, without the leading card about its own status.
+/// Returns one card for each cluster member listed in an Alertmanager's `status` response. Omits the summary card about
+/// that Alertmanager's own status.
 QList<Card> seenMemberCards(const json::Value& status, const lab::Snapshot& lab)
 {
     auto cards = memberCards(status, lab).mid(1);

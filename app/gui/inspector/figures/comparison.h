@@ -10,7 +10,8 @@
 
 namespace halab::app {
 
-/// One node's items of one category, as the cards that other inspector pages show.
+/// One side of a comparison between two nodes: a node's items of one category, such as its silences. Each item is a
+/// Card, as on the other inspector pages.
 struct NodeItems {
     QString node;
     bool hasResponded = false;
@@ -19,7 +20,7 @@ struct NodeItems {
 
 /// The values of a card that are compared between two nodes.
 struct CardState {
-    QString state; ///< Shown in the table cell.
+    QString state; ///< The card's state as text, shown in a cell of the comparison table.
     QString details{}; ///< Shown instead of `state` if the two nodes have the same `state` but different details.
     /// A long text, such as a configuration. If only this differs between the nodes, the cell shows the first differing
     /// line.

@@ -28,7 +28,7 @@ protected:
 private:
     int barCount() const { return m_cost.rates.isEmpty() ? 0 : int(m_cost.rates.front().size()); }
     double barTotal(int bar) const;
-    double barStartTime(double bar) const; ///< In Unix seconds.
+    double barStartTime(double bar) const; ///< Returns the start of the period that `bar` covers, in Unix seconds.
     /// Returns the widget position of `value` at the left edge of `bar`.
     QPointF positionOf(double bar, double value) const;
     void paintLoadFactors(QPainter& painter) const;

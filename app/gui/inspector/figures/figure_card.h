@@ -24,7 +24,7 @@ class FigureCard : public QFrame {
     Q_OBJECT
 
 public:
-    /// Takes ownership of `chart` and `table`.
+    /// Creates a card that shows `chart` and `table` under `title`. Takes ownership of both widgets.
     FigureCard(const QString& title, LabChart* chart, FigureView* table, QWidget* parent = nullptr);
 
     void setTitle(const QString& title);
@@ -61,7 +61,8 @@ private:
     ElidedLabel* m_subtitle = nullptr;
     QVBoxLayout* m_column = nullptr;
     QHBoxLayout* m_headerLayout = nullptr;
-    QWidget* m_toolRow = nullptr; ///< Next to the title, or below it in a narrow card.
+    /// The row that holds the figure's controls. It sits next to the title, or below the title in a narrow card.
+    QWidget* m_toolRow = nullptr;
     QHBoxLayout* m_toolLayout = nullptr;
     QPushButton* m_csvButton = nullptr;
     QWidget* m_body = nullptr;

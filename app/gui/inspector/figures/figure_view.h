@@ -46,10 +46,11 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    static constexpr int visibleRowsMax = 16; ///< Longer tables scroll.
+    static constexpr int visibleRowsMax = 16; ///< Maximum number of rows shown at once. Longer tables scroll.
 
 Q_SIGNALS:
-    void currentRowChanged(int row); ///< Emitted only for changes by the user.
+    /// Emitted when the user selects another table row, but not when code selects one.
+    void currentRowChanged(int row);
     void rowActivated(int row);
 
 protected:

@@ -32,8 +32,8 @@ public:
     void clear() override;
     void setTablesOnly(bool tablesOnly) override;
 
-    /// Returns labels for the topology view that say when each node received the update. Empty unless a chart step is
-    /// selected.
+    /// Returns labels for the topology view that say when each node received the charted gossip update. The result is
+    /// empty unless the page is visible and a point of the chart is selected.
     NodeMarks marks() const;
 
     SpreadChart* spreadChart() const { return m_spreadChart; }
@@ -77,9 +77,10 @@ private:
     ScrapeCost m_cost;
     Time m_costComputedAt = zeroTime;
     Time m_labStartedAt = zeroTime;
-    bool m_isPast = false; ///< A past moment is being shown.
+    bool m_isPast = false; ///< True while the page shows an earlier point in time instead of the live state.
     QString m_alertmanager; ///< A running Alertmanager on which to create silences; may be empty.
-    /// The ID of the newest gossip update and the number of updates when the selector was last filled.
+    /// Identifies what the combo box of gossip updates was last filled with: the newest update's ID and the number of
+    /// updates.
     std::pair<std::uint64_t, std::size_t> m_selectorContents;
 
     FigureCard* m_spreadCard = nullptr;

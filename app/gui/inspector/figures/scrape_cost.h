@@ -34,15 +34,16 @@ struct ScrapeCost {
 
     /// A period in which one server scraped nothing.
     struct Outage {
-        /// Index into `servers`.
+        /// The server that stopped scraping, as an index into ScrapeCost::servers.
         int server = 0;
         double from = 0, to = 0; ///< Start and end, as fractional bar indexes.
         double seconds = 0;
     };
-    QList<Outage> outages; ///< Only those that overlap the chart.
+    /// The periods in which a server scraped nothing. Includes only periods that overlap the chart's time range.
+    QList<Outage> outages;
 
     bool isEmpty() const { return servers.isEmpty(); }
-    /// Returns the table that compares one server with all servers.
+    /// Returns a table that compares the scrape load of one Prometheus with the load of all servers together.
     FigureTable table() const;
     /// Returns one row per bar for CSV export, with times relative to `start`.
     FigureTable exportTable(Time start) const;

@@ -20,7 +20,8 @@ public:
     void add(const Event& event);
     void clear() { *this = {}; }
 
-    /// Returns the cost as known at `moment`. Bars are aligned to multiples of their duration since `start`.
+    /// Returns the scrape load statistics as known at `moment`. Each bar of the chart begins a whole number of bar
+    /// durations after `start`.
     ScrapeCost costAt(Time moment, Time start) const;
 
     /// Returns the number of stored scrapes.
@@ -35,7 +36,7 @@ public:
 private:
     struct Scrape {
         Time at = zeroTime;
-        /// IDs from m_serverIds and m_targetIds.
+        /// The numeric IDs of the scraping server (from m_serverIds) and of the scraped target (from m_targetIds).
         int server = 0, target = 0;
         double samples = 0, bytes = 0;
     };
@@ -45,7 +46,8 @@ private:
         std::vector<const Scrape*> scrapes;
         double interval = 0; ///< The median time between these scrapes, in seconds.
     };
-    /// Keyed by the server's index in name order and the target ID.
+    /// Scrapes grouped by server and target. The key is (server index, target ID). Servers are indexed in the order of
+    /// their names.
     using ScrapeGroups = std::map<std::pair<int, int>, TargetScrapes>;
 
     ScrapeGroups groupScrapesUntil(Time moment) const;
@@ -53,7 +55,8 @@ private:
     static void addGaps(ScrapeCost& cost, const ScrapeGroups& groups, Time moment);
     static void addBars(ScrapeCost& cost, const ScrapeGroups& groups, Time moment, Time start);
 
-    std::deque<Scrape> m_scrapes; ///< In time order; the oldest are dropped first.
+    /// The recent scrapes, in time order. The oldest are dropped when the capacity is exceeded.
+    std::deque<Scrape> m_scrapes;
     std::map<std::string, int> m_serverIds, m_targetIds; ///< Numeric IDs by server name, and by job and instance.
 };
 

@@ -70,7 +70,8 @@ void SpreadChart::setCurrentStep(int step)
     update();
 }
 
-/// Gives screen readers the selected step, or the summary if no step is selected.
+/// Sets the screen reader description to the text of the selected data point. Uses the chart's summary if no point is
+/// selected.
 void SpreadChart::updateAccessibleDescription()
 {
     setAccessibleDescription(
@@ -123,8 +124,8 @@ void SpreadChart::drawExpectedRange(ChartContents& chart) const
     chart.lines.append({.points = average, .pen = QPen(colors.accentText, 1.5, Qt::DashLine)});
 }
 
-/// Draws the measured line: solid up to the inspected moment, faded after it, and dotted while members still lack the
-/// update.
+/// Draws the line that shows how many Alertmanagers have received the gossip update. The line is solid up to the
+/// inspected time and faded afterwards. A dotted part means that some Alertmanagers still lack the update.
 void SpreadChart::drawSteps(ChartContents& chart) const
 {
     const auto& colors = Theme::instance().colors();

@@ -30,10 +30,11 @@ struct SimulatedMember {
     double nextTick = 0; ///< Unused. SpreadSimulation keeps the times of upcoming gossip ticks in its own queue.
     /// How often this member has transmitted the update.
     int sent = 0;
-    /// The retransmit limit.
+    /// Maximum number of times that this Alertmanager transmits the gossip update (the retransmit limit).
     int sentMax = 0;
     int sendsPerTick = 0;
-    std::vector<std::size_t> peers; ///< The first contactedCount entries have been contacted.
+    /// Indexes of this Alertmanager's gossip peers. The first contactedCount entries have been contacted.
+    std::vector<std::size_t> peers;
     std::size_t contactedCount = 0;
     bool hasUpdate = false;
 };
@@ -62,7 +63,8 @@ public:
         }
     }
 
-    /// Runs the simulation and returns the arrival times in seconds, in ascending order.
+    /// Simulates the gossip of one update. Returns the times at which the Alertmanagers receive it, in seconds and in
+    /// ascending order.
     const std::vector<double>& run()
     {
         m_arrivalTimes.clear();
@@ -83,7 +85,7 @@ private:
         m_ticks.emplace(at + (m_random.uniform() * seconds(m_members[memberIndex].interval)), memberIndex);
     }
 
-    /// Runs one gossip interval of a member and schedules its next.
+    /// Simulates one gossip round of a cluster member. Schedules the member's next round if it has more to send.
     void tick(std::size_t memberIndex, double at)
     {
         auto& state = m_states[memberIndex];
@@ -103,7 +105,8 @@ private:
             m_ticks.emplace(at + seconds(m_members[memberIndex].interval), memberIndex);
     }
 
-    using Tick = std::pair<double, std::size_t>; ///< Time in seconds, and member index.
+    /// A scheduled gossip round: its time in seconds, and the index of the sending cluster member.
+    using Tick = std::pair<double, std::size_t>;
     const std::vector<MemberGossipSettings>& m_members;
     Random& m_random;
     std::vector<SimulatedMember> m_states;

@@ -30,9 +30,9 @@ MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& fla
 
 /// The expected times for an update to reach the members of a cluster.
 struct SpreadEstimate {
-    /// The expected range of arrival times, in seconds. In 95 % of the simulation runs, the update reaches k + 1
-    /// members between earliest[k] and latest[k]. Random peer selection can miss a member. A bound is infinite if too
-    /// many runs never reach k + 1 members.
+    /// Bounds on how long a gossip update takes to spread, in seconds. In 95 % of the simulation runs, the time to
+    /// reach k + 1 Alertmanagers lies between earliest[k] and latest[k]. A bound is infinite if too many runs never
+    /// reach that many, because random peer selection can miss an Alertmanager.
     std::vector<double> earliest, latest;
     QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
 };
@@ -41,7 +41,8 @@ struct SpreadEstimate {
 /// than two members, or if a member's interval or fan-out is not positive.
 SpreadEstimate estimateSpread(const std::vector<MemberGossipSettings>& members);
 
-/// Caches recent results of estimateSpread(), since the same members are queried repeatedly.
+/// Caches recent estimates of gossip propagation time (estimateSpread()), because the same Alertmanager settings are
+/// queried repeatedly.
 class SpreadEstimateCache {
 public:
     const SpreadEstimate& get(const std::vector<MemberGossipSettings>& members);

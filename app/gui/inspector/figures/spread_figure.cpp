@@ -18,7 +18,8 @@ struct SpreadText {
 
 /// Nodes that receive an update within this fraction of a gossip interval are shown as one step of the chart.
 constexpr double sameStepFraction = 0.02;
-/// The chart omits steps later than this multiple of the longest expected time.
+/// Limit for the chart's time axis, as a multiple of the time in which gossip is expected to reach all nodes. Later
+/// arrivals are not drawn.
 constexpr double lateFactor = 3;
 constexpr int namesInRowMax = 8; ///< The number of node names listed in one table row.
 
@@ -31,9 +32,11 @@ bool isGossipParticipant(const lab::NodeView& node)
 /// Lists which Alertmanagers have received a gossip update (`reached`), and which are running without it (`missing`).
 struct SpreadCoverage {
     std::vector<std::string> reached, missing;
-    /// Those in `missing` that were already up when the update was created.
+    /// The Alertmanagers that lack the gossip update although they were already up when it was created. A subset of
+    /// `missing`.
     std::vector<std::string> missingSinceCreation;
-    QStringList lateJoiners; ///< Those in `reached` that started after the update was created.
+    /// The Alertmanagers that started after the gossip update was created, and have since received it.
+    QStringList lateJoiners;
 };
 
 SpreadCoverage computeSpreadCoverage(const GossipSpread& spread, const lab::Snapshot& snapshot, Time until)

@@ -14,15 +14,17 @@
 
 namespace halab::app {
 
-/// The members that received an update at about the same time.
+/// The Alertmanagers that received a gossip update at about the same time.
 struct SpreadStep {
-    int reachedCount = 0; ///< How many members have the update, including these.
-    double delay = 0; ///< Seconds since the update was created.
+    /// The number of Alertmanagers that have the gossip update so far, including those reached in this step.
+    int reachedCount = 0;
+    double delay = 0; ///< Seconds from the creation of the gossip update until these Alertmanagers received it.
     Time at = zeroTime;
     EventId event = 0;
     QStringList nodes;
-    bool joinedLater = false; ///< These nodes started after the update was created.
-    bool isInFuture = false; ///< True if these nodes received the update after the time that the inspector shows.
+    bool joinedLater = false; ///< True if the Alertmanagers in `nodes` started after the gossip update was created.
+    /// True if this entry's nodes received the gossip update after the time that the inspector shows.
+    bool isInFuture = false;
 
     bool operator==(const SpreadStep&) const = default;
 };
@@ -30,16 +32,22 @@ struct SpreadStep {
 /// Everything that the Figures page shows about how one gossip update propagated through the cluster.
 struct SpreadFigure {
     QList<SpreadStep> steps;
-    int memberCount = 0; ///< The members that have received the update or should receive it.
+    int memberCount = 0; ///< Number of Alertmanagers that have received the gossip update or should receive it.
     SpreadEstimate estimate;
-    double end = 0; ///< The end of the chart's time axis, in seconds. Steps much later than expected lie beyond it.
-    QString summary; ///< For example "All 10 had it after 421 ms (expected: 120 to 510 ms)."
-    QString settingsText; ///< For example "Each one sends it to up to 3 others every 200 ms."
+    /// The end of the chart's time axis, in seconds. If gossip reaches an Alertmanager much later than expected, that
+    /// point lies beyond the axis.
+    double end = 0;
+    /// A sentence on how fast the gossip update propagated, such as "All 10 had it after 421 ms (expected: 120 to 510
+    /// ms)."
+    QString summary;
+    /// A sentence that describes the gossip settings, such as "Each one sends it to up to 3 others every 200 ms."
+    QString settingsText;
 
-    /// Returns one row per step. The columns are the number of members reached so far, the delay, and the members
-    /// reached in this step.
+    /// Returns a table with one row for each time at which Alertmanagers received the gossip update. The columns are
+    /// the number of Alertmanagers reached so far, the delay, and the newly reached Alertmanagers.
     FigureTable table() const;
-    /// Returns the steps with full names and unformatted numbers, for CSV export.
+    /// Returns a table of when the Alertmanagers received the gossip update, for CSV export. It has full node names and
+    /// plain numbers.
     FigureTable exportTable() const;
 };
 

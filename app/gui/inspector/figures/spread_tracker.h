@@ -26,10 +26,14 @@ struct GossipSpread {
         bool joinedLater = false; ///< The node started after the update was created, and received it on joining.
     };
 
-    std::uint64_t id = 0; ///< Unique within a run.
+    std::uint64_t id = 0; ///< The ID of this gossip update, unique within a run.
     UpdateKind updateKind = UpdateKind::Silence;
-    QString description; ///< A silence's matchers, or a log entry's group and receiver.
-    std::vector<Receipt> receipts; ///< In time order. The first is the node that created the update.
+    /// Display text for the gossiped update: a silence's matchers, or the group and receiver of a notification log
+    /// entry.
+    QString description;
+    /// When each Alertmanager got the gossip update, in chronological order. The first entry is for the update's
+    /// creator.
+    std::vector<Receipt> receipts;
 
     Time createdAt() const { return receipts.front().at; }
     bool isSilence() const { return updateKind != UpdateKind::LogEntry; }
@@ -51,7 +55,9 @@ private:
     void recordReceipt(const Event& event, const std::string& key);
 
     std::deque<GossipSpread> m_spreads;
-    std::deque<std::string> m_keys; ///< The silence ID or log entry key of each element of m_spreads.
+    /// Identifies each tracked gossip update by its silence ID or notification log key. m_keys[i] belongs to
+    /// m_spreads[i].
+    std::deque<std::string> m_keys;
     std::map<std::string, Time> m_nodeStartTimes;
     std::uint64_t m_lastId = 0;
 };

@@ -57,7 +57,8 @@ class ApiCardPage : public CardPage {
     Q_OBJECT
 
 public:
-    /// `emptyText` is shown if the response yields no cards; %1 in it is replaced by the node name.
+    /// Creates a page that requests `apiPath` from the inspected node and converts the response with `toCards`.
+    /// `emptyText` is shown if there are no cards; its %1 is replaced by the node name.
     ApiCardPage(LabAccess& controller, QByteArray apiPath, ResponseToCards toCards, QString emptyText, QWidget* parent);
 
     void open(const InspectionTarget& inspected) override;

@@ -24,7 +24,8 @@ using explain::IntegrationDelivery;
 using explain::MemberDeliveryState;
 using StageMark = CardRow::Mark;
 
-/// Only the latest attempts get a row, since a flush may retry for an hour.
+/// Maximum number of delivery attempts listed for a flush. Only the latest are shown, because a flush may retry for an
+/// hour.
 constexpr std::size_t attemptRowsMax = 4;
 
 /// Provides tr() with the translation context of this file.
@@ -32,11 +33,12 @@ struct GroupText {
     Q_DECLARE_TR_FUNCTIONS(GroupCards)
 };
 
-/// The input for one card: a flush of one group to one integration.
+/// The data for one inspector card, which shows the flush of one alert group to one integration.
 struct FlushContext {
     const MemberDeliveryState& member;
     const GroupDeliveryState& group;
-    const IntegrationDelivery* delivery = nullptr; ///< nullptr if the flush has not reached an integration yet.
+    /// The state of the delivery to the integration, or nullptr if the flush has not reached an integration yet.
+    const IntegrationDelivery* delivery = nullptr;
     /// The current time and the start of the lab.
     Time now = zeroTime, start = zeroTime;
     /// The Alertmanager is not running.
@@ -158,7 +160,8 @@ QString predictWaitOutcome(const FlushContext& context)
         .arg(end);
 }
 
-/// Returns the final rows: the decision, or the stages still to come.
+/// Returns the last rows of an alert group's card. They show whether the flush sent a notification. If that is not
+/// decided yet, they list the remaining pipeline stages.
 QList<CardRow> outcomeRows(const FlushContext& context)
 {
     if (const auto* decision = context.decision()) {
@@ -214,7 +217,8 @@ QList<CardRow> pipelineRows(const FlushContext& context)
     return rows << outcomeRows(context);
 }
 
-/// Replaces the running and upcoming stages with a row saying that the node stopped.
+/// Marks the card of a group flush as aborted. Replaces the rows of the current and remaining stages with one row
+/// saying that the Alertmanager stopped.
 void markAborted(Card& card)
 {
     card.rows.removeIf(

@@ -101,7 +101,7 @@ private:
     const Page* m_currentPage = nullptr;
     QMap<InspectorSubject, QString> m_lastPage; ///< The ID of the page last viewed for each kind of subject.
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
-    /// The past moment being shown; nullptr for the present.
+    /// The lab's state at the earlier point in time that is being shown. nullptr while the live state is shown.
     PastMomentPtr m_past;
     explain::DeliveryTracker m_deliveries;
     QTimer m_refreshTimer;

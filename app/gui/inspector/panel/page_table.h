@@ -26,10 +26,13 @@ using InspectorSubject = std::optional<lab::NodeKind>;
 constexpr InspectorSubject clusterSubject = std::nullopt;
 
 struct InspectorPageEntry {
-    QString id; ///< Exercises refer to it, for example to wait until "alertmanager-1/silences" is opened.
+    /// The page's ID, such as "silences". Exercises use it, for example to wait until "alertmanager-1/silences" is
+    /// opened.
+    QString id;
     QString title; ///< The tab's label.
     QString description; ///< One sentence for the tab's tooltip.
-    std::vector<InspectorSubject> subjects; ///< The subjects that have this page.
+    /// The node kinds for which the inspector offers this page. An entry of std::nullopt stands for the whole cluster.
+    std::vector<InspectorSubject> subjects;
     /// Prefixes of the event kinds that this page has details about. The longest match wins. Gossip events are named by
     /// their payload: "gossip.silence".
     std::vector<std::string_view> eventPrefixes;
@@ -44,8 +47,10 @@ struct InspectorPageEntry {
     QString liveOnlyMessage = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
     enum class Availability {
         Always,
-        LabOnly, ///< The page makes changes, or needs data that only a lab has.
-        WatchedOnly, ///< Only for external servers that are being watched.
+        /// Available only in a lab, not for watched external servers. The page makes changes, or needs data that only a
+        /// lab has.
+        LabOnly,
+        WatchedOnly, ///< The page is available only for real, external servers that HA Lab is watching.
     };
     Availability availability = Availability::Always;
 };
@@ -53,7 +58,8 @@ struct InspectorPageEntry {
 /// Returns all pages in tab order.
 const std::vector<InspectorPageEntry>& inspectorPages();
 bool pageAppliesTo(const InspectorPageEntry& page, const InspectorSubject& subject);
-/// Returns the subject's page with details about `event`, or nullptr if there is none.
+/// Returns the inspector page that has details about `event`, or nullptr. Considers only the pages for `subject`, which
+/// is a node kind or the whole cluster.
 const InspectorPageEntry* pageForEvent(const Event& event, const InspectorSubject& subject);
 
 } // namespace halab::app

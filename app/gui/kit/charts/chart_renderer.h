@@ -25,7 +25,7 @@ struct ChartTick {
 
 struct ChartAxis {
     double low = 0, high = 1;
-    QList<ChartTick> ticks = {}; ///< Must lie between `low` and `high`.
+    QList<ChartTick> ticks = {}; ///< The tick marks of the axis. They must lie between `low` and `high`.
 };
 
 /// A filled region between two lines.
@@ -49,7 +49,7 @@ struct ChartBars {
 struct ChartContents {
     ChartAxis xAxis, yAxis;
     QList<ChartArea> areas; ///< Areas are painted in list order. Bars and lines are painted over them.
-    QList<ChartBars> bars; ///< Each series is stacked on the previous ones.
+    QList<ChartBars> bars; ///< The chart's bar series. Each series is stacked on top of the earlier series.
     QList<ChartLine> lines;
 
     QFont font; ///< The font of the tick labels.

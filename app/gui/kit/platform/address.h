@@ -14,8 +14,8 @@ class AddressBar {
 public:
     /// An entry of the browser's history.
     struct Entry {
-        QString query; ///< Percent-encoded, without the "?".
-        QString fragment = {}; ///< Without the "#".
+        QString query; ///< The URL's query string, percent-encoded and without the "?".
+        QString fragment = {}; ///< The URL fragment, without the "#".
         /// Data that HA Lab has stored in this history entry. Empty if HA Lab did not write the entry.
         QString state = {};
         QString title = {};
@@ -42,7 +42,7 @@ public:
     std::function<void()> onFirstInteraction;
 };
 
-/// Returns nullptr on the desktop.
+/// Creates the interface to the browser's address bar and history. Returns nullptr in the desktop build.
 std::unique_ptr<AddressBar> makeAddressBar();
 
 } // namespace halab::app

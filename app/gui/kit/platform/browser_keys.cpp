@@ -15,8 +15,9 @@ struct ShortcutMapping {
     std::string_view desktop, browser;
 };
 
-/// The desktop shortcuts that conflict with a browser's, and their replacements. Browsers never pass the first five to
-/// a web page. They do pass the others, but users expect the browser to handle those.
+/// Maps the desktop shortcuts that conflict with browser shortcuts to their replacements. Browsers never pass the first
+/// five shortcuts to a web page. The remaining shortcuts do reach the page, but users expect the browser to handle
+/// them.
 constexpr std::array<ShortcutMapping, 11> shortcutMappings{{
     {.desktop = "Ctrl+N", .browser = "Ctrl+Alt+C"},
     {.desktop = "Ctrl+T", .browser = "F2"},

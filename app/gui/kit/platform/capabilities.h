@@ -14,7 +14,7 @@ enum class Capability {
     Sockets, ///< Real sockets: nodes that other programs can reach, running clusters, hosting a class.
     Programs, ///< Starting other programs, such as real servers or the file manager.
     Folders, ///< A real file system, in which saved files stay where the user put them.
-    Windows, ///< A second window, for a projector.
+    Windows, ///< The program can open a second window, for a projector.
     Threads, ///< Worker threads, on all cores.
     Quitting, ///< The program can exit by itself.
 };

@@ -14,7 +14,7 @@ namespace halab::app {
 
 struct FileDialogOptions {
     QString title;
-    QString filters = {}; ///< For example "Logs (*.log *.txt);;All files (*)".
+    QString filters = {}; ///< The file type filters in Qt's syntax, such as "Logs (*.log *.txt);;All files (*)".
     QString initialPath = {}; ///< The folder to start in, or the suggested path of a new file.
 };
 using PathCallback = std::function<void(const QString& path)>;
@@ -34,8 +34,10 @@ void setDropHandler(QWidget* window, const PathListCallback& onDropped);
 /// Asks where to save a new file. If the user enters no suffix, the selected filter's suffix is appended. A browser
 /// shows no dialog, and `onChosen` gets a temporary path.
 void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
-/// Like chooseNewFile(), but for a folder, which need not exist yet. Only the browser build uses `options.initialPath`,
-/// as the folder's name. If that path is absolute, the folder is stored there in addition to being downloaded.
+/// Chooses a folder to save into and passes its path to `onChosen`. The folder need not exist yet.
+/// The desktop build shows a dialog and ignores `options.initialPath`.
+/// The browser build shows no dialog and names the folder after `options.initialPath`. If that path is absolute, the
+/// folder is stored at that path as well as being downloaded.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 /// Call this after writing `path`. In a browser, it downloads the file, or a folder as one zip.
 void deliverSavedFile(const QString& path);

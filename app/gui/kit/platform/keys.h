@@ -9,7 +9,8 @@ namespace halab::app {
 
 /// Returns the shortcut to use on this platform, since browsers reserve some of the desktop's.
 QKeySequence platformKeys(const QKeySequence& desktopKeys);
-/// Maps the shortcuts named in a text such as "Light or dark (Ctrl+T)".
+/// Replaces the desktop keyboard shortcuts in `text`, such as "Light or dark (Ctrl+T)", with the shortcuts used on this
+/// platform.
 QString platformKeys(const QString& text);
 
 } // namespace halab::app

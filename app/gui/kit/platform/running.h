@@ -24,8 +24,8 @@ void askBeforeLeaving(const std::function<bool()>& hasWork);
 
 /// Shows the main window at startup. In a browser, it fills the tab.
 void showMainWindow(QWidget& window);
-/// Runs the event loop until the window closes, and returns the exit code. In a browser, returns immediately, and both
-/// objects live as long as the page.
+/// Runs the event loop until the window closes, and returns the exit code. In a browser, returns immediately and keeps
+/// `application` and `window` alive as long as the web page.
 int runApplication(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window);
 
 } // namespace halab::app

@@ -96,7 +96,8 @@ private:
 
     View* view() const { return static_cast<View*>(widget()); }
 
-    mutable std::vector<QAccessible::Id> m_items; ///< created lazily by child()
+    /// The accessibility IDs of the list's items. child() creates the items on demand.
+    mutable std::vector<QAccessible::Id> m_items;
 };
 
 } // namespace halab::app

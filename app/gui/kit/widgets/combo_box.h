@@ -22,7 +22,7 @@ protected:
 private:
     /// Returns `hint`, widened if necessary so that the text field is at least `textWidth` pixels wide.
     QSize widenToFitText(int textWidth, QSize hint) const;
-    int minimumContentsWidth() const; ///< minimumContentsLength() in pixels
+    int minimumContentsWidth() const; ///< Returns minimumContentsLength(), converted from characters to pixels.
     int widestItemWidth() const;
 };
 

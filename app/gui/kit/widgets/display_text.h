@@ -18,11 +18,13 @@ namespace halab::app {
 QString sanitizeText(std::string_view text);
 QString sanitizeText(const QString& text);
 
-/// Like sanitizeText(), but also escapes line breaks, so that a name, title or value can't fake a line of our output.
+/// Escapes control characters, invisible characters and line breaks for display, so that a name, title or value can't
+/// fake a line of our output.
 QString sanitizeLine(std::string_view text);
 QString sanitizeLine(const QString& text);
 
-/// Like sanitizeLine(), but also escapes &, which marks a mnemonic in menus, buttons and field labels.
+/// Escapes untrusted text for a menu, button or field label. Escapes control characters, invisible characters and line
+/// breaks, and also &, which would mark a mnemonic.
 QString sanitizeLabel(const QString& text);
 
 /// Lets long words wrap after a comma, /, = or _. The inserted characters are removed when the text is copied from a
@@ -45,7 +47,7 @@ QString addCodeBreakHints(const QString& code, int charsMax = codeLineCharsMax);
 /// label.
 QString keepUnitsWithNumbers(QString text);
 
-/// Like keepUnitsWithNumbers(), but also prevents line breaks inside --flags.
+/// Returns `text` with no-break characters that prevent line breaks inside --flags and between a number and its unit.
 QString keepFlagsAndUnitsIntact(const QString& text);
 
 /// Makes every label, tooltip and message box show plain text unless its format is set explicitly. By default, Qt

@@ -39,7 +39,7 @@ public:
     bool isRepaired() const { return m_isRepaired; }
 
     QAbstractButton* header() const;
-    /// Returns nullptr if the finding has no automatic repair.
+    /// Returns the button that applies the finding's automatic repair, or nullptr if there is no such repair.
     QPushButton* repairButton() const { return m_repairButton; }
     /// Returns the "Show the file" button. It is hidden by default; an owner that can open the file shows it.
     QPushButton* showFileButton() const { return m_showFileButton; }

@@ -27,7 +27,8 @@ QString replaceTermsInText(const QString& text, const TermReplacer& replacer)
     return out + text.mid(end);
 }
 
-/// Replaces a code span that consists of exactly one term, ignoring any line break hints in it.
+/// Applies `replacer` to the code span `code` if the whole span is one glossary term, ignoring zero-width line break
+/// hints. Otherwise returns `code` unchanged.
 QString replaceTermInCode(const QString& code, const TermReplacer& replacer)
 {
     const auto plain = QString(code).remove(QChar(0x200B)).remove(QChar(QChar::ByteOrderMark));
@@ -35,7 +36,7 @@ QString replaceTermInCode(const QString& code, const TermReplacer& replacer)
     return uses.size() == 1 && uses.first().size == plain.size() ? replacer(code, uses.first().termIndex, true) : code;
 }
 
-/// Applies `replacer` to each term outside bold and italic text.
+/// Applies `replacer` to each glossary term in `html`, except in bold or italic text.
 QString replaceTermsInHtml(const QString& html, const TermReplacer& replacer)
 {
     static const QRegularExpression tagOrText(QStringLiteral("<(/?)(\\w+)[^>]*>|[^<]+"));

@@ -21,7 +21,7 @@ void askConfirmation(QWidget* parent, const QString& question, const QString& de
 
 /// One button offered by askToChoose().
 struct DialogChoice {
-    QString objectName; ///< lets tests find the button
+    QString objectName; ///< The button's Qt object name, by which tests find the button.
     QString text;
     std::function<void()> onChosen;
 };

@@ -13,7 +13,7 @@ class WrapLabel;
 /// the text. The bar is hidden while it has no message.
 class NoticeStrip : public QFrame {
 public:
-    /// `name` is the object name of the message label.
+    /// Creates the notice bar, initially hidden. `name` becomes the Qt object name of its message label.
     NoticeStrip(const QString& name, QWidget* parent);
 
     QString text() const;

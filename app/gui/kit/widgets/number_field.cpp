@@ -12,7 +12,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int numberFieldFrameWidth = 2; ///< in pixels, with or without focus
+/// The width of the number field's border in pixels. It is the same with and without focus.
+constexpr int numberFieldFrameWidth = 2;
 
 } // namespace
 

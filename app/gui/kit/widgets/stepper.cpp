@@ -14,7 +14,8 @@ namespace {
 
 // In multiples of the font size: 118 × 32 pixels with a 13-pixel font.
 constexpr double stepperWidth = 118.0 / 13, stepperHeight = 32.0 / 13;
-constexpr int stepperFrameWidth = 2; ///< in pixels, with or without focus
+/// The width of the stepper's border in pixels. It is the same with and without focus.
+constexpr int stepperFrameWidth = 2;
 
 } // namespace
 

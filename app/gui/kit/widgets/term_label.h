@@ -32,8 +32,8 @@ private:
     std::string m_markdown;
     QSet<int> m_terms;
     int m_lineHeight = 100;
-    int m_codeCharsPerLine = 0; ///< at the time of the last render()
-    QString m_hoveredLink; ///< "term:INDEX", or empty
+    int m_codeCharsPerLine = 0; ///< How many characters of code fitted on one line at the last render().
+    QString m_hoveredLink; ///< The glossary link under the pointer, as "term:INDEX". Empty if no link is hovered.
 };
 
 } // namespace halab::app

@@ -19,7 +19,7 @@ namespace {
 constexpr char handlesDragsProperty[] = "keepsDrags";
 constexpr char pinchZoomProperty[] = "takesPinches";
 constexpr int longPressMs = 600;
-constexpr int doubleTapDistanceMax = 24; ///< in pixels
+constexpr int doubleTapDistanceMax = 24; ///< Maximum distance between the two taps of a double tap, in pixels.
 constexpr QPointF offscreenPos(-10'000, -10'000);
 
 /// Returns the nearest enclosing scroll area that can scroll along `delta`. Returns nullptr if there is none, or if a

@@ -34,7 +34,7 @@ private:
     explicit TouchGestures(QObject* parent);
 
     void handlePress(const QPointF& globalPos);
-    /// These three handlers return true to consume the event. handleRelease() never consumes it.
+    /// handleDoubleTap() and handleMove() return true to consume the mouse event. handleRelease() always returns false.
     bool handleDoubleTap(QObject& window, const QMouseEvent& doubleClick) const;
     bool handleMove(const QPointF& globalPos);
     bool handleRelease(const QPointF& globalPos);
@@ -52,7 +52,8 @@ private:
     QPointF m_pressPos;
     QPointF m_previousPressPos;
     QPointF m_lastScrollPos;
-    qreal m_pinchDistance = 0; ///< 0 unless exactly two fingers are down
+    /// The distance between the two fingers of a pinch gesture. 0 unless exactly two fingers are down.
+    qreal m_pinchDistance = 0;
     QPointer<QWidget> m_pressedWidget;
     QPointer<QAbstractScrollArea> m_scrollArea;
     QTimer m_longPressTimer;

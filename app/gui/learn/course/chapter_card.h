@@ -34,7 +34,8 @@ private:
     QList<ExerciseRow*> m_rows;
     WrapLabel* m_title;
     QLabel* m_statusLabel;
-    int m_finishedCount = 0, m_exerciseCount = 0; ///< both exclude the optional challenge
+    /// The numbers of finished exercises and of all exercises in the chapter. Neither includes the optional challenge.
+    int m_finishedCount = 0, m_exerciseCount = 0;
 };
 
 } // namespace halab::app

@@ -19,7 +19,8 @@ struct ThumbnailColumn {
     bool isGossiping = false;
 };
 
-/// Centres the columns in `box`, in the same order as the topology view.
+/// Lays out the lab's thumbnail, centred in `box`. Prometheus servers, Alertmanagers and receivers each get one column,
+/// in the same order as in the topology view.
 std::vector<ThumbnailColumn> layOutThumbnailColumns(const LabInfo& lab, const QRectF& box)
 {
     const auto& colors = Theme::instance().colors();

@@ -27,7 +27,7 @@ public:
     }
 
 private:
-    ExerciseRow* m_row; ///< outlives this interface
+    ExerciseRow* m_row; ///< The widget that this accessibility interface describes. The widget outlives the interface.
 };
 
 QAccessibleInterface* createCourseAccessible(const QString&, QObject* object)

@@ -14,11 +14,12 @@
 namespace halab::app {
 
 struct CourseProgress {
-    /// Limits for imported files.
+    /// The maximum number of labs in an imported progress file, and the file's maximum size in bytes.
     static constexpr std::size_t labsMax = 500, bytesMax = 1024UL * 1024;
 
     struct LabEntry {
-        LabProgress result; ///< its `hasSavedRun` is ignored here
+        /// The student's score and completion state in this lab. The field `hasSavedRun` is ignored.
+        LabProgress result;
         std::optional<lab::SavedRun> run = {}; ///< the run to resume, if any
     };
     std::map<QString, LabEntry> labs; ///< the started labs, by id

@@ -14,11 +14,13 @@ class CourseSearch {
     Q_DECLARE_TR_FUNCTIONS(CourseSearch)
 
 public:
-    /// `level` is spelled as in lab.yaml. An empty level matches all levels.
+    /// Prepares a search of `labs` for the words in `text`. `level` restricts the search to one difficulty level,
+    /// spelled as in lab.yaml. An empty `level` matches all levels.
     CourseSearch(const QList<LabInfo>& labs, const QString& text, const QString& level);
 
     bool matches(const LabInfo& lab) const;
-    /// Returns the note to show above the results if the search fell back to configurations, or an empty string.
+    /// Returns a note for the top of the results if the search text was found only in the labs' configuration files.
+    /// Otherwise returns an empty string.
     QString fallbackNote() const;
     QString noResultsText() const;
 

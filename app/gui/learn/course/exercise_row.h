@@ -14,11 +14,13 @@ class ExerciseRow : public QAbstractButton {
     Q_OBJECT
 
 public:
-    /// `prerequisites` describes what the exercise's chapter builds on.
+    /// Creates the row for `lab`. `prerequisites` describes the prior knowledge that the exercise's chapter needs, for
+    /// the tooltip.
     ExerciseRow(const LabInfo& lab, const QString& prerequisites, QWidget* parent = nullptr);
 
     const LabInfo& lab() const { return m_lab; }
-    /// `isNext` highlights this row as the recommended exercise.
+    /// Shows the student's progress in this exercise. If `isNext` is true, highlights the row as the recommended
+    /// exercise.
     void setProgress(const LabProgress& progress, bool isNext);
 
     QSize sizeHint() const override;
@@ -42,12 +44,14 @@ private:
     };
     Geometry computeGeometry(int width) const;
     QString subtitleText() const; ///< level and duration, or the load error
-    QString statusText() const; ///< the points or "next", shown on the right
+    /// Returns the text at the right of the row: the points earned, "next" for the recommended exercise, or an empty
+    /// string.
+    QString statusText() const;
     void updateToolTipAndAccessibleText();
     void paintNumber(QPainter& painter, const QRectF& ring) const;
 
     LabInfo m_lab;
-    QString m_baseToolTip; ///< learning outcomes and prerequisites
+    QString m_baseToolTip; ///< The fixed part of the row's tooltip: the exercise's learning outcomes and prerequisites.
     LabProgress m_progress;
     bool m_isNext = false;
     QTimer* m_toolTipTimer; ///< shows the tooltip after the row is focused by keyboard

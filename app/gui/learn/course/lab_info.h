@@ -13,7 +13,7 @@ namespace halab::app {
 struct LabInfo {
     /// Where a lab comes from.
     enum class Origin {
-        Unlisted, ///< not in the LabList
+        Unlisted, ///< The lab is not among the labs that the start page lists (LabList).
         Course,
         Own, ///< from the user's own labs folder
         Class, ///< sent by a teacher
@@ -21,7 +21,7 @@ struct LabInfo {
 
     QString id; ///< The key used in progress, plans and URLs. It equals the id in lab.yaml only for course labs.
     QString folder, title, summary;
-    QString level; ///< beginner, intermediate or advanced
+    QString level; ///< The lab's difficulty: "beginner", "intermediate" or "advanced".
     int minutes = 0;
     /// The names of the timings that the lab can run with.
     QStringList timings;
@@ -30,8 +30,8 @@ struct LabInfo {
     QString stepTexts; ///< the texts of all steps, for searching
     QString configuration; ///< the flags and files of all nodes, for searching
     QString error; ///< why the lab's file failed to load; empty if it is valid
-    /// One-based position among the labs of the same origin, or 0 if unlisted. Exercises and challenges are numbered
-    /// separately.
+    /// The lab's 1-based number within its list: the course, the user's own labs or the labs sent by a teacher. 0 if
+    /// the lab is in no list. Exercises and challenges are numbered separately.
     int number = 0;
     bool isChallenge = false;
     bool isClusterOnly = false; ///< just a cluster, without steps or points
@@ -45,7 +45,7 @@ struct LabInfo {
     /// Returns the number as shown in lists: "7", or "C2" for a challenge.
     QString numberLabel() const;
 
-    static constexpr int pointsMax = 100; ///< the same for every lab
+    static constexpr int pointsMax = 100; ///< The maximum score, which is the same for every lab.
     static constexpr int defaultPassPoints = 70;
 };
 
@@ -56,15 +56,16 @@ QString levelName(const QString& level);
 /// A chapter of the course.
 struct ChapterInfo {
     QString title;
-    QString prerequisites; ///< may be empty
+    QString prerequisites; ///< Display text that says what a student needs before starting this chapter. May be empty.
     QList<LabInfo> labs;
 };
 
 /// A track: a schedule of labs and breaks that fits the course into a given amount of time.
 struct TrackInfo {
     struct Item {
-        QString labId; ///< empty for a break
-        int minutes = 0; ///< includes the discussion after a lab
+        QString labId; ///< The ID of the scheduled lab. Empty if this item of the schedule is a break.
+        /// Duration of the lab or break in minutes. A lab's duration includes the discussion after it.
+        int minutes = 0;
     };
 
     QString id, title, description;
@@ -74,7 +75,7 @@ struct TrackInfo {
 };
 
 struct CourseInfo {
-    QList<ChapterInfo> chapters; ///< each has at least one lab
+    QList<ChapterInfo> chapters; ///< The course's chapters. Each chapter has at least one lab.
     QList<TrackInfo> tracks;
     QString courseFileError; ///< error in the file that orders the labs; empty if there is none
     QString ownLabsWarning; ///< describes a problem with the user's own labs folder; empty if there is none

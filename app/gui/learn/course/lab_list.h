@@ -21,13 +21,15 @@ class LabList : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr qsizetype classLabsMax = 50; ///< the oldest are deleted beyond this limit
+    /// The maximum number of stored labs received from a teacher. Beyond this limit, the oldest labs are deleted.
+    static constexpr qsizetype classLabsMax = 50;
 
-    /// `labsFolder` holds the course.
+    /// Loads the list of labs. The course's labs are read from `labsFolder`.
     explicit LabList(const QString& labsFolder, QObject* parent = nullptr);
 
     const CourseInfo& course() const { return m_combinedCourse; }
-    const QList<LabInfo>& labs() const { return m_labs; } ///< class labs, then own labs, then the course
+    /// Returns all labs: first the labs received in a class, then the user's own labs, then the course's labs.
+    const QList<LabInfo>& labs() const { return m_labs; }
     /// Finds a lab by id, or else by folder name.
     std::optional<LabInfo> find(const QString& name) const;
     /// Finds a lab by its folder, for example to identify the running lab. The `id` in lab.yaml is not unique enough
@@ -68,9 +70,11 @@ private:
     void rebuildAndNotify();
     Result<LabInfo> loadAddedLab(const QString& folder);
 
-    CourseInfo m_baseCourse; ///< excludes own labs and class labs
-    bool m_isRestricted = false; ///< set by restrictTo()
-    QMap<QString, CachedLab> m_cache; ///< own labs and class labs, by folder
+    CourseInfo m_baseCourse; ///< The course itself, without the user's own labs and the labs received from a teacher.
+    /// True if restrictTo() has limited the list to a given course. The user's own labs are then not listed.
+    bool m_isRestricted = false;
+    /// The cached entries for the user's own labs and the labs received from a teacher, by folder.
+    QMap<QString, CachedLab> m_cache;
     QString m_ownLabsWarning;
     /// m_baseCourse plus the chapters for own labs and class labs.
     CourseInfo m_combinedCourse;

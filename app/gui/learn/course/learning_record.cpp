@@ -17,7 +17,7 @@ constexpr QLatin1String recordVersionPrefix("1.");
 constexpr auto recordBase64Options = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 constexpr std::size_t recordJsonBytesMax = 1024UL * 1024;
 
-/// Returns a short hash of the lab's id, to save space in the record.
+/// Returns the lab's key in the student's LearningRecord. The key is a short hash of the lab's id, to save space.
 std::string recordKeyOf(const LabInfo& lab) { return sha256Hex(lab.id.toStdString()).substr(0, 8); }
 
 struct StartedLab {

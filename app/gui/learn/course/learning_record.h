@@ -8,9 +8,10 @@
 
 namespace halab::app {
 
-/// Builds the record from the stored progress. Its score is the mean of the labs' scores. The course is "completed"
-/// when all labs are finished, and "passed" when all are passed. The data always includes the scores, plus as many
-/// saved runs as fit, starting with that of `lastLabId`.
+/// Builds the record for the learning platform from the student's stored progress. The score is the mean of the labs'
+/// scores. The course is "completed" when all labs are finished, and "passed" when all are passed.
+/// The record always holds the labs' scores. It also holds as many saved runs as fit, starting with the run of
+/// `lastLabId`.
 LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& lastLabId);
 
 /// Restores the progress of those `labs` that appear in `record`.

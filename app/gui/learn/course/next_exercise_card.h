@@ -20,7 +20,8 @@ class NextExerciseCard : public QFrame {
 public:
     explicit NextExerciseCard(QWidget* parent = nullptr);
 
-    /// `level` is the selected level filter, or empty.
+    /// Shows `lab` as the recommended exercise, with the reason and the student's progress. `level` is the difficulty
+    /// selected as a filter, or empty for all levels.
     void setRecommendation(
         LabRecommendation::Reason reason, const LabInfo& lab, const LabProgress& progress, const QString& level);
     QPushButton* button() const { return m_button; }

@@ -17,7 +17,7 @@ public:
 Q_SIGNALS:
     void buildRequested();
     void openRequested();
-    void watchRequested(); ///< to watch a cluster that is already running
+    void watchRequested(); ///< Emitted when the user asks to watch a cluster that is already running.
 
 private:
     void applyTheme();

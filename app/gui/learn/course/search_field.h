@@ -26,7 +26,8 @@ protected:
 
 private:
     void applyTheme();
-    QRect clearButtonRect() const; ///< a null rectangle while the field is empty
+    /// Returns the area of the clear button, or a null rectangle while the field is empty.
+    QRect clearButtonRect() const;
     /// Returns the rectangle of the shortcut hint, which is painted only while the field is empty.
     QRect hintRect() const;
 };

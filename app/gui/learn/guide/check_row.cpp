@@ -20,8 +20,8 @@ namespace halab::app {
 
 namespace {
 
-/// A check's time window of at least this length is a time limit for the student. Only shorter windows are shown as the
-/// time that the cluster is expected to need.
+/// The length from which a check's time window counts as a time limit for the student. Shorter windows are displayed as
+/// the time that the cluster is expected to need.
 constexpr auto studentTimeLimitMin = std::chrono::minutes{10};
 
 QString checkWindowText(const lab::CheckView& check)
@@ -36,8 +36,8 @@ QString checkWindowText(const lab::CheckView& check)
     return CheckRow::tr("%1–%2 s").arg(from, 0, 'g', 4).arg(to, 0, 'g', 4);
 }
 
-/// Returns true if the elapsed time is worth showing. It isn't if the check has no time window, has to hold for the
-/// entire window, or passed immediately.
+/// Returns true if the check's elapsed time is worth showing. Returns false if the check has no time window, has to
+/// hold for the entire window, or passed immediately.
 bool hasMeaningfulElapsedTime(const lab::CheckView& check)
 {
     constexpr std::chrono::milliseconds elapsedMin(50);
@@ -86,8 +86,9 @@ bool mentionsDuration(const QString& text)
     return text.contains(time);
 }
 
-/// Returns the text below the check's title in the calm (one step at a time) view. If the text of a passed check
-/// already mentions a duration, the elapsed time is added only if it has a breakdown into parts.
+/// Returns the text below the check's title in the calm (one step at a time) view: the elapsed time, then the check's
+/// own text. The time is omitted if the check has passed, its text already mentions a duration, and it has no latency
+/// breakdown.
 QString calmViewDetailText(const lab::CheckView& check)
 {
     const auto text = sanitizeText(check.text);

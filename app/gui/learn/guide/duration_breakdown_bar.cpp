@@ -19,7 +19,8 @@ namespace {
 
 constexpr int breakdownBarHeight = 18;
 constexpr qreal breakdownBarRadius = 5;
-constexpr qreal thinPartWidthMax = 24; ///< parts up to this width are drawn in full colour, to stay visible
+/// Segments of the bar up to this width in pixels are drawn in full colour, so that they stay visible.
+constexpr qreal thinPartWidthMax = 24;
 constexpr double predictionRatioMax = 2; ///< a prediction above this multiple of the total is marked at the right edge
 
 QFont breakdownFont(QFont::Weight weight = QFont::Normal) { return Theme::font(0.86, weight); }

@@ -21,7 +21,8 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void showEventRequested(quint64 event); ///< the event that ended the clicked part
+    /// Emitted when a segment of the bar is clicked. `event` is the ID of the event that ended that segment.
+    void showEventRequested(quint64 event);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -31,7 +32,8 @@ protected:
 
 private:
     QRectF partRect(std::size_t index) const;
-    int partAt(const QPoint& position) const; ///< -1 if there is none
+    /// Returns the index of the bar segment at `position`, or -1 if there is none.
+    int partAt(const QPoint& position) const;
     double pixelsPerSecond() const;
     QString partText(std::size_t index) const;
     bool labelFits(std::size_t index) const;

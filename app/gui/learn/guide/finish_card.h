@@ -55,7 +55,8 @@ private:
     WrapLabel* m_nextTitle = nullptr;
     QPushButton* m_nextButton = nullptr;
     QPushButton* m_homeButton = nullptr;
-    /// Shown only if a step of the exercise tested the cluster against a series of failures (StepView::rounds).
+    /// The "Export for real servers" button. It is shown only if a step of the exercise tested the cluster against a
+    /// series of failures (StepView::rounds).
     QPushButton* m_exportButton = nullptr;
     QElapsedTimer m_sinceShown;
     QPoint m_cursorPosWhenShown;

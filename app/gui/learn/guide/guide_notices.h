@@ -25,10 +25,11 @@ public:
     void show(const lab::GuideView& guide);
     void showStarting();
     void clear();
-    void showProblem(const QString& text); ///< replaces all other notices
+    void showProblem(const QString& text); ///< Shows `text` as a problem notice and removes all other notices.
 
 Q_SIGNALS:
-    void obstacleAppeared(); ///< there is a new obstacle or warning
+    /// Emitted when the guide shows a new warning, or a new problem that blocks the student's progress.
+    void obstacleAppeared();
     void repairRequested(const halab::lab::LabCommand& command);
 
 private:

@@ -356,9 +356,9 @@ void GuidePanel::onCurrentStepChanged(int previousStep)
         keepInView(card);
 }
 
-/// Collapses the finished steps that were left open for reading, once the student starts the current step. The calm
-/// (one step at a time) view does so only after a mistake or a failed check. There, a finished step would hide the
-/// current step's feedback.
+/// Collapses the finished steps that were left open for reading. Normally this happens once the student starts the
+/// current step. In the calm view, which shows one step at a time, it happens only after a mistake or a failed check.
+/// An open finished step would then hide the feedback.
 void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
 {
     const auto& step = guide.steps[std::size_t(guide.currentStep)];
@@ -383,7 +383,7 @@ void GuidePanel::keepInView(QWidget* widget)
     scheduleScrollToTarget();
 }
 
-/// Defers the scrolling until the layout has been updated.
+/// Queues a call of scrollToTarget(), so that it runs after the layout has been updated.
 void GuidePanel::scheduleScrollToTarget()
 {
     if (m_scrollTarget && !std::exchange(m_isScrollScheduled, true))

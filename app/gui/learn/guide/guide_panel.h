@@ -128,7 +128,9 @@ private:
     /// The finished step that the student reopened in the calm (one step at a time) view, or -1.
     int m_reviewedStep = -1;
     bool m_isCompact = false, m_isCalm = false;
-    bool m_isResuming = false, m_isFinished = false; ///< copied from the last GuideView
+    /// Whether the lab is replaying earlier progress, and whether the exercise is finished. Both come from the last
+    /// GuideView.
+    bool m_isResuming = false, m_isFinished = false;
     QList<StepCard*> m_cards;
     StepNumberRow* m_stepNumbers = nullptr;
     StepBar* m_stepBar = nullptr;
@@ -140,17 +142,18 @@ private:
     FinishCard* m_finishCard = nullptr;
     WrapLabel* m_translationCredit = nullptr;
     ProductionCard* m_productionCard = nullptr;
-    QPointer<QWidget> m_scrollTarget; ///< kept in view until the user scrolls
+    QPointer<QWidget> m_scrollTarget; ///< The widget that the panel keeps in view until the user scrolls.
     bool m_isScrollScheduled = false;
-    QWidget* m_header = nullptr; ///< Hidden in the calm (one step at a time) view.
+    QWidget* m_header = nullptr; ///< The panel's heading row. Hidden in the calm view, which shows one step at a time.
     QLabel* m_heading = nullptr;
-    QLabel* m_headerScore = nullptr; ///< only shown in the compact layout
+    QLabel* m_headerScore = nullptr; ///< The score next to the heading. Shown only in the compact layout.
     QWidget* m_scoreRow = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
     /// The button that leaves a finished step for the next step, in the calm (one step at a time) view.
     QPushButton* m_nextStepButton = nullptr;
-    WrapLabel* m_pausedNote = nullptr; ///< "The lab waits until you go on."
+    /// The label that tells the student that the lab is paused: "The lab waits until you go on."
+    WrapLabel* m_pausedNote = nullptr;
     bool m_wasNextPressedByMouse = false;
     QWidget* m_footer = nullptr;
     HelpButtons* m_helpButtons = nullptr;

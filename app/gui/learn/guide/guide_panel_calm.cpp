@@ -23,7 +23,8 @@ namespace halab::app {
 namespace {
 
 constexpr int calmMargin = 18; ///< side margin of the panel's content, in pixels
-constexpr int stepCardFrameWidth = 2; ///< takes up space even when it is invisible
+/// Width of a step card's border, in pixels. The border takes up space even when it is invisible.
+constexpr int stepCardFrameWidth = 2;
 
 } // namespace
 
@@ -62,7 +63,7 @@ void GuidePanel::setCalm(bool isCalm)
     updateFooter();
 }
 
-/// Returns the index of the current step, or the number of steps once the result is available.
+/// Returns the index of the current step. If the exercise is finished, returns the number of steps.
 int GuidePanel::reachedStep() const { return m_isFinished ? int(m_cards.size()) : m_currentStep; }
 
 int GuidePanel::shownStep() const

@@ -42,7 +42,8 @@ private:
 
     lab::StepView m_step;
     bool m_isSolving = false, m_hasFixedLayout = false, m_isSuspended = false;
-    int m_cachedHintWidth = 0; ///< result of hintWidthWithCost() for m_cachedHintFont
+    /// The cached width of the hint button when its label shows a cost, as in "Hint (−5)". Valid for m_cachedHintFont.
+    int m_cachedHintWidth = 0;
     QFont m_cachedHintFont;
     QPushButton* m_hintButton = nullptr;
     QPushButton* m_retryButton = nullptr;

@@ -15,7 +15,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t listedFindingsMax = 4; ///< the rest are only counted
+/// Maximum number of lint findings listed. Further findings are only counted.
+constexpr std::size_t listedFindingsMax = 4;
 
 /// Formats a location such as "prometheus-1, rules.yml, line 4".
 QString findingLocationText(const lab::LintFinding& finding)

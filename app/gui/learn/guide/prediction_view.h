@@ -15,7 +15,8 @@ class PredictionView : public QWidget {
     Q_OBJECT
 
 public:
-    /// `answeredByLab` is true if the lab solved the step instead of the student.
+    /// Creates a view that compares the predictions in `questions` with their measured outcomes. `answeredByLab` is
+    /// true if the step was solved automatically rather than by the student.
     PredictionView(const std::vector<lab::GuideQuestionView>& questions, bool answeredByLab, QWidget* parent = nullptr);
 
 Q_SIGNALS:

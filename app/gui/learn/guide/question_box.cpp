@@ -53,7 +53,8 @@ private:
     QString m_fullText;
 };
 
-constexpr int feedbackIndent = 29; ///< aligns feedback with the text of a choice
+/// Left indent of an answer's feedback, in pixels. It aligns the feedback with the text of a choice.
+constexpr int feedbackIndent = 29;
 constexpr int feedbackBottomMargin = 2;
 
 } // namespace
@@ -114,7 +115,8 @@ void QuestionBox::addChoices(const lab::GuideQuestionView& question)
     }
 }
 
-/// Adds a link below a choice to the configuration that the choice refers to.
+/// Adds a link button below an answer choice. The button opens the configuration line or the flags that the choice
+/// refers to.
 void QuestionBox::addPlace(const lab::ChoiceLocationView& place)
 {
     const auto node = QString::fromStdString(place.node), file = QString::fromStdString(place.file);

@@ -22,7 +22,8 @@ public:
     void showOutcome(const QString& text);
 
 Q_SIGNALS:
-    void valueChosen(int index); ///< an index into SliderView::values
+    /// Emitted when the student picks a slider value. `index` is its position in SliderView::values.
+    void valueChosen(int index);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -13,7 +13,7 @@ class QLabel;
 
 namespace halab::app {
 
-/// One step of the bar.
+/// A clickable segment of the progress bar (StepBar). It represents one step of the exercise.
 class StepSegment : public QAbstractButton {
     Q_OBJECT
 
@@ -60,7 +60,7 @@ private:
 
     QList<int> m_pointsByStep;
     int m_score = 0, m_currentStep = -1, m_shownStep = -1, m_firstUnreadStep = -1;
-    QString m_completionText; ///< replaces "Step 3 of 5" after the last step
+    QString m_completionText; ///< The text that replaces the step counter ("Step 3 of 5") once the last step is done.
     QHBoxLayout* m_row;
     QList<StepSegment*> m_segments;
     QLabel* m_progressLabel;

@@ -42,9 +42,10 @@ bool isAwaitingEvent(const lab::CheckView& check)
 /// Returns true if the check observes the cluster instead of grading an answer.
 bool isObservationCheck(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. In the
-/// calm view (`isCalm`), a check that loses its text also loses its elapsed time, which means nothing alone. The time
-/// stays if the check has a breakdown.
+/// Returns a copy of `step` that does not repeat the feedback on the student's predictions. Clears a check's text or
+/// latency breakdown if that feedback already shows it.
+/// In the one-step-at-a-time view (`isCalm`), clearing the text also clears the elapsed time, which means nothing
+/// alone. A check with a breakdown keeps its time.
 lab::StepView withoutDuplicateExplanations(lab::StepView step, bool isCalm)
 {
     for (const auto& prediction : step.predictions) {

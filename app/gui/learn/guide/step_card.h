@@ -46,7 +46,7 @@ public:
     /// Styles the card for the calm (one step at a time) view: no frame, and a heading instead of the title row.
     void setCalm(bool isCalm);
     StepTitle* title() const { return m_title; }
-    SliderBox* slider() const { return m_slider; } ///< nullptr if the step has no slider
+    SliderBox* slider() const { return m_slider; } ///< Returns the step's slider, or nullptr if the step has no slider.
     StepHelp* help() const { return m_help; }
     /// Returns the control that F6 should focus, or nullptr if there is none.
     QWidget* firstControl() const;
@@ -61,7 +61,7 @@ Q_SIGNALS:
     void chartRequested(const QString& node, const QString& expression);
     void showEventRequested(quint64 event);
     void expandedChanged(bool expanded);
-    void scrollIntoViewRequested(QWidget* widget); ///< `widget` has just appeared
+    void scrollIntoViewRequested(QWidget* widget); ///< Asks the owner to scroll to `widget`, which has just appeared.
     /// Asks the owner to move the focus, because the focused control is about to be hidden. Emitted only in the calm
     /// (one step at a time) view.
     void focusMoveRequested();
@@ -81,23 +81,29 @@ private:
     int m_number;
     bool m_isExpanded = false, m_isCalm = false;
     StepTitle* m_title = nullptr;
-    QWidget* m_heading = nullptr; ///< Replaces m_title in the calm (one step at a time) view.
+    /// The step's number and title in the calm (one step at a time) view. Shown instead of m_title.
+    QWidget* m_heading = nullptr;
     QLabel* m_headingNumber = nullptr;
     WrapLabel* m_headingTitle = nullptr;
-    QWidget* m_predictionSection = nullptr; ///< contains m_predictionFeedback
+    /// The part of the card that holds the feedback on the student's prediction (m_predictionFeedback).
+    QWidget* m_predictionSection = nullptr;
     PredictionFeedback* m_predictionFeedback = nullptr;
     /// The "What you should see" heading, shown only in the calm (one step at a time) view.
     QWidget* m_expectedHeading = nullptr;
     QWidget* m_inputSection = nullptr; ///< action button and questions; current step only
-    QWidget* m_checksSection = nullptr; ///< checks, rounds and help; current step only
+    /// The part of the card that shows the step's checks, rounds and help. Visible only while the step is current.
+    QWidget* m_checksSection = nullptr;
     TermLabel* m_text = nullptr;
     QSet<int> m_terms; ///< glossary terms linked in m_text
-    QWidget* m_chartButtons = nullptr; ///< remain available after the step is done
+    /// Container of the buttons that draw the step's charts. The buttons remain available after the step is done.
+    QWidget* m_chartButtons = nullptr;
     QPushButton* m_playButton = nullptr;
     QuestionBox* m_questions = nullptr;
-    QWidget* m_checksHeader = nullptr; ///< "What happens next … within"
+    /// The header row above the step's checks, with the labels "What happens next" and "within".
+    QWidget* m_checksHeader = nullptr;
     QMap<QString, CheckRow*> m_checkRows;
-    QMap<QString, LintList*> m_lintLists; ///< by check id
+    /// The widgets that list the linter's findings for a check, keyed by check ID.
+    QMap<QString, LintList*> m_lintLists;
     /// The results table of a step that repeats an experiment with different failures. The checks in this table get no
     /// CheckRow. nullptr for other steps.
     RoundsTable* m_rounds = nullptr;
@@ -105,8 +111,9 @@ private:
     WrapLabel* m_movesLabel = nullptr;
     WrapLabel* m_retryMessage = nullptr;
     StepHelp* m_help = nullptr;
-    StepSummaryView* m_summary = nullptr; ///< shown once the step is done
-    SliderBox* m_slider = nullptr; ///< shown once the step is done
+    StepSummaryView* m_summary = nullptr; ///< The summary of the step's results, shown once the step is done.
+    /// A slider with which the student tries other values of a setting. Shown once the step is done.
+    SliderBox* m_slider = nullptr;
 };
 
 } // namespace halab::app

@@ -45,7 +45,7 @@ private:
 
     lab::StepView m_step;
     bool m_areButtonsInFooter = false;
-    int m_revealedHintCount = -1; ///< -1 before the first update
+    int m_revealedHintCount = -1; ///< Number of hints revealed so far, or -1 before the first update.
     std::string m_hintText; ///< all revealed hints, joined
     QFrame* m_hintBox = nullptr;
     WrapLabel* m_hints = nullptr;

@@ -29,7 +29,8 @@ private:
 
     QVBoxLayout* m_column = nullptr;
     bool m_isCalm = false;
-    QString m_contentKey; ///< the child widgets are only rebuilt when this changes
+    /// Identifies the displayed content. The child widgets are rebuilt only when this key changes.
+    QString m_contentKey;
 };
 
 } // namespace halab::app

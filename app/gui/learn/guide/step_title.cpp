@@ -33,7 +33,8 @@ int longestWordWidth(const QString& text)
     return longest;
 }
 
-/// Returns "10 of 10", or only the maximum if the step hasn't started.
+/// Formats the step's earned and maximum points, such as "7 of 10". Returns only the maximum if the step has not
+/// started, and an empty string if the step gives no points.
 QString stepPointsText(const lab::StepView& step)
 {
     if (step.points == 0)

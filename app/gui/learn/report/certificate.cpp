@@ -58,7 +58,7 @@ private:
         return font;
     }
 
-    /// Draws wrapped text and returns its height. Only measures if `shouldPaint` is false.
+    /// Draws wrapped text and returns its height. If `shouldPaint` is false, returns the height without drawing.
     qreal text(const QPointF& origin, qreal width, const QString& content, QFont font, const QColor& color,
         bool shouldPaint = true, Qt::Alignment align = Qt::AlignLeft)
     {
@@ -250,7 +250,7 @@ private:
     QPainter m_painter;
     const Certificate& m_certificate;
     const PrintColors m_colors;
-    bool m_showsSkills = true; ///< list the outcomes below each exercise
+    bool m_showsSkills = true; ///< True if the skills that each exercise teaches are listed below the exercise.
 };
 
 } // namespace

@@ -13,16 +13,17 @@ struct Certificate {
     struct Exercise {
         QString title;
         int points = 0;
-        bool isPassed = false; ///< The certificate lists the exercise's learning outcomes only if this is true.
+        /// True if the student passed the exercise. Only then does the certificate list its learning outcomes.
+        bool isPassed = false;
         QStringList outcomes = {};
     };
 
     /// The student's name.
     QString name;
-    QString course; ///< empty for defaultCourseTitle()
+    QString course; ///< The course title to print. If it is empty, defaultCourseTitle() is used.
     QDate from, to; ///< first and last day of the course; equal for a one-day course
     QList<Exercise> exercises;
-    bool hasSignatureLine = false; ///< for the teacher to sign
+    bool hasSignatureLine = false; ///< True if the certificate has a line for the teacher's signature.
     /// The student's seat number in the class, or 0 if there is none. It identifies the student even if the name can't
     /// be rendered.
     int seat = 0;

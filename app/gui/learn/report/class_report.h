@@ -12,8 +12,8 @@ namespace halab::app {
 struct ClassReport {
     struct Exercise {
         QString title;
-        int attemptedBy = 0, passedBy = 0; ///< numbers of students
-        int averagePoints = 0; ///< among the students who attempted it
+        int attemptedBy = 0, passedBy = 0; ///< How many students attempted the exercise, and how many passed it.
+        int averagePoints = 0; ///< Average score of the students who attempted the exercise.
         QStringList outcomes = {};
     };
     struct Student {
@@ -24,7 +24,7 @@ struct ClassReport {
 
     QString course;
     QDate from, to;
-    QList<Exercise> exercises; ///< in the order in which the class did them
+    QList<Exercise> exercises; ///< The results for each exercise, in the order in which the class did the exercises.
     QList<Student> students;
 };
 

@@ -14,7 +14,8 @@ namespace halab::app {
 /// exercises. Returns an empty list if everything can be printed.
 QStringList describeMissingGlyphs(const QList<Certificate>& certificates);
 
-/// Calls `save` if everything can be printed. Otherwise asks first, and offers to add a font file.
+/// Calls `save` if the available fonts cover every character in `certificates`. Otherwise asks whether to save anyway
+/// or to add a font file.
 void confirmMissingGlyphs(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save);
 
 } // namespace halab::app

@@ -21,7 +21,7 @@ namespace {
 constexpr qreal bodyPointSize = 10;
 constexpr QMarginsF marginsMm{20, 18, 20, 20};
 
-/// Limited to the CSS subset that QTextDocument supports.
+/// The style sheet for PDF reports. It uses only the CSS subset that QTextDocument supports.
 constexpr char pdfStyleSheet[] = R"css(
 h1 { font-size: 22pt; font-weight: 600; margin-top: 0; margin-bottom: 2px; }
 h2 { font-size: 14pt; font-weight: 600; margin-top: 26px; margin-bottom: 4px; }

@@ -13,7 +13,8 @@ namespace halab::app {
 namespace {
 
 constexpr QSize pictureSize{760, 400};
-/// How long after an event its picture is taken. At the exact time, the change wouldn't be visible yet.
+/// The report's topology picture for an event shows the lab this long after the event. At the event's exact time, the
+/// change wouldn't be visible yet.
 constexpr auto pictureDelay = std::chrono::milliseconds{300};
 
 } // namespace

@@ -13,7 +13,7 @@ namespace halab::app {
 
 struct ReportPicture {
     QString name; ///< the resource name, from pictureName()
-    QString caption; ///< "00:48.2  You stopped prometheus-2"
+    QString caption; ///< The time and description of the pictured event, such as "00:48.2  You stopped prometheus-2".
     QImage light, dark;
     QSize size; ///< display size; the images have a higher resolution
 };
@@ -23,8 +23,8 @@ struct ReportPicture {
 std::vector<ReportPicture> renderReportPictures(
     const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark);
 
-/// Returns the resource name of a report picture. `step` and `moment` are zero-based, but the name is one-based: (2, 0)
-/// gives "picture-3-1".
+/// Returns the resource name of a picture in the report. `moment` is the picture's index within `step`. Both are
+/// zero-based, but the name is one-based: (2, 0) gives "picture-3-1".
 QString pictureName(std::size_t step, std::size_t moment);
 
 } // namespace halab::app

@@ -44,7 +44,8 @@ Q_SIGNALS:
     void themeToggleRequested();
     void startRequested(const halab::app::ClusterStart& start);
     void openFailed(const QString& message);
-    void openLinkRequested(const QString& text); ///< the opened file contained a share link
+    /// Asks to open the share link `text`, which was found in a file that the user opened.
+    void openLinkRequested(const QString& text);
     void openLabRequested(const QString& folder); ///< the opened path contained a lab
 
 protected:

@@ -398,7 +398,7 @@ void ClusterPanel::showSeverityCounts()
     }
 }
 
-/// Shows how this copy differs from the original deployment, above the findings.
+/// Shows notes above the findings on how the lab's copy of the cluster differs from the original deployment.
 void ClusterPanel::addNotes()
 {
     QStringList notes;
@@ -487,7 +487,8 @@ struct ClusterPanel::PendingRepair {
     deploy::ClusterFiles lab;
     std::vector<NodeChange> changes;
     std::size_t pendingResponses = 0; ///< files whose current text hasn't arrived yet
-    QString conflictingNode; ///< a node whose file was edited so that the repair no longer applies, or empty
+    /// The name of a node whose edited file conflicts with the repair. Empty if there is no conflict.
+    QString conflictingNode;
 };
 
 /// Applies a finding's repair to the running nodes, and reloads or restarts them. If the repair conflicts with an edit

@@ -96,8 +96,9 @@ private:
     QScrollArea* m_scroll = nullptr;
     QWidget* m_list = nullptr;
     QVBoxLayout* m_column = nullptr;
-    QList<FindingCard*> m_cards; ///< errors first
-    /// Reveals the hints. They start hidden only if there are several hints and also other findings.
+    QList<FindingCard*> m_cards; ///< One card for each lint finding, with errors first.
+    /// The button that reveals the findings of severity "hint". Hints start hidden only if there are several of them
+    /// and there are also more severe findings.
     QPushButton* m_showHintsButton = nullptr;
     WrapLabel* m_noFindingsLabel = nullptr;
     WrapLabel* m_coverage = nullptr; ///< Says which files were checked together, and what could not be checked.

@@ -17,12 +17,13 @@ namespace halab::app {
 
 /// Everything needed to start a user's own cluster.
 struct ClusterStart {
-    deploy::ClusterCounts counts; ///< only for a cluster built from node counts
-    std::shared_ptr<OwnFiles> files; ///< the user's files that it was read from, or nullptr
+    /// The number of nodes of each kind. Set only if the cluster was generated from these numbers.
+    deploy::ClusterCounts counts;
+    std::shared_ptr<OwnFiles> files; ///< The user's files from which the cluster was read, or nullptr.
     /// The generated lab folder.
     deploy::ClusterFiles lab;
-    QString title; ///< "compose.yaml", "Built here"
-    QString summary; ///< "2 Prometheus, 2 Alertmanagers"
+    QString title; ///< The cluster's display name, such as "compose.yaml" or "Built here".
+    QString summary; ///< The cluster's server counts as display text: "2 Prometheus, 2 Alertmanagers".
     /// The labels of an alert to fire as soon as the Alertmanagers are ready. Empty if there is no such alert.
     std::map<std::string, std::string> initialAlertLabels = {};
     /// True if HA Lab generated this cluster's folder as a copy: from files, running servers or a shared link.

@@ -43,7 +43,8 @@ public:
     QPlainTextEdit* labelsEdit() const { return m_labelsEdit; }
     /// Returns the "Based on" list, which offers the labels of rules and pasted alerts.
     QComboBox* presetBox() const { return m_presetBox; }
-    /// Returns the four values of the forecast card as plain text, without their captions.
+    /// Returns the predicted handling of the alert as plain text. The four lines have no captions and give the group,
+    /// the receiver, the muting and the first notification.
     QString forecastText() const;
 
 Q_SIGNALS:
@@ -62,10 +63,12 @@ private:
     bool importPayload(const QString& text);
     void updateNodeCheckBoxes();
     void updateForecast();
-    enum class StatusKind { None, Note, LabelError, Failure }; ///< a LabelError is cleared when the labels become valid
+    /// The kind of status message that the panel shows. A LabelError is cleared when the alert's labels become valid.
+    enum class StatusKind { None, Note, LabelError, Failure };
     void showStatus(const QString& text, StatusKind statusKind);
     void updateFiredCards();
-    QString notificationCountText(const lab::FiredAlert& alert); ///< "1 notification"
+    /// Returns a label that says how many notifications were sent for `alert`, such as "1 notification".
+    QString notificationCountText(const lab::FiredAlert& alert);
     void addFiredCard(const lab::FiredAlert& alert);
     std::vector<std::string> selectedAlertmanagers() const;
     void applyTheme();
@@ -77,7 +80,8 @@ private:
     Duration m_peerTimeout = alertmanager::defaultPeerTimeout;
     /// Identify the displayed Alertmanagers and fired alerts, so that their widgets are only rebuilt on a change.
     QString m_nodesKey, m_firedKey;
-    bool m_isFirePending = false; ///< set by fireWhenReady()
+    /// True while an alert requested by fireWhenReady() waits for all Alertmanagers to become ready.
+    bool m_isFirePending = false;
     SentCounts m_sentCounts;
     /// The aggregation group keys of each fired alert, by alert ID. A list is empty until its keys are known.
     std::map<std::uint64_t, std::vector<std::string>> m_groupKeysByAlert;
@@ -104,7 +108,8 @@ private:
     QLabel* m_firedTitle = nullptr;
     QVBoxLayout* m_firedColumn = nullptr;
     QList<QWidget*> m_firedCards;
-    QList<WrapLabel*> m_firedStatusLabels; ///< one per card, in snapshot order
+    /// The status label on the card of each fired alert, in the order of the alerts in the snapshot.
+    QList<WrapLabel*> m_firedStatusLabels;
 };
 
 } // namespace halab::app

@@ -15,9 +15,9 @@ namespace halab::app {
 struct AlertForecast {
     /// The notification that one matching route would send.
     struct Notification {
-        QString group; ///< {job="app"}
-        QString receiver; ///< "team (webhook)"
-        QString when; ///< "after 30 s"
+        QString group; ///< The labels of the alert group for display, such as {job="app"}.
+        QString receiver; ///< The receiver's name and integration types for display, such as "team (webhook)".
+        QString when; ///< When the notification would be sent, as display text such as "after 30 s".
         std::string groupKey; ///< Alertmanager's aggregation group key
     };
     std::vector<Notification> notifications = {};

@@ -9,8 +9,8 @@
 
 namespace halab::app {
 
-QString nodeKindLabel(lab::NodeKind kind); ///< "Target"
-QString nodeKindPluralLabel(lab::NodeKind kind); ///< "Targets"
+QString nodeKindLabel(lab::NodeKind kind); ///< Returns the translated display name of a node kind, such as "Target".
+QString nodeKindPluralLabel(lab::NodeKind kind); ///< Returns the plural display name of a node kind, such as "Targets".
 /// Renders the kind's shape from the topology view, `side` pixels square.
 QPixmap nodeKindPixmap(lab::NodeKind kind, int side);
 /// Renders a symbol sharply at any size. The symbol's QIcon only has two sizes.

@@ -15,7 +15,8 @@ namespace halab::app {
 /// A change to one file of a node, or to its flags.
 struct NodeChange {
     std::string node;
-    std::string file, before, after; ///< the path and the old and new text; all empty for a change of flags
+    /// The changed file's path, old text and new text. All three are empty if the change is to the node's flags.
+    std::string file, before, after;
     lab::FlagValues flags;
 };
 

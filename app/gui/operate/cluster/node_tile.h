@@ -32,7 +32,7 @@ private:
 
     lab::NodeKind m_kind;
     QPoint m_pressPos;
-    QPointer<QLabel> m_dragIcon; ///< follows the pointer during a drag
+    QPointer<QLabel> m_dragIcon; ///< The copy of the tile's icon that follows the pointer during a drag.
     QPointer<TopologyView> m_dropTarget;
 };
 

@@ -28,16 +28,19 @@ public:
 
     /// Loads the generated lab files of a cluster that was built in HA Lab.
     static Result<OwnFiles> fromLabFiles(std::map<std::string, std::string> files);
-    /// Returns true if this object was created by fromLabFiles().
+    /// Returns true if these are the generated lab files of a cluster built in HA Lab, rather than the user's
+    /// deployment files.
     bool isLab() const { return m_isLab; }
 
     /// Serializes the files loaded by read(), so that they survive a reload of the browser tab.
     QCborMap toCbor() const;
     static Result<OwnFiles> fromCbor(const QCborMap& record);
 
-    const std::map<std::string, std::string>& texts() const { return m_texts; } ///< by path relative to folder()
+    /// Returns the file contents, keyed by path relative to folder().
+    const std::map<std::string, std::string>& texts() const { return m_texts; }
     const QString& folder() const { return m_folder; }
-    QString title() const { return m_title; } ///< "compose.yaml", or the folder's name
+    /// Returns a display title based on the name of the opened file or folder, such as "compose.yaml".
+    QString title() const { return m_title; }
 
     const deploy::DeploymentInput& input() const { return m_input; }
     const deploy::Deployment& deployment() const { return m_input.deployment; }

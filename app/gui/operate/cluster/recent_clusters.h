@@ -14,7 +14,8 @@ struct ClusterStart;
 
 struct RecentCluster {
     QStringList paths; ///< the user's files and folders; empty if built from node counts
-    deploy::ClusterCounts counts = {}; ///< only used if `paths` is empty
+    /// The numbers of nodes, machines and zones to build the cluster from. Used only if `paths` is empty.
+    deploy::ClusterCounts counts = {};
     QString title, summary;
     int errors = 0, warnings = 0, hints = 0;
     bool isLinted = false; ///< True if `errors`, `warnings` and `hints` hold the results of a lint run.
@@ -30,7 +31,7 @@ class RecentClusters {
 public:
     static constexpr int entriesMax = 24;
 
-    static QList<RecentCluster> load(); ///< the newest first
+    static QList<RecentCluster> load(); ///< Returns the stored list of recently used clusters, newest first.
     /// Returns the entries whose files exist. The others stay stored, because they may be on an unmounted drive or
     /// belong to another browser tab.
     static QList<RecentCluster> openable();

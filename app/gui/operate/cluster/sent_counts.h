@@ -24,7 +24,7 @@ public:
 private:
     struct Notification {
         Time at = zeroTime;
-        /// The group key, and "receiver/integration".
+        /// `group` is the alert group's key. `integration` has the form "receiver/integration".
         std::string group, integration;
     };
     std::deque<Notification> m_sent;

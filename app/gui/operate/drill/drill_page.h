@@ -88,7 +88,8 @@ private:
     AsyncDrillRunner* m_runner;
     lab::drill::DrillOptions m_options;
     deploy::DrillInput m_input;
-    std::vector<AppliedRepair> m_repairs; ///< undo stack, newest last
+    /// The repairs that the user has applied, newest last. Serves as the undo stack.
+    std::vector<AppliedRepair> m_repairs;
     ClusterUpdater m_updateCluster;
     DrillUpdate m_lastUpdate;
     /// Identifies the finding being shown. An ID is used because the indexes of findings change while the drill runs.

@@ -24,7 +24,8 @@ public:
     /// row's title instead.
     void goToFinding(std::size_t finding);
 
-    const lab::drill::DrillRow* currentRow() const; ///< nullptr if no row is selected
+    /// Returns the selected row of the drill report, or nullptr if no row is selected.
+    const lab::drill::DrillRow* currentRow() const;
     /// Returns the index of the current cell's finding. Falls back to the finding of the worst cell in the row, and
     /// then to std::nullopt.
     std::optional<std::size_t> currentFinding() const;
@@ -42,7 +43,7 @@ private:
     DrillModel* m_model;
 };
 
-/// Describes a cell, such as "kept (+15 s)" or "broken (lost)".
+/// Returns the verdict and detail of a cell in the drill's result table, such as "kept (+15 s)" or "broken (lost)".
 QString drillCellText(const lab::drill::DrillCell& cell);
 
 } // namespace halab::app

@@ -15,8 +15,8 @@ class AnnotatedFileView : public QTextEdit {
 public:
     explicit AnnotatedFileView(QWidget* parent = nullptr);
 
-    /// Shows a file and highlights its added and changed lines. `isNew` means that the export generated the whole file.
-    /// In that case, only lines that have a reason are highlighted.
+    /// Shows an exported file and highlights its added and changed lines. `isNew` means that the export generated the
+    /// whole file. In that case, highlights only the lines that carry an explanation (AnnotatedLine::reason).
     void show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew);
     void setReasonsShown(bool shown);
     /// Returns the file's contents as they will be saved.
@@ -26,9 +26,9 @@ public:
 
     /// A range of highlighted lines that share one reason.
     struct Annotation {
-        int first = 0, last = 0; ///< zero-based file lines, inclusive
+        int first = 0, last = 0; ///< The first and last highlighted line of the file. Zero-based and inclusive.
         QString reason;
-        /// The reason is backed by a measurement.
+        /// True if the effect that `reason` describes was confirmed by a measurement.
         bool isMeasured = false;
         /// The lines were changed rather than added.
         bool isChanged = false;
@@ -62,10 +62,12 @@ private:
     QString m_path, m_text;
     QStringList m_lines;
     QList<Annotation> m_annotations;
-    QList<int> m_lineOfBlock; ///< file line of each text block; -1 for an inline reason
+    /// Maps each QTextBlock number to its line in the file. The value is -1 for a block that shows an annotation
+    /// between the file's lines.
+    QList<int> m_lineOfBlock;
     QList<int> m_blockOfLine;
     bool m_showsAnnotations = true;
-    /// The value of hasReasonColumn() when the document was last built.
+    /// Whether the annotations had their own column, instead of being inline, when the document was last built.
     bool m_hadReasonColumn = false;
     int m_highlighted = -1; ///< the annotation under the mouse or text cursor, or -1
     QWidget* m_lineNumberGutter = nullptr;

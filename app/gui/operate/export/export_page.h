@@ -75,7 +75,8 @@ private:
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_saveButton = nullptr;
     QToolButton* m_themeButton = nullptr;
-    TabStrip* m_tabs = nullptr; ///< a small window shows one section at a time
+    /// The tabs that switch between the page's sections in a small window, which shows only one section at a time.
+    TabStrip* m_tabs = nullptr;
     QBoxLayout* m_row = nullptr;
     QWidget* m_settingsPane = nullptr;
     ExportSettingsForm* m_settingsForm = nullptr;

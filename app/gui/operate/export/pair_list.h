@@ -13,7 +13,7 @@ public:
     explicit PairList(const QString& accessibleName, QWidget* parent = nullptr);
 
     struct Row {
-        QString id; ///< empty for a heading, which can't be selected
+        QString id; ///< Identifies the row. An empty ID marks a heading, which can't be selected.
         QString text, detail;
         /// The indentation level.
         int depth = 0;

@@ -24,16 +24,18 @@ class WrapLabel;
 
 /// The link targets that LinkDialog offers.
 struct LinkOffers {
-    std::vector<std::pair<QString, links::ShareLink>> drafts; ///< each with its display name
+    /// The share links that the user can choose from, each paired with its display name.
+    std::vector<std::pair<QString, links::ShareLink>> drafts;
     int defaultIndex = 0;
-    QString unavailableReason = {}; ///< explains why a target is not offered; may be empty
+    QString unavailableReason = {}; ///< Tells the user why one kind of share link is not available. May be empty.
 };
 
 class LinkDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// `offers` must contain at least one draft.
+    /// Creates the dialog for copying a shareable link. `offers` lists what the link can point to, and must have at
+    /// least one choice.
     LinkDialog(LinkOffers offers, const QString& labsFolder, QWidget* window);
 
     /// Returns the link, including the page address if there is one. Returns an empty string until the link has been

@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    /// Shared with the running job, and cleared to cancel it.
+    /// A flag shared with the running job. Setting it to false cancels the job.
     std::shared_ptr<std::atomic<bool>> m_isActive;
 };
 

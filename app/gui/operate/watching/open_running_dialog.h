@@ -20,13 +20,16 @@ public:
     explicit OpenRunningDialog(QWidget* parent = nullptr);
 
     const running::WatchOptions& options() const { return m_options; }
-    void accept() override; ///< stays open and shows an error if the input is invalid
+    /// Validates the input, remembers the addresses and closes the dialog. If the input is invalid, shows an error and
+    /// keeps the dialog open.
+    void accept() override;
 
 private:
     Status parseInput();
 
     QPlainTextEdit* m_addresses;
-    QLineEdit* m_httpConfigFile; ///< as for --http.config.file
+    /// Input field for the path of an HTTP client configuration file, in the format of --http.config.file.
+    QLineEdit* m_httpConfigFile;
     /// Whether to also watch the servers that are discovered through the entered servers.
     QCheckBox* m_discoverCheckBox;
     WrapLabel* m_errorLabel;

@@ -38,7 +38,8 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
 Q_SIGNALS:
-    void eventsArrived(const halab::lab::EventBatch& events); ///< precedes the snapshot that reflects the events
+    /// Emitted with new events of the watched cluster, before the snapshot that reflects them.
+    void eventsArrived(const halab::lab::EventBatch& events);
     void logFailed(const QString& error);
     void copied(const QString& folder);
     void copiedForDrill(const halab::deploy::DrillInput& input);
@@ -46,7 +47,7 @@ Q_SIGNALS:
 
 private:
     QThread m_thread;
-    WatchWorker* m_worker; ///< lives on m_thread
+    WatchWorker* m_worker; ///< The worker that polls the watched servers. It lives on m_thread.
     lab::SnapshotPtr m_snapshot;
     quint64 m_generation = 0; ///< incremented by open() and close(), so that stale results can be dropped
     quint64 m_lastRequestId = 0;

@@ -38,7 +38,8 @@ Q_SIGNALS:
     void themeToggleRequested();
     void storyRequested(const QStringList& logs); ///< explain the notifications in these log files
     void drillRequested(const QString& title, const halab::deploy::DrillInput& input);
-    void clusterCopied(const QString& folder); ///< `folder` is a lab for rehearsing failures
+    /// Emitted when the watched cluster has been copied into the lab in `folder`, where the user can rehearse failures.
+    void clusterCopied(const QString& folder);
 
 private:
     void buildHeader();

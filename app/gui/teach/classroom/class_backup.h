@@ -20,7 +20,8 @@ public:
     static std::optional<classroom::SavedClass> load(Time now);
     /// Tries to take the lock that marks the class as still running. Hold it while the class is open.
     static std::unique_ptr<QLockFile> acquireLock();
-    /// Works like load(), but returns std::nullopt if the process that hosts the class is still running.
+    /// Returns the saved state of a class that was interrupted. Returns std::nullopt if there is no backup from the
+    /// last 14 hours, if nobody had joined, or if the process that hosts the class is still running.
     static std::optional<classroom::SavedClass> loadInterrupted();
 
 private:

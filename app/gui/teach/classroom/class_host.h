@@ -39,7 +39,7 @@ public:
     void checkLabChanged();
     bool hasLabChanged() const { return m_hasLabChanged; }
     void locateWebBuild(); ///< Searches again for the web build of HA Lab that is served to students.
-    /// Restores the seats and results of an interrupted class. Call it before anyone has joined.
+    /// Restores the roster and results of an interrupted class. Call it before any student has joined.
     void restore(const classroom::SavedClass& interrupted);
 
     /// Returns the day's plan. It includes the current activity even if the teacher made no plan.
@@ -49,7 +49,8 @@ public:
     void beginBreak();
     bool isOpen() const { return m_classroom != nullptr; }
 
-    classroom::Roster& roster() { return m_classroom->roster(); } ///< Requires isOpen().
+    /// Returns the roster of the class's students. Call it only if isOpen() is true.
+    classroom::Roster& roster() { return m_classroom->roster(); }
     const classroom::Roster& roster() const { return m_classroom->roster(); }
     Time now() const { return m_classroom->now(); }
     const Lesson& lesson() const { return m_lesson; }

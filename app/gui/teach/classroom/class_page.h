@@ -99,13 +99,15 @@ private:
     std::vector<int> toSeatVector(const QList<int>& chosen) const { return {chosen.begin(), chosen.end()}; }
 
     ClassHost& m_classHost;
-    static constexpr int cardsMax = 60; ///< With more seats than this, the table is the default view.
+    /// The largest class for which student cards are the default view. A larger class is shown as a table by default.
+    static constexpr int cardsMax = 60;
 
     Filter m_filter = Filter::All;
     SeatOrder m_order;
     /// The teacher's choice of table or cards; std::nullopt to decide by class size.
     std::optional<bool> m_wantsTable;
-    int m_watchedSeat = 0; ///< The seat whose lab is shown, or 0 for none.
+    /// The seat number of the student whose lab is shown, or 0 if the teacher is watching nobody.
+    int m_watchedSeat = 0;
     std::unique_ptr<WallView> m_wall;
     /// Numbers of students. "Blocked" students could not open the exercise.
     int m_connectedCount = 0, m_stuckCount = 0, m_doneCount = 0, m_blockedCount = 0, m_seatCount = 0;

@@ -113,7 +113,8 @@ void ClassStrip::refresh()
     }
 }
 
-/// Uses one row if there is space. Otherwise the notice gets its own row, with the related button below it.
+/// Arranges the bar's labels and buttons in one row if the bar is wide enough. Otherwise the notice gets its own row,
+/// with the related button below it.
 void ClassStrip::updateLayout()
 {
     constexpr int singleRowWidthMin = 72; // in characters

@@ -27,7 +27,8 @@ public:
 
 Q_SIGNALS:
     void renameRequested();
-    void newSeatRequested(); ///< The student wants to join under another name, with another seat.
+    /// Emitted when the student wants to join the class as a new participant, under another name.
+    void newSeatRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

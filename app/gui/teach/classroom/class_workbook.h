@@ -16,7 +16,7 @@ namespace halab::app {
 /// one row for each exercise of each student. "Students" has one row per student. "Answers" has one row per answer.
 std::string classWorkbook(const classroom::Roster& roster, const LessonCache& lessons);
 
-/// Returns a seat's results, ordered by when each exercise was started.
+/// Returns one student's exercise results, ordered by when each exercise was started.
 std::vector<classroom::ExerciseResult> resultsInOrder(const classroom::Seat& seat);
 int minutesWorked(const classroom::ExerciseResult& result);
 QDate localDay(Time at);

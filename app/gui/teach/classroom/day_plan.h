@@ -13,7 +13,7 @@ namespace halab::app {
 struct PlanItem {
     QString lab = {}; ///< Lab ID; empty for a break.
     int minutes = 0;
-    QDateTime begunAt = {}; ///< Invalid if the item has not started yet.
+    QDateTime begunAt = {}; ///< When this exercise or break started. Invalid if it has not started yet.
 
     bool isBreak() const { return lab.isEmpty(); }
     bool operator==(const PlanItem&) const = default;

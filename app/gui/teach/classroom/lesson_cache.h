@@ -24,7 +24,9 @@ public:
     const LabInfo* info(const std::string& lab) const;
 
 private:
-    static constexpr std::size_t cacheSizeMax = 200; ///< The cache is limited because the IDs come from students.
+    /// Maximum number of cached lessons. A limit is needed because students' clients supply the lab IDs that are looked
+    /// up.
+    static constexpr std::size_t cacheSizeMax = 200;
 
     QList<LabInfo> m_course;
     std::map<QString, Lesson> m_pinned;

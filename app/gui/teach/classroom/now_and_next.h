@@ -10,8 +10,10 @@ class ClassHost;
 /// The current and the next item of the day's plan, formatted for the class page and the projector view.
 struct NowAndNext {
     QString title; ///< Title of the current item, such as "Lose one Prometheus" or "Break".
-    QString until; ///< For example "until 10:28"; empty if the end is unknown.
-    QString now; ///< The title together with the end time or the overrun.
+    /// Display text for the end of the current exercise or break, such as "until 10:28". Empty if the end is unknown.
+    QString until;
+    /// Display text for the current item of the day's plan: its title, plus its end time or the minutes over time.
+    QString now;
     QString next; ///< For example "Next: Break, 10:28"; empty if nothing more is planned.
     double elapsedFraction = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
     bool isLate = false; ///< The current item has overrun by a minute or more.

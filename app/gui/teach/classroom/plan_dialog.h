@@ -44,7 +44,7 @@ private:
     PlanModel* m_model;
     QLineEdit* m_course = nullptr;
     QLineEdit* m_start = nullptr;
-    QMap<QString, QCheckBox*> m_labCheckBoxes; ///< Keyed by lab ID.
+    QMap<QString, QCheckBox*> m_labCheckBoxes; ///< The check box of each lab, keyed by lab ID.
     QTableView* m_table = nullptr;
     Stepper* m_minutes = nullptr;
     QToolButton* m_up = nullptr;

@@ -62,7 +62,8 @@ SavedSeat readSavedSeat(const QString& key)
     return seat;
 }
 
-/// Returns the seats of the current course day, newest first, and deletes expired ones.
+/// Returns the saved class memberships of the current course day, newest first. Deletes expired memberships from the
+/// settings.
 QList<SavedSeat> loadCurrentSeats()
 {
     QSettings settings;

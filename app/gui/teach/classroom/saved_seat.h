@@ -21,7 +21,7 @@ struct SavedSeat {
     };
 
     QString address = {}; ///< Address of the class server.
-    QString ticket = {}; ///< Token that identifies this seat to the server.
+    QString ticket = {}; ///< The token that identifies this student to the class server.
     QString name = {}; ///< The name that the student entered.
     QString course = {}; ///< Course title chosen by the teacher.
     /// The student's work on each lab opened in this class. The key is the lab's name on the class server.
@@ -31,18 +31,19 @@ struct SavedSeat {
     QString key = {};
     bool hasLeft = false;
 
-    /// Returns true if the seat was taken within the last 14 hours and the student has not left the class.
+    /// Returns true if the student joined the class within the last 14 hours and has not left it.
     bool canRejoin(const QDateTime& now) const;
-    /// Returns true if a student with another name took a seat on this machine within the last 14 hours.
+    /// Returns true if a student with another name joined a class from this machine within the last 14 hours.
     bool sharesMachine() const;
 
-    /// Returns the seat bound to this tab or window. Falls back to the newest seat whose student has not left, and then
-    /// to an empty seat. Ignores seats older than 14 hours.
+    /// Loads the saved class membership (seat) of this tab or window. If there is none, returns the newest seat whose
+    /// student has not left the class, or else an empty SavedSeat. Ignores seats older than 14 hours.
     static SavedSeat load();
-    /// Returns the saved seat with this address and name, or a new, unsaved one.
+    /// Returns the saved membership of the student `name` in the class at `address`. If there is none, returns a new,
+    /// unsaved membership.
     static SavedSeat findOrCreate(const QString& address, const QString& name);
     void save() const;
-    /// Associates the seat with this tab. The association survives a reload.
+    /// Records that this browser tab uses this saved class membership. The record survives a reload.
     void bindToTab() const;
     static void unbindFromTab();
     bool isBoundToTab() const;

@@ -30,7 +30,9 @@ public:
 
 Q_SIGNALS:
     void selectedSeatsChanged();
-    void moveRequested(int seat, int other); ///< Asks to move `seat` to the position of seat `other`.
+    /// Asks to move one student's card to the position of another's. `seat` and `other` are the students' roster
+    /// numbers.
+    void moveRequested(int seat, int other);
     /// Emitted when the keyboard or a drag moves to `card`, which should be scrolled into view.
     void scrollToCardRequested(QWidget* card);
 
@@ -53,15 +55,16 @@ private:
     /// Seat numbers in display order, and those that are selected.
     QList<int> m_order, m_selectedSeats;
     int m_columns = 1;
-    bool m_isCompact = false; ///< True for a large class.
+    bool m_isCompact = false; ///< True if the students' cards are drawn in compact size, because the class is large.
 
     struct Drag {
         int seat = 0;
         QPoint grabOffset; ///< Position of the mouse press within the card.
         bool hasBegun = false;
-        QList<int> originalOrder; ///< The seat order before the drag.
+        QList<int> originalOrder; ///< The order of the students' cards before the drag, as roster numbers.
     };
-    Drag m_drag; ///< Its seat is 0 if nothing is being dragged.
+    /// The state of dragging a student's card to another position. `m_drag.seat` is 0 if no card is being dragged.
+    Drag m_drag;
 };
 
 } // namespace halab::app

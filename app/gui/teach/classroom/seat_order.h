@@ -11,9 +11,10 @@ namespace halab::app {
 class SeatOrder {
 public:
     void clear() { m_seats.clear(); }
-    /// Sorts `seats` into the seating order. New seats are added at the end.
+    /// Sorts the students in `seats` into the stored display order. Students not seen before go to the end.
     void arrange(QList<SeatView>& seats);
-    /// Moves `seat` to the position of `other`, shifting the seats in between.
+    /// Moves the student with the number `seat` to the position of the student `other`. The students in between shift
+    /// by one.
     void move(int seat, int other);
 
 private:

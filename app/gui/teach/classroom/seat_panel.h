@@ -22,7 +22,7 @@ class SeatPanel : public QFrame {
     Q_OBJECT
 
 public:
-    /// `lessons` must outlive the panel.
+    /// Creates the teacher's side panel for the selected students. `lessons` must outlive the panel.
     explicit SeatPanel(const LessonCache& lessons, QWidget* parent = nullptr);
 
     void setLesson(const Lesson& lesson);
@@ -32,7 +32,7 @@ public:
 
 Q_SIGNALS:
     void hintRequested(const QList<int>& seats, const QString& text);
-    /// Asks to restart the exercise of `seats` at `step`.
+    /// Asks to restart the exercise at `step` for the students whose seat numbers are in `seats`.
     void stepRequested(const QList<int>& seats, int step);
     void freezeRequested(const QList<int>& seats, bool on);
     void removeRequested(int seat);
@@ -48,7 +48,8 @@ private:
 
     const LessonCache& m_lessons;
     Lesson m_lesson;
-    /// Seat numbers. m_stuckAtSameStep holds every seat that is stuck at the current step of the first selected seat.
+    /// Students, identified by their seat numbers. m_selectedSeats holds the selected students. m_stuckAtSameStep holds
+    /// all students who are stuck at the current step of the first selected student.
     QList<int> m_selectedSeats, m_stuckAtSameStep;
     int m_hintsStep = -2; ///< The step whose hints are listed; -2 forces a rebuild.
     bool m_areFrozen = false;

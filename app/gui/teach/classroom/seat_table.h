@@ -24,7 +24,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     void show(const QList<SeatView>& seats);
-    /// Returns the seat number in `row`, or 0 if there is no such row.
+    /// Returns the seat number that identifies the student in `row`, or 0 if there is no such row.
     int seatAt(int row) const { return row >= 0 && row < m_seats.size() ? m_seats[row].number : 0; }
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : int(m_seats.size()); }

@@ -8,11 +8,11 @@
 
 namespace halab::app {
 
-/// The display data of one seat in the teacher's window. Names and answers come from students and must be shown as
+/// The display data of one student in the teacher's window. Names and answers come from students and must be shown as
 /// plain text only.
 struct SeatView {
-    /// Frozen means paused by the teacher. Blocked means that the student has not been able to open the class's
-    /// exercise.
+    /// The student's status. Frozen means that the teacher paused the student's lab. Blocked means that the student
+    /// could not open the class's exercise.
     enum class State { Working, Stuck, Done, Frozen, Offline, InOtherExercise, Blocked };
 
     int number = 0;
@@ -21,9 +21,11 @@ struct SeatView {
     QString title = {}; ///< Title of the current step, or a status text if that does not apply.
     State state = State::Working;
     int minutes = 0; ///< How long the student has been stuck or offline.
-    QStringList recentActivity = {}; ///< The last three entries of the seat's activity log, oldest first.
+    QStringList recentActivity = {}; ///< The last three entries of the student's activity log, oldest first.
     bool isDone = false; ///< The student has finished the class's exercise, regardless of `state`.
-    bool isInClassExercise = false; ///< `step` and `points` refer to the class's exercise.
+    /// True if the student is in the exercise that the class was given, so that `step` and `points` refer to that
+    /// exercise.
+    bool isInClassExercise = false;
 
     bool operator==(const SeatView&) const = default;
     bool needsHelp() const { return state == State::Stuck || state == State::Blocked; }

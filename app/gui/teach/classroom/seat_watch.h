@@ -23,7 +23,7 @@ class SeatWatch : public QFrame {
 public:
     explicit SeatWatch(QWidget* parent = nullptr);
 
-    /// Shows the roster's latest preview of the watched seat.
+    /// Shows the name, status and latest lab preview of the student `seat`, whom the teacher is watching.
     void show(const classroom::Roster& roster, const SeatView& seat);
     using QWidget::show;
     void setTable(bool on); ///< Switches between the topology view and its accessible table equivalent.

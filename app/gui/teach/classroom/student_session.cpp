@@ -191,7 +191,8 @@ void StudentSession::freeze(bool on)
     Q_EMIT changed();
 }
 
-/// Pauses the lab again while it is frozen, for example after another lab is opened or the student presses Continue.
+/// Keeps the lab paused while the teacher has frozen it. Pauses it again if, for example, another lab is opened or the
+/// student presses Continue.
 void StudentSession::enforceFreeze()
 {
     if (!m_isFrozen || m_controller.isPaused() || !m_controller.isOpen())

@@ -44,7 +44,8 @@ public:
     /// Returns true if this window has lost its place in the class, because another window or tab uses the same seat.
     bool isDisplaced() const { return m_isDisplaced; }
     bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
-    /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
+    /// Returns the saved record of this window's class membership. Outside a class, returns the record that rejoin()
+    /// would use.
     SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
     /// Returns the name of the current exercise on the class server. The exercise is either open or about to be opened.
     const std::string& exercise() const;
@@ -71,7 +72,8 @@ private:
     classroom::ClassClient::Callbacks makeCallbacks();
     /// Runs `action` from the event loop, unless the student has left this class by then.
     void postIfStillJoined(std::function<void()> action);
-    /// Called when the class has accepted the student. Saves the seat, reports the progress and opens the task.
+    /// Called when the class has accepted the student. Saves the ticket needed to rejoin, reports the student's
+    /// progress and opens the assigned exercise.
     void welcome(const classroom::JoinResponse& welcome);
     /// Returns the lab state for a teacher who is watching. It has no nodes if no lab is open.
     classroom::LabPreview makeLabPreview() const;
@@ -111,7 +113,7 @@ private:
     classroom::StudentProgress m_progress; ///< The progress last reported to the class.
     std::string m_openLabName; ///< The name under which the open lab is reported to the class.
     std::string m_openFolder; ///< Folder of the lab named m_openLabName. Cleared whenever a lab is opened.
-    /// 0 until the class has assigned a seat.
+    /// The number that identifies this student in the class. 0 until the class has assigned a number.
     int m_seatNumber = 0;
     int m_joinGeneration = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
     bool m_isFrozen = false, m_wasPausedBeforeFreeze = false, m_isWatched = false;

@@ -126,8 +126,8 @@ bool StudentSession::isOtherStudentsRun(const lab::GuideView& guide) const
         m_savedSeat.sharesMachine();
 }
 
-/// Determines the name under which the newly opened lab is reported. If the lab has resumed another student's run,
-/// reopens the lab with this student's run.
+/// Called when a different lab opens. Determines the lab name to report to the teacher. If the lab has resumed another
+/// student's saved run, reopens the lab with this student's run.
 void StudentSession::onLabChanged(const lab::GuideView& guide)
 {
     m_openFolder = m_controller.options().labFolder;

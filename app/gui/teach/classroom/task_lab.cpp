@@ -7,9 +7,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the ID under which to look for the task's lab among the student's own labs. This applies if the teacher
-/// hands out a lab as a folder instead of sending it through the class server. Such a lab is matched by name. Returns
-/// an empty string for any other task.
+/// Returns the ID that the task's lab would have among the student's own labs. The ID is derived from the lab's name.
+/// Returns an empty string unless the teacher handed out their own lab as a folder, bypassing the class server.
 QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
     const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();

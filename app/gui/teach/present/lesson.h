@@ -23,9 +23,10 @@ struct Lesson {
     int minutes = 0;
     struct Question {
         QString id, prompt, name;
-        QStringList choices; ///< Empty if the answer is a number.
+        QStringList choices; ///< The answers that students can choose from. Empty if the answer is a number.
         QMap<QString, QString> choiceTexts; ///< Display texts of the choices that have an ID, keyed by that ID.
-        QStringList correctAnswers; ///< Empty if the correct answer depends on the run.
+        /// The display texts of the correct choices. Empty if the correct answer depends on the run.
+        QStringList correctAnswers;
         QString explanation; ///< The feedback for the correct answer.
         bool isPrediction = false;
     };

@@ -17,13 +17,15 @@ struct PresentedQuestion {
     struct Choice {
         QString text;
         int votes = 0;
-        bool isCorrect = false; ///< Set only once the answer has been revealed.
+        /// True if this choice is a correct answer. Stays false until the answer has been revealed.
+        bool isCorrect = false;
     };
 
-    QString id; ///< Empty if there is no question.
+    QString id; ///< The question's ID. Empty if there is no question to present.
     QString prompt;
     QStringList facts; ///< Background information needed to answer.
-    QList<Choice> choices; ///< For a numeric question, the numbers that the class has answered.
+    /// The answer options to display. For a numeric question, these are the numbers that the students gave.
+    QList<Choice> choices;
     bool isNumber = false;
     bool isTime = false; ///< The numbers are durations in seconds.
     bool hasVotes = false; ///< Whether the class's answers are shown.
@@ -39,7 +41,7 @@ struct LessonMoment {
     enum class Kind {
         Step, ///< A step begins.
         Question, ///< A question for the class, before the lab answers it.
-        Votes, ///< The class's answers to that question.
+        Votes, ///< Shows how the class answered the question that was just asked.
         Narration, ///< The exercise's narration of an event.
         Answer, ///< The explanation of the correct answer, or a step's result.
         Problem, ///< The lesson is stuck, and the text says how to continue.
@@ -48,10 +50,11 @@ struct LessonMoment {
 
     Kind kind = Kind::Narration;
     int step = 0;
-    QString text; ///< The main sentence.
+    QString text; ///< The main sentence shown at this point of the presentation.
     QString details = {}; ///< Additional text, shown in a smaller font.
-    QString key = {}; ///< Key of the speaker notes: the lab's original text, without values from this run.
-    PresentedQuestion question = {}; ///< If set, shown instead of the topology view.
+    /// The key for looking up the speaker notes. It is the lab's text before this run's values are filled in.
+    QString key = {};
+    PresentedQuestion question = {}; ///< The question for the class, if any. It is shown instead of the topology view.
     lab::SnapshotPtr snapshot = {};
     std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
@@ -62,14 +65,15 @@ class LessonMomentList {
 public:
     void clear();
     void add(LessonMoment moment);
-    /// Makes the cursor jump to the next moment that is added. Called when the lab is told to continue.
+    /// Makes the next add() also display the entry that it adds. Called when the lab is told to continue.
     void expectMore() { m_showsNextAdded = true; }
-    /// Move the cursor by one moment. Return false if there is none in that direction.
+    /// forward() shows the presentation's next pause point, and back() shows the previous one. Both return false if
+    /// there is no such pause point.
     bool forward();
     bool back();
 
     bool isEmpty() const { return m_moments.isEmpty(); }
-    /// Returns true if the newest moment is shown.
+    /// Returns true if the presentation shows its newest pause point, or has no pause points yet.
     bool isAtEnd() const { return m_shownIndex + 1 >= m_moments.size(); }
     const LessonMoment* shown() const { return m_shownIndex < 0 ? nullptr : &m_moments[m_shownIndex]; }
     int shownIndex() const { return m_shownIndex; }
@@ -78,15 +82,16 @@ public:
     /// messages can still move a little after lab time has stopped.
     void updateLabState(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
 
-    /// Returns the one-based position of the shown moment within its step.
+    /// Returns the 1-based number of the displayed pause point (LessonMoment) within its exercise step.
     int numberInStep() const;
-    /// Returns how many moments the shown moment's step has so far.
+    /// Returns how many pause points the presentation has reached so far in the displayed step.
     int countInStep() const;
 
 private:
     QList<LessonMoment> m_moments;
     int m_shownIndex = -1;
-    int m_firstIndexOfPause = 0; ///< Index of the first moment added during the current pause.
+    /// Index of the first entry that was added to m_moments during the lab's current pause.
+    int m_firstIndexOfPause = 0;
     bool m_showsNextAdded = false;
 };
 

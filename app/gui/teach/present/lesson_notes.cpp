@@ -71,8 +71,9 @@ LessonNotes LessonNotes::load(const QString& labFolder, const QString& labId)
     return notes;
 }
 
-/// Returns the speaker note with the key `moment`, preferring the user's note to the lab's. Whitespace in the key is
-/// collapsed: keys are stored as one-line headings, but an exercise's sentence may span several lines.
+/// Returns the speaker note for the presentation pause point with the key `moment`. The user's own note takes priority
+/// over the note supplied with the lab. Whitespace in the key is collapsed first. Keys are stored as one-line headings,
+/// but `moment` may be an exercise's sentence that spans several lines.
 QString LessonNotes::noteFor(const QString& moment) const
 {
     const auto title = moment.simplified();

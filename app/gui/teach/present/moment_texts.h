@@ -10,23 +10,27 @@
 
 namespace halab::app {
 
-/// Returns the moment that introduces `step`.
+/// Returns the presentation slide that introduces `step`. It shows the step's first sentence, or else its title.
 LessonMoment stepMoment(const lab::GuideView& guide, int step);
-/// Returns the moment that states the result of `step`. Its text comes from the passed check with the most points.
-/// Checks that ask a question or have no text are ignored. Returns std::nullopt if no check remains.
+/// Returns the presentation's pause point that states the result of `step`. The text comes from the passed check with
+/// the most points, ignoring checks that ask a question or have no text. Returns std::nullopt if there is no such
+/// check.
 std::optional<LessonMoment> resultMoment(const lab::GuideView& guide, int step);
-/// Returns one moment per sentence of the exercise's closing text. `key` identifies their speaker notes.
+/// Returns one presentation pause point per sentence of the exercise's closing text. `key` identifies the speaker notes
+/// for these points.
 QList<LessonMoment> endMoments(const lab::GuideView& guide, const QString& key);
 
 /// Returns the check of `step` that asks the question with this ID, or nullptr.
 const lab::CheckView* findCheckWithQuestion(const lab::StepView& step, const QString& question);
-/// Returns the moment that asks `question`, with the step's text as background. `index` is the step's index.
+/// Builds the presentation pause point that asks the class `question`. The step's text is included as background
+/// information. `index` is the step's index.
 LessonMoment questionMoment(
     const lab::StepView& step, int index, const lab::CheckView& check, const lab::GuideQuestionView& question);
-/// Returns the moment that reveals and explains the correct answer. `asked` is the question as the class last saw it.
+/// Returns the presentation's pause point that reveals and explains the correct answer. `index` is the step's index.
+/// `asked` is the question as the class last saw it.
 LessonMoment answerMoment(int index, const lab::CheckView& check, const PresentedQuestion& asked);
-/// Returns a copy of the moment `question` with the class's vote counts. `votes` maps a choice's ID or text to its
-/// count. A numeric question keeps only the eight most frequent answers.
+/// Returns a copy of the presentation slide `question`, with the class's vote counts added. `votes` maps a choice's ID
+/// or text to its count. For a numeric question, only the eight most frequent answers are kept.
 LessonMoment votesMoment(
     const LessonMoment& question, const lab::GuideQuestionView& view, const QMap<QString, int>& votes);
 

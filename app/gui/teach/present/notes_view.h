@@ -72,8 +72,8 @@ private:
     void setEditing(bool on);
     void zoomNotes(int steps);
     void applyTheme();
-    /// Returns the text shown for a moment without notes: its details, its choices and the step's text. A question also
-    /// gets the step's hints.
+    /// Returns the text to show if the presentation's current pause point has no speaker notes. It consists of the
+    /// pause point's details, any answer choices and the step's text. For a question, the step's hints are added.
     QString defaultNotes() const;
     QString nextMomentText() const;
 
@@ -102,7 +102,9 @@ private:
     QLabel* m_notesLabel = nullptr;
     QPlainTextEdit* m_editor = nullptr;
     QPushButton* m_edit = nullptr;
-    QString m_editedKey; ///< Key of the moment whose notes are being edited.
+    /// Identifies the speaker notes that are being edited. This is the LessonMoment::key of a pause point in the
+    /// presentation.
+    QString m_editedKey;
     WrapLabel* m_nextMomentLabel = nullptr;
     ElidedLabel* m_status = nullptr;
     qreal m_notesScale = 1.4;

@@ -22,7 +22,8 @@ class PresentationWindows : public QObject {
     Q_OBJECT
 
 public:
-    /// `window` is the teacher's main window. It determines the teacher's screen and is not moved.
+    /// Creates the projector window and the teacher's notes window. `window` is the teacher's main window, which
+    /// identifies the teacher's screen and is not moved.
     PresentationWindows(LabController& controller, QWidget& window);
     ~PresentationWindows() override;
 
@@ -34,7 +35,8 @@ public:
 
 Q_SIGNALS:
     void stepRequested(int step);
-    /// Emitted for the main window's theme shortcut. That choice persists after the lesson.
+    /// Emitted when the user presses the main window's shortcut for switching the theme. The new theme stays after the
+    /// lesson ends.
     void themeToggleRequested();
     void ended();
 
@@ -53,7 +55,9 @@ private:
     std::unique_ptr<ProjectorView> m_projector;
     std::unique_ptr<NotesView> m_notes;
     QString m_shownQuestionId;
-    Theme::Mode m_userTheme; ///< Chosen by the user before or during the lesson, and restored afterwards.
+    /// The theme to restore after the presentation. It is the user's latest choice, made before or during the
+    /// presentation.
+    Theme::Mode m_userTheme;
     Theme::Mode m_activeTheme;
     bool m_hasTwoScreens = false;
     bool m_isShutDown = false;

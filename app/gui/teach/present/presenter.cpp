@@ -121,9 +121,9 @@ bool Presenter::revealVotes()
     return true;
 }
 
-/// Returns true if the current step should continue without the lab's solution. That is the case if the teacher has
-/// already acted, for example by stopping a node, so the step may only need time to pass. Returns false after a
-/// problem, or if the step starts with a question. Does not check whether the step has passed.
+/// Returns true if the teacher has begun to solve the current step by hand, for example by stopping a node. The lab's
+/// own solution is then not played, because the step may only need more time. Returns false after a problem, or if the
+/// step starts with a question. Does not check whether the step has passed.
 bool Presenter::isSolvedManually() const
 {
     return m_hasActed && m_nextAction == NextAction::Continue && !m_lesson.steps.value(m_step).startsWithQuestion;

@@ -52,7 +52,8 @@ public:
     const Lesson& lesson() const { return m_lesson; }
     bool isBlack() const { return m_isBlack; }
     qreal textScale() const { return m_textScale; }
-    /// Returns the lab state of the shown moment, or the live state if that moment is the newest.
+    /// Returns the lab state saved with the displayed presentation slide (LessonMoment). For the newest slide, returns
+    /// the live state.
     lab::SnapshotPtr snapshot() const;
     /// Returns the in-flight messages to draw with snapshot().
     std::vector<MovingGlyph> messages() const;
@@ -60,14 +61,16 @@ public:
     /// Returns the hint shown while a real-time lab runs to the next pause point, such as "The lab is running. Space:
     /// faster". Returns an empty string at other times, and always for simulated labs and real binaries.
     QString waitingText() const;
-    /// Returns the texts of the moments that are certain to follow the shown one, in order.
+    /// Returns the texts of the presentation's upcoming pause points, in order. Includes only pause points that are
+    /// certain to occur.
     QStringList upcomingTexts() const;
-    /// Returns true if the lesson's final moment is shown.
+    /// Returns true if the exercise has ended and the presentation shows its last pause point.
     bool isOver() const { return m_hasEnded && m_moments.isAtEnd(); }
     double elapsedSeconds() const; ///< Returns the real time since the lesson started.
 
 Q_SIGNALS:
-    void momentChanged(); ///< Emitted when the sentence, the black screen or the text size changes.
+    /// Emitted when the presented sentence or its text size changes, or when the screen is blacked out or restored.
+    void momentChanged();
     void snapshotChanged();
     void messagesChanged();
     void notesToggleRequested();
@@ -99,11 +102,13 @@ private:
     void addPauseMoment(const lab::GuideView& guide);
     void addProblemMoment(const QString& text);
     void add(LessonMoment moment);
-    /// Stores the live snapshot and messages in the moments of the current pause.
+    /// Stores the current lab snapshot and in-flight messages in each presentation pause point that was added since the
+    /// lab paused.
     void storeLabStateInMoments();
     void runToNextMoment();
     void fastForward();
-    /// Adds a moment with the class's answers to the shown question. Returns false if there are none.
+    /// Adds a pause point to the presentation that shows how the class answered the displayed question. Returns false
+    /// if no question is displayed or nobody has answered.
     bool revealVotes();
     bool presentQuestion(const lab::StepView& step, const QString& question);
     bool presentUnaskedQuestion(const lab::StepView& step);
@@ -130,7 +135,7 @@ private:
     double m_normalSpeed = 0; ///< The speed to restore after fast-forwarding; 0 if not fast-forwarding.
     /// The exercise has reached its end.
     bool m_hasEnded = false;
-    /// finish() has been called.
+    /// True once finish() has disconnected the presenter from the lab.
     bool m_isFinished = false;
     bool m_isAdvancing = false; ///< The lab is running to the presentation's next pause point.
     bool m_isRestarting = false; ///< The lab is restarting its current step.

@@ -78,8 +78,8 @@ void Presenter::add(LessonMoment moment)
     Q_EMIT momentChanged();
 }
 
-/// Stores the displayed lab state and in-flight messages in each LessonMoment of the current pause. When the teacher
-/// goes back, a moment then looks as it did last. Does nothing while the lab is running.
+/// Saves the displayed lab state and in-flight messages in each presentation slide (LessonMoment) of the current pause.
+/// If the teacher goes back to a slide, it then looks as it did before. Does nothing while the lab is running.
 void Presenter::storeLabStateInMoments()
 {
     if (m_controller.isPaused())
@@ -101,8 +101,8 @@ void Presenter::onEvents(const lab::EventBatch& events)
     });
 }
 
-/// Called when the lab pauses or resumes. A new pause is only recorded here. Its LessonMoment is added with the next
-/// snapshot, so that the moments of earlier events come first.
+/// Called when the lab pauses or resumes. A new pause is stored in m_pendingPause and not shown yet. It is added to the
+/// presentation with the next snapshot, so that earlier events are presented first.
 void Presenter::onPauseChanged()
 {
     if (!m_controller.isPaused()) {
@@ -142,7 +142,8 @@ void Presenter::onGuideChanged(const lab::GuideView& guide)
         runToNextMoment(); // the lab had to restore the step first
 }
 
-/// Adds the moment that explains the current pause: a message of the exercise, a question, or a step that cannot pass.
+/// Adds a pause point (LessonMoment) to the presentation that explains why the lab is paused. The reason is a message
+/// from the exercise, a question, or a step that cannot pass.
 void Presenter::addPauseMoment(const lab::GuideView& guide)
 {
     if (m_pendingPause.number == 0 || !m_controller.isPaused())
@@ -169,7 +170,8 @@ void Presenter::addPauseMoment(const lab::GuideView& guide)
         addProblemMoment({});
 }
 
-/// Adds a moment that reports a failed step and explains how the next key press will continue the lesson.
+/// Pauses the lab and adds a presentation slide (LessonMoment) that reports a failed step. The slide also says what the
+/// next key press will do.
 void Presenter::addProblemMoment(const QString& text)
 {
     m_nextAction = isSolvedByLab() ? NextAction::Skip : NextAction::Solve;
@@ -210,8 +212,8 @@ void Presenter::addEndMoments(const lab::GuideView& guide)
         add(std::move(moment));
 }
 
-/// Adds a moment that explains each newly given correct answer. Predictions are skipped because they have no
-/// explanation yet.
+/// Adds a pause point to the presentation for each question that was just answered correctly, to explain the answer.
+/// Predictions are skipped because they have no explanation yet.
 void Presenter::addAnswerMoments(const lab::StepView& step, int index)
 {
     if (step.kind == "predict")
@@ -225,8 +227,8 @@ void Presenter::addAnswerMoments(const lab::StepView& step, int index)
     }
 }
 
-/// Adds a moment that puts the question to the class; the lab answers it on the following key press. Returns false if
-/// the question is unknown or its check has already passed.
+/// Adds a pause point to the presentation that shows `question` to the class. The lab answers the question on the
+/// following key press. Returns false if the question is unknown or its check has already passed.
 bool Presenter::presentQuestion(const lab::StepView& step, const QString& question)
 {
     const auto* check = findCheckWithQuestion(step, question);

@@ -10,13 +10,13 @@
 
 namespace halab::app {
 
-/// What the projector shows instead of the current moment's content: the states or configurations of two nodes side by
-/// side, or an overview of the cluster.
+/// A view that temporarily replaces the presentation on the projector. It shows either two nodes side by side (their
+/// states or configurations), or an overview of the cluster.
 struct ProjectorContent {
     enum class Overview {
         None, ///< No overview: two nodes are compared.
-        Topology, ///< The topology view, even if a question would replace it.
-        Story, ///< The story of the current step: what happened when.
+        Topology, ///< The projector shows the topology view, even during a question, which normally hides that view.
+        Story, ///< A timeline of the events in the current exercise step.
     };
 
     /// Names of the nodes to compare.
@@ -27,9 +27,9 @@ struct ProjectorContent {
     bool operator==(const ProjectorContent&) const = default;
 };
 
-/// Returns everything that the teacher can put on the projector: the two overviews, then the state comparisons, then
-/// the configuration comparisons. Each node is compared with the next node of its kind. Targets and guest nodes are
-/// left out.
+/// Returns everything that the teacher can put on the projector, in this order: the topology, the current step's
+/// timeline, comparisons of node state, and comparisons of node configuration. Each node is compared with the next node
+/// of its kind. Scrape targets and programs that joined from outside the lab are left out.
 QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot);
 QString projectorContentTitle(const ProjectorContent& content);
 

@@ -20,7 +20,8 @@ public:
     void setFontPixelSize(int pixels);
 
     struct ChoiceRow {
-        QString letter; ///< "A", "B", …; empty if the question asks for a number.
+        /// The letter that labels this answer choice, such as "A". Empty if the question asks for a number.
+        QString letter;
         PresentedQuestion::Choice choice;
         QRectF box;
     };

@@ -129,7 +129,7 @@ void ProjectorView::showSnapshot()
     m_clock->setText(labTime(snapshot->now, snapshot->startedAt));
 }
 
-/// Shows the step's story as it was at the time of `snapshot`.
+/// Shows the timeline of the step's events as it was at the time of `snapshot`.
 void ProjectorView::showStory(const lab::Snapshot& snapshot)
 {
     const auto second = std::chrono::floor<std::chrono::seconds>(snapshot.now);

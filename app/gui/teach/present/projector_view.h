@@ -37,8 +37,8 @@ public:
     /// Sets the source of the nodes' internal state. The main window owns `history`, which covers the run from its
     /// start and must outlive this view.
     void setHistory(const StateHistory* history);
-    /// Shows `pair` (a side-by-side comparison, the topology view or the story) instead of the current moment's own
-    /// content. std::nullopt returns to that content.
+    /// Overrides what the projector shows. `pair` selects two nodes side by side, the topology view or the step's
+    /// timeline. Pass std::nullopt to return to the presentation's normal content.
     void setPair(const std::optional<ProjectorContent>& pair);
     const std::optional<ProjectorContent>& pair() const { return m_pair; }
     TopologyView* topologyView() const { return m_topologyView; }
@@ -78,10 +78,12 @@ private:
     StepRow* m_steps;
     std::uint64_t m_shownStoryRevision = 0; ///< Revision of m_storyReader that m_story displays.
     Time m_shownStoryTime = zeroTime;
-    /// Content chosen by the teacher; see setPair().
+    /// The view that the teacher chose in place of the lesson's normal content: a node comparison, the topology or the
+    /// step's timeline. std::nullopt if there is no such override. Set by setPair().
     std::optional<ProjectorContent> m_pair;
     QTimer m_hideCursorTimer;
-    int m_bottomPanelTop = 0; ///< Y coordinate of the panel with the sentence and the steps.
+    /// Y coordinate of the top of the bottom panel, which shows the narration and the row of lesson steps.
+    int m_bottomPanelTop = 0;
 };
 
 } // namespace halab::app

@@ -42,8 +42,8 @@ void SentenceView::setFontPixelSize(int pixels)
     update();
 }
 
-/// Finds the largest font size at which everything fits. Drops sentences from the end of the details before the font
-/// becomes too small for the back row.
+/// Lays out the main sentence and its details at the largest font size that fits. If the font would be too small to
+/// read from the back of the room, first drops sentences from the end of the details.
 SentenceView::Layout SentenceView::layout() const
 {
     constexpr double shrinkFactor = 0.95, readableScale = 0.75, scaleMin = 0.35, gapRatio = 0.28;

@@ -13,7 +13,8 @@ class StepRow : public QWidget {
 public:
     struct Progress {
         QStringList stepTitles;
-        int currentStep = -1; ///< Index into stepTitles; past the end if all steps are done.
+        /// The index of the current step in stepTitles. It is past the end if all steps are done.
+        int currentStep = -1;
         /// The 1-based number of the displayed pause point, and how many pause points the current step has had so far.
         int momentNumber = 0, momentCount = 0;
         bool expectsMoreMoments = false;

@@ -17,7 +17,8 @@ namespace halab::app {
 enum class AnnouncementVerbosity {
     Steps, ///< Only the guide: steps, checks and what is blocking progress.
     MainEvents, ///< Also the events marked on the timeline, and the exercise's narration.
-    Everything, ///< Also every network message except scrapes and probes.
+    /// Announces the guide, the timeline's events, the narration, and every network message except scrapes and probes.
+    Everything,
 };
 
 class AnnouncementBuilder {

@@ -25,7 +25,8 @@ public:
     void clear();
 
     AnnouncementVerbosity verbosity() const { return m_builder.verbosity(); }
-    void setVerbosity(AnnouncementVerbosity verbosity); ///< Also saves the choice in QSettings.
+    /// Sets how much is announced to the screen reader, and saves the choice in QSettings.
+    void setVerbosity(AnnouncementVerbosity verbosity);
     QString lastAnnouncement() const { return accessibleName(); }
 
 Q_SIGNALS:

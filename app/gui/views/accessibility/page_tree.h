@@ -30,11 +30,12 @@ struct PageElement {
     QString id;
     QString role;
     QString name = {};
-    QRect bounds = {}; ///< In screen coordinates.
+    QRect bounds = {}; ///< The element's bounding rectangle, in screen coordinates.
     QMap<QString, QString> aria = {}; ///< ARIA attributes without the "aria-" prefix, such as {"checked", "true"}.
     std::optional<TextFieldState> field = {};
     std::vector<PageElement> children = {};
-    /// Shared by the choices of one question, the tabs of one strip or the items of one list.
+    /// Identifies the group that this element belongs to. All choices of one question have the same key, as do the tabs
+    /// of one strip and the items of one list.
     const void* groupKey = nullptr;
 
     bool operator==(const PageElement&) const = default;
@@ -43,8 +44,10 @@ struct PageElement {
 /// The ARIA elements of all visible windows.
 struct PageTree {
     static constexpr int elementsMax = 3000;
-    static constexpr int itemsMax = 200; ///< Limit per list or menu.
-    static constexpr int rowsMax = 40, columnsMax = 24; ///< Limits per table, counted from the first visible row.
+    static constexpr int itemsMax = 200; ///< Maximum number of items that one list or menu exposes to screen readers.
+    /// The maximum numbers of rows and columns of a table to expose to screen readers. Rows are counted from the first
+    /// visible row.
+    static constexpr int rowsMax = 40, columnsMax = 24;
     /// Limit per text field. Longer text is truncated and exposed as read-only.
     static constexpr int charactersMax = 200'000;
 

@@ -10,7 +10,8 @@ namespace halab::app {
 
 namespace {
 
-ScreenReaderBridge* activeBridge = nullptr; ///< Global because Qt's update handler must be a plain function.
+/// The bridge that receives Qt's accessibility updates. Global because Qt's update handler must be a plain function.
+ScreenReaderBridge* activeBridge = nullptr;
 
 /// Serializes `elements`. Positions are relative to the parent's top left corner, so that scrolling changes few
 /// elements.

@@ -13,7 +13,8 @@ namespace halab::app {
 /// would insert names into the page as markup.
 class ScreenReaderBridge : public QObject {
 public:
-    static constexpr int pendingAnnouncementsMax = 8; ///< The oldest ones are dropped beyond this limit.
+    /// Maximum number of queued screen reader announcements. The oldest are dropped beyond this limit.
+    static constexpr int pendingAnnouncementsMax = 8;
 
     ScreenReaderBridge();
     ~ScreenReaderBridge() override;

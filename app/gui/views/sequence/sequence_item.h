@@ -25,19 +25,21 @@ struct SequenceItem {
 
     Kind kind = Kind::Point;
     EventId event = 0; ///< The event that starts the item.
-    EventId endEvent = 0; ///< 0 if the item is still in progress or has no end event.
-    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the item is in progress.
+    /// The ID of the event that ends the item. 0 if the item is still in progress or has no end event.
+    EventId endEvent = 0;
+    /// The item's start and end times. `to` is zeroTime while the item is in progress.
+    Time from = zeroTime, to = zeroTime;
     std::string node, peer; ///< The node whose lane holds the item, and the other end of a message or link.
     RunMark::Icon icon;
     QString colorName; ///< Name of a semantic theme colour, such as "alert".
     QString text; ///< The item's label; may be empty.
-    QString shortText; ///< One-word form of a wait's `text`.
+    QString shortText; ///< A one-word version of the label `text`. Used for items that show a waiting period.
     bool isLost = false; ///< The message never arrived or was rejected.
     bool isEmphasized = false; ///< Set for a peer wait and for a decision to send.
     bool isInferred = false; ///< Deduced from the state of a watched live cluster rather than observed.
     bool passesFilter = true;
     std::string topic; ///< A notification's group and status, a gossip message's type, or a pending alert's name.
-    /// When the receiver got the previous notification with this topic; zeroTime if there was none.
+    /// When the receiver got the previous notification with the same group and status, or zeroTime if there was none.
     Time previousArrival = zeroTime;
     std::int64_t bytes = 0; ///< Message size; 0 if unknown.
 };

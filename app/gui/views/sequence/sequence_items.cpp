@@ -273,9 +273,9 @@ void SequenceItems::addGossipArrival(const Event& event)
     m_gossipInFlight.erase(m_indexByEvent[sent->event]);
 }
 
-/// Handles the merge of a log entry or silence. If the filter accepts the merge, the gossip message that caused it
-/// becomes visible. Retransmissions that brought no new state are not worth showing. If the message is unknown, adds a
-/// point instead.
+/// Handles an Alertmanager merging a gossiped log entry or silence. If `event` passes the filter, the gossip message
+/// that carried the update becomes visible. This leaves out retransmissions that brought no new state. If the message
+/// is unknown, the merge is drawn as a point instead.
 void SequenceItems::addMerge(const Event& event)
 {
     auto* incoming = message(event.cause);

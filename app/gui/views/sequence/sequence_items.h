@@ -90,9 +90,14 @@ private:
     /// The group, delivery and attempt that the event being handled belongs to.
     explain::DeliveryTracker::EventContext m_deliveryContext;
     std::deque<SequenceItem> m_items;
-    std::size_t m_droppedCount = 0; ///< Items removed from the front of m_items. Absolute indexes include them.
-    std::map<std::string, std::size_t> m_openItems; ///< Absolute indexes of the items in progress, by key.
-    std::map<EventId, std::size_t> m_indexByEvent; ///< Absolute index of the item that each event belongs to.
+    /// The number of items removed from the front of m_items. An item's absolute index is this number plus its position
+    /// in m_items.
+    std::size_t m_droppedCount = 0;
+    /// The indexes of the diagram items that have not ended yet, by the key given to markLastItemOpen(). Subtract
+    /// m_droppedCount to get the position in m_items.
+    std::map<std::string, std::size_t> m_openItems;
+    /// Maps each event to the index of its diagram item. Subtract m_droppedCount to get the position in m_items.
+    std::map<EventId, std::size_t> m_indexByEvent;
     std::map<EventId, EventId> m_causeByEvent;
     std::map<std::string, Time> m_lastArrival; ///< Arrival time of the latest notification, by receiver and topic.
     std::set<std::size_t> m_gossipInFlight; ///< Absolute indexes of gossip messages that have not arrived yet.

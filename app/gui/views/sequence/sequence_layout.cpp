@@ -44,7 +44,8 @@ std::vector<std::string> nodeNamesInLaneOrder(const std::vector<lab::NodeView>& 
 void mergeMessageBursts(std::vector<PlacedSequenceItem>& placed)
 {
     std::vector<PlacedSequenceItem> merged;
-    /// Indexes of the latest burst, by sender, receiver and kind.
+    /// The messages of the latest burst, as indexes into `merged`. A burst is a series of messages drawn within a few
+    /// pixels. Keyed by sender, receiver and message kind.
     std::map<std::string, std::vector<std::size_t>> bursts;
     for (auto& placedItem : placed) {
         const auto& item = *placedItem.item;
@@ -74,8 +75,8 @@ void mergeMessageBursts(std::vector<PlacedSequenceItem>& placed)
     placed = std::move(merged);
 }
 
-/// Removes point items that would be hidden under the icon of a later downtime. For example, a node that is killed
-/// right after resuming is shown only as killed.
+/// Removes the markers of instantaneous events that the icon of a later downtime would cover. For example, a node that
+/// is killed right after resuming is shown only as killed.
 void removeCoveredPoints(std::vector<PlacedSequenceItem>& placed, const SequenceSizes& sizes)
 {
     std::vector<std::pair<int, qreal>> downtimes;
@@ -102,7 +103,8 @@ public:
 
     void add(int lane, Time at, qreal x) { m_arrivalsByLane[std::size_t(lane)].emplace_back(at, x); }
 
-    /// Returns the x coordinate for time `at`, shifted past the arrows that have arrived in `lane` by then.
+    /// Returns the leftmost x coordinate at which to draw an event of time `at` in `lane`. The result is moved right if
+    /// necessary, so that the event never appears before the tip of an arrow that has already arrived.
     qreal earliestX(int lane, Time at) const
     {
         const auto& arrivals = m_arrivalsByLane[std::size_t(lane)];

@@ -34,7 +34,8 @@ struct PlacedSequenceItem {
     int lane = 0;
     int peerLane = -1; ///< Lane at the other end of a message or link; -1 if there is none.
     int count = 1; ///< Number of similar messages merged into this one.
-    QLineF intervalLine = {}; ///< Dimension line from the previous notification to this one.
+    /// The line that marks the time span between the previous notification and this notification.
+    QLineF intervalLine = {};
     QString intervalText = {}; ///< Label of intervalLine, such as "3.0 s apart"; empty if it doesn't fit.
     QRectF intervalBox = {};
 };
@@ -55,13 +56,13 @@ struct SequenceSizes {
 std::vector<SequenceLane> layoutLanes(const std::vector<lab::NodeView>& nodes, const std::deque<SequenceItem>& items,
     const TimeScale& scale, const SequenceSizes& sizes);
 
-/// Positions the visible items. Messages are slanted, and their effects start where the arrow ends. Items still in
-/// progress extend to `now`.
+/// Positions the visible items of the sequence diagram. A message is drawn as a slanted arrow, and the items that it
+/// causes start where the arrow ends. Items still in progress extend to `now`.
 std::vector<PlacedSequenceItem> layoutSequence(const std::deque<SequenceItem>& items,
     const std::vector<SequenceLane>& lanes, const TimeScale& scale, const SequenceSizes& sizes, Time now);
 
-/// A burst of similar messages is drawn as one arrow with a count. A burst is more than burstThreshold messages within
-/// burstWidth pixels.
+/// The maximum width of a burst of messages, in pixels. More than burstThreshold similar messages within this width are
+/// drawn as one arrow with a count.
 inline constexpr qreal burstWidth = 8;
 inline constexpr int burstThreshold = 5;
 /// Minimum horizontal extent of an arrow, in pixels per lane crossed, so that an instantaneous message stays visible.

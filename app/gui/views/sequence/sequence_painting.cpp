@@ -20,8 +20,10 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-constexpr qreal unrelatedItemOpacity = 0.25; ///< For items not causally related to the hovered one.
-constexpr qreal futureItemOpacity = 0.5; ///< For items after the playhead.
+/// Opacity of the diagram items that are not causally related to the item under the mouse.
+constexpr qreal unrelatedItemOpacity = 0.25;
+/// Opacity of the diagram items that start after the currently displayed time.
+constexpr qreal futureItemOpacity = 0.5;
 
 } // namespace
 

@@ -91,9 +91,9 @@ QRectF textBoxOf(const PlacedSequenceItem& placedItem, const TimeScale& scale, c
     return {left, placedItem.box.center().y() - metrics.height() / 2, width, metrics.height()};
 }
 
-/// Removes labels that would overlap. The earlier label stays, except that a decision always takes priority and a later
-/// decision covers an earlier decision. Overlaps occur because items in one lane can be simultaneous, such as the waits
-/// of two groups.
+/// Removes labels that would overlap in the sequence diagram. Of two labels, the earlier one normally stays. The label
+/// of a decision (to send or not to send) always beats other labels. Of two decisions, the later one stays.
+/// Overlaps occur because items in one lane can be simultaneous, such as the waits of two alert groups.
 void removeOverlappingLabels(
     std::vector<PlacedSequenceItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {

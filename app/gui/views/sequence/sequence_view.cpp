@@ -24,9 +24,11 @@ namespace {
 /// The time span that the diagram shows at first. At this scale, a two-second wait has space for its label.
 constexpr auto initialVisibleDuration = std::chrono::seconds{20};
 constexpr auto visibleDurationMin = std::chrono::milliseconds{2};
-/// Ten updates per second are enough for a live run, because messages are animated in the topology view instead.
+/// Minimum interval between updates of the diagram during a live run. Ten updates per second are enough, because
+/// messages are animated in the topology view instead.
 constexpr int followIntervalMinMs = 100;
-/// The update interval grows with the number of items and lanes, which keeps the CPU load roughly constant.
+/// The diagram's update interval during a live run: milliseconds per item, milliseconds per lane, and the upper limit.
+/// Updating a larger diagram less often keeps the CPU load roughly constant.
 constexpr int followMsPerItem = 2, followMsPerLane = 10, followIntervalMaxMs = 1000;
 /// Below this width, in average characters, lanes show node icons without names.
 constexpr int narrowViewCharacters = 70;

@@ -7,7 +7,7 @@ namespace halab::app {
 
 namespace {
 
-/// The accessible interface of one block of a step's story.
+/// Exposes one item of StepStoryView, the diagram of what happened during a step, to screen readers.
 class AccessibleStoryBlock : public AccessibleItem<StepStoryView> {
 public:
     using AccessibleItem::AccessibleItem;

@@ -18,7 +18,7 @@ using BlockKind = lab::StoryBlock::Kind;
 using BlockShape = PlacedBlock::Shape;
 using BlockLine = std::vector<PlacedBlock>;
 
-/// Positions and labels the blocks of a row horizontally.
+/// Computes the horizontal positions and the labels of the bars and icons in one row of an exercise step's timeline.
 class RowPlacer {
 public:
     RowPlacer(const TimeScale& scale, Time now, const StepStorySizes& sizes)
@@ -29,7 +29,8 @@ public:
     {
     }
 
-    /// Distributes the blocks of `row` over one or more lines. The boxes have no vertical position yet.
+    /// Distributes the blocks (actions and events) of a timeline row over one or more lines. Positions the blocks only
+    /// horizontally.
     std::vector<BlockLine> layoutRow(const lab::StoryRow& row) const
     {
         std::vector<BlockLine> lines(1);
@@ -86,7 +87,9 @@ private:
         return makePlaced(BlockShape::Mark, x, m_sizes.markWidth);
     }
 
-    /// Shifts overlapping marks apart or merges them into one with a count. Overlapping ticks are always merged.
+    /// Resolves overlaps in one line of the timeline. An overlapping event icon is shifted to the right. If it would
+    /// move too far, it is merged into the previous icon, which then shows a count. Overlapping tick marks are always
+    /// merged.
     void resolveOverlaps(BlockLine& line) const
     {
         const auto leftOf = [](const PlacedBlock& placed) { return placed.box.left(); };
@@ -112,8 +115,9 @@ private:
         line = std::move(out);
     }
 
-    /// Labels the blocks of `line`. Marks (event icons) are labelled before bars, because a bar has more possible
-    /// positions for its label. Of the ticks that have the same text, only one is labelled.
+    /// Places the labels on one line of the timeline. Event icons are labelled before bars, because a bar has more
+    /// possible positions for its label. Ticks (routine events) get only one label per distinct text; `labelledTicks`
+    /// collects those texts.
     void assignLabels(BlockLine& line, std::set<std::string>& labelledTicks) const
     {
         for (auto& placed : line)
@@ -152,7 +156,8 @@ private:
             placed.backgroundBar = backgroundBar;
     }
 
-    /// Places a label inside `bar`, between the marks that lie on it.
+    /// Places the label of the timeline bar `bar` inside the bar, avoiding the event icons and scrape ticks drawn on
+    /// top of it.
     void labelInside(PlacedBlock& bar, const BlockLine& line) const
     {
         std::vector<std::pair<qreal, qreal>> gaps;
@@ -172,7 +177,8 @@ private:
             bar.backgroundBar = &bar.block();
     }
 
-    /// Assigns the longest label that fits into one of `gaps`. Returns false if none fits.
+    /// Gives the timeline item `placed` its longest label that fits into one of `gaps`, which are free horizontal pixel
+    /// ranges. Returns false if no label fits.
     bool fitLabel(PlacedBlock& placed, const std::vector<std::pair<qreal, qreal>>& gaps) const
     {
         if (std::ranges::none_of(gaps, [&](const auto& gap) { return gap.second - gap.first > m_sizes.tickWidth; }))
@@ -201,15 +207,15 @@ private:
     QFontMetricsF m_metrics;
 };
 
-/// Returns true if all blocks of `row` began before the visible range and are still in progress.
+/// Returns true if all timeline entries in `row` began before the visible time range and are still in progress.
 bool isUnchangedRow(const lab::StoryRow& row, const TimeScale& scale)
 {
     return std::ranges::all_of(
         row.blocks, [&](const auto& block) { return block.from < scale.from && block.isOpen(); });
 }
 
-/// Sets the y position and height of each block in `line`. Ticks go in the strip below the bars. A scrape's dot is the
-/// exception: it stays level with the bars and event icons, unless a bar or icon would cover it.
+/// Sets the y position and height of each block in `line`. Bars and event icons share one band. Small tick marks go in
+/// a strip below that band. A scrape's dot stays in the band, unless a bar or icon would cover the dot.
 void placeLineVertically(BlockLine& line, qreal top, qreal height, const StepStorySizes& sizes)
 {
     const qreal bar = std::min(height - sizes.tickStripHeight, sizes.barHeightMax);

@@ -17,9 +17,11 @@ namespace halab::app {
 /// Pixel sizes and fonts of StepStoryView.
 struct StepStorySizes {
     QFont font, axisFont;
-    qreal lineHeightMin = 19, lineHeightMax = 30; ///< A node's row has one line per concurrent bar.
+    /// Minimum and maximum height of one line of the diagram, in pixels. A node's row has several lines if its bars
+    /// overlap in time.
+    qreal lineHeightMin = 19, lineHeightMax = 30;
     qreal barHeightMax = 21;
-    qreal tickStripHeight = 4; ///< Space for ticks below the bars of a line.
+    qreal tickStripHeight = 4; ///< The height in pixels of the strip for event tick marks, below each line of bars.
     qreal markWidth = 17, tickWidth = 7;
     qreal padding = 5, axisHeight = 17;
 
@@ -33,15 +35,19 @@ struct StepStorySizes {
 /// further is merged with the previous mark.
 inline constexpr int marksShiftMax = 2;
 
-/// A story block with its shape, position and label.
+/// One entry of a step's timeline, with the shape, position and label used to draw it.
 struct PlacedBlock {
     enum class Shape { Bar, Mark, Tick };
 
-    /// Never empty. Holds several blocks if they were merged for lack of space.
+    /// The timeline items that this shape represents. Never empty; there are several if they were merged for lack of
+    /// space.
     std::vector<const lab::StoryBlock*> blocks;
     Shape shape = Shape::Mark;
-    int row = 0, line = 0; ///< Indexes, both counted from the top of the layout.
-    QRectF box = {}; ///< Relative to the top of the first line.
+    /// The indexes of the timeline row and of the line on which the block is drawn. A row can span several lines. Both
+    /// indexes count from the top of the whole layout.
+    int row = 0, line = 0;
+    /// The rectangle in which the item is drawn. Its y coordinate is relative to the top of the timeline's first line.
+    QRectF box = {};
     QString label = {}; ///< The longest label that fits; may be empty.
     QRectF labelBox = {};
     const lab::StoryBlock* backgroundBar = nullptr; ///< The bar underneath the label, or nullptr.
@@ -49,7 +55,7 @@ struct PlacedBlock {
     const lab::StoryBlock& block() const { return *blocks.front(); }
 };
 
-/// The vertical position of a node's or link's row, as a range of lines.
+/// The vertical position of one timeline row, as a range of lines. A row shows the activity of one node or link.
 struct PlacedStoryRow {
     const lab::StoryRow* row = nullptr;
     int firstLine = 0, lineCount = 1;
@@ -57,13 +63,15 @@ struct PlacedStoryRow {
 
 struct StepStoryLayout {
     std::vector<PlacedStoryRow> rows;
-    std::vector<PlacedBlock> blocks; ///< Ordered by line, then from left to right.
+    /// The timeline's entries with their shapes and positions, ordered by line and then from left to right.
+    std::vector<PlacedBlock> blocks;
     qreal lineHeight = 1;
     int lineCount = 0, visibleLineCount = 0;
 };
 
-/// Positions and labels the blocks of `rows`. Blocks still in progress extend to `now`. If `height` is too small, omits
-/// rows in which no block starts or ends. The remaining rows may still need scrolling.
+/// Lays out the timeline of an exercise step: positions and labels the blocks (actions and events) of `rows`. Blocks
+/// still in progress extend to `now`. If `height` is too small, omits rows in which no block starts or ends. The
+/// remaining rows may still need scrolling.
 StepStoryLayout layoutStory(const std::vector<lab::StoryRow>& rows, const TimeScale& scale, Time now, qreal height,
     const StepStorySizes& sizes);
 

@@ -18,7 +18,8 @@ using StoryBlockShape = PlacedBlock::Shape;
 
 struct StoryBlockStyle {
     const char* colorName = "";
-    RunMark::Icon icon = {}; ///< Used when the block is drawn as a mark.
+    /// The icon for a timeline entry that is drawn as a single event rather than as a bar or tick.
+    RunMark::Icon icon = {};
 };
 
 StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
@@ -95,8 +96,8 @@ QColor storyBarFill(const lab::StoryBlock& bar)
     return bar.kind == StoryBlockKind::Firing ? storyBlockColor(bar) : Theme::instance().soft(storyBlockColor(bar));
 }
 
-/// Returns the block whose colour and icon stand for all blocks merged into `placed`. Prefers the first failure or
-/// unwanted notification. Falls back to the first block.
+/// Several timeline entries may be merged into the one shape `placed`. Returns the entry that determines the shape's
+/// colour and icon: the first failure or unwanted notification, or else the first entry.
 const lab::StoryBlock& representativeBlock(const PlacedBlock& placed)
 {
     const auto found = std::ranges::find_if(placed.blocks,
@@ -177,7 +178,8 @@ void StepStoryView::paintRow(QPainter& painter, const PlacedStoryRow& row) const
         QFontMetricsF(m_sizes.font).elidedText(rowName(*row.row), Qt::ElideRight, box.width()));
 }
 
-/// Paints a scrape as a dot, or as a cross if it failed. Other ticks are pins whose base stays visible below any bar.
+/// Paints the marker of a routine event. A scrape is a dot, or a cross if it failed. A flush or a failed retry is a
+/// vertical line with a triangular base, which stays visible below any bar.
 void StepStoryView::paintTick(QPainter& painter, const PlacedBlock& placed) const
 {
     const auto& block = representativeBlock(placed);

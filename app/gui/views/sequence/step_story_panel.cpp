@@ -36,7 +36,8 @@ bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
             (!step->checks.empty() && std::ranges::none_of(step->checks, needsAction)));
 }
 
-/// Returns true if the step is waiting only for answers about what has already happened.
+/// Returns true if all that remains of the step is to answer questions about past events. Returns false for a
+/// prediction step.
 bool asksAboutStory(const lab::StepView& step)
 {
     bool hasOpenQuestion = false;
@@ -155,8 +156,8 @@ void StepStoryPanel::showEvent(QShowEvent*) { refresh(); }
 
 void StepStoryPanel::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
 
-/// Freezes the story while the current step has an open question about past events. Unfreezes the story once all
-/// questions are answered correctly. The first step never freezes.
+/// Stops the displayed timeline from advancing while the current step has an open question about past events. The
+/// timeline resumes once all questions are answered correctly. It is never stopped in the first step.
 void StepStoryPanel::updateFrozenState()
 {
     const auto& guide = m_snapshot->guide;

@@ -26,11 +26,12 @@ public:
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void addEvents(const lab::EventBatch& events);
     void clear();
-    /// Shows the story of the finished step with this 0-based index while the user reviews it. -1 returns to the
+    /// Shows the timeline of a finished step that the user is reviewing. `step` is 0-based; -1 switches back to the
     /// current step.
     void setReviewedStep(int step);
 
-    /// Returns true while the story is frozen because an unanswered question asks about it.
+    /// Returns true while the step's timeline stops advancing, because the student has yet to answer a question about
+    /// what it shows.
     bool isFrozen() const { return !isZero(m_frozenAt); }
     StepStoryView* view() const { return m_view; }
 
@@ -56,8 +57,11 @@ private:
     StepStoryView* m_view;
     QTimer m_refreshTimer;
     Time m_frozenAt = zeroTime;
-    std::string m_frozenStepId; ///< The step whose question froze the story.
-    int m_reviewedStep = -1; ///< See setReviewedStep().
+    /// The ID of the exercise step for which the timeline is frozen. The timeline freezes when the step's question
+    /// becomes visible.
+    std::string m_frozenStepId;
+    /// The 0-based index of the finished step that the user is reviewing, or -1 to show the current step.
+    int m_reviewedStep = -1;
     std::uint64_t m_shownRevision = 0; ///< Revision of m_reader that is displayed.
     Time m_shownTime = zeroTime;
 };

@@ -24,7 +24,8 @@ namespace halab::app {
 namespace {
 
 constexpr int preferredLineCount = 7;
-/// Maximum number of merged blocks listed in a tooltip or screen reader text.
+/// Timeline items that lack space are drawn as one merged item. Its tooltip and screen reader text list at most this
+/// many of the original items.
 constexpr std::size_t describedBlocksMax = 10;
 /// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
@@ -40,7 +41,8 @@ std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
     return out;
 }
 
-/// Returns one line of text for each block merged into `placed`, up to describedBlocksMax.
+/// Returns one line of text for each timeline entry that was merged into the shape `placed`. After describedBlocksMax
+/// lines, ends with "and N more".
 template <class Formatter> QStringList describeMergedBlocks(const PlacedBlock& placed, Formatter format)
 {
     QStringList lines;
@@ -233,8 +235,8 @@ QString StepStoryView::toolTipOf(const PlacedBlock& placed) const
     return describeMergedBlocks(placed, format).join(u'\n');
 }
 
-/// Returns the topmost block at `position`, or nullptr. Marks (event icons) lie above bars, and bars lie above the
-/// vertical lines of ticks.
+/// Returns the topmost timeline item at `position`, or nullptr. From top to bottom, the order is event icons, bars, and
+/// vertical tick lines.
 const PlacedBlock* StepStoryView::blockAt(const QPointF& position) const
 {
     const auto point = position - QPointF(0, linesTop());
@@ -268,8 +270,8 @@ void StepStoryView::selectBlock(const PlacedBlock* placed)
     viewport()->update();
 }
 
-/// Returns the block to the left (-1) or right (1) of the selected block, or nullptr at the end of the line. If no
-/// block is selected, returns the last block of the layout.
+/// Returns the timeline entry to the left (-1) or right (1) of the selected entry, or nullptr at the end of the line.
+/// If nothing is selected, returns the last entry of the layout.
 const PlacedBlock* StepStoryView::horizontalNeighbour(int direction) const
 {
     const auto& blocks = placedBlocks();

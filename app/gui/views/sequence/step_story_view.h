@@ -13,21 +13,23 @@
 
 namespace halab::app {
 
-/// The time range of a run that forms the story of one step.
+/// The time range of a run that the timeline of one exercise step shows.
 struct StoryPart {
     Time from = zeroTime;
     Time passedAt = zeroTime; ///< When the step was passed; zeroTime while it is in progress.
-    Time until = zeroTime; ///< Later events are not shown.
+    Time until = zeroTime; ///< The end of the displayed time range. Later events are not shown.
 };
 
 class StepStoryView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    /// `reader` is queried on every showPart() and horizontal scroll, and must outlive the view.
+    /// Creates a timeline view of an exercise step. `reader` supplies the rows on every showPart() and horizontal
+    /// scroll, and must outlive the view.
     explicit StepStoryView(const lab::StoryBuilder& reader, QWidget* parent = nullptr);
 
-    /// Displays `part`. `snapshot` supplies the nodes and the lab's start time.
+    /// Shows the timeline for the period of the run that `part` describes. `snapshot` supplies the nodes and the lab's
+    /// start time.
     void showPart(const StoryPart& part, const lab::Snapshot& snapshot);
     void clear();
     /// Overrides the theme's font.
@@ -38,9 +40,11 @@ public:
     const std::vector<PlacedBlock>& placedBlocks() const { return m_layout.blocks; }
     /// Returns the screen reader text of a block, such as "00:21.4, alertmanager-2, not sent: already notified".
     QString accessibleText(const PlacedBlock& placed) const;
-    /// Returns the start time and full description of each block merged into `placed`.
+    /// Returns the tooltip for the diagram item `placed`. One item can combine several activities; the tooltip gives
+    /// the start time and full description of each.
     QString toolTipOf(const PlacedBlock& placed) const;
-    /// These return rectangles in viewport coordinates.
+    /// boxOf() returns the bounds of a timeline block, and nameBoxOf() the bounds of a row's name. Both use viewport
+    /// coordinates.
     QRectF boxOf(const PlacedBlock& placed) const;
     QRectF nameBoxOf(const PlacedStoryRow& row) const;
 
@@ -92,7 +96,8 @@ private:
 
     const lab::StoryBuilder& m_reader;
     StoryPart m_part;
-    /// The time range to display for m_part. It covers the step's effects and their causes, but not idle time.
+    /// The time range that the axis shows for the displayed exercise step. It covers the step's effects and their
+    /// causes, but not idle time.
     lab::StoryPeriod m_period;
     Time m_labStartTime = zeroTime;
     std::vector<std::string> m_nodes;

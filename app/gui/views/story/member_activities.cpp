@@ -27,7 +27,7 @@ struct ActivityText {
 
 QString formatInterval(Time from, Time until) { return QString::fromStdString(formatHumanDuration(until - from)); }
 
-/// A member's progress through the notification pipeline since its last flush.
+/// One Alertmanager's progress through the notification pipeline since its last flush.
 struct FlushProgress {
     std::optional<Time> flushedAt, logCheckedAt;
     std::optional<Time> failingSince; ///< Start of the first failed attempt.
@@ -75,8 +75,8 @@ private:
             ActivityText::tr("waits for its turn: %1").arg(durationText), durationText);
     }
 
-    /// Infers a peer wait, which logs don't record: it lasts from the flush to the first attempt. Position 0 doesn't
-    /// wait.
+    /// Adds an inferred peer wait, because logs don't record peer waits. The wait lasts from the flush to the first
+    /// send attempt. An Alertmanager at cluster position 0 doesn't wait.
     void inferPeerWait(const StoryTimelineEntry& moment, Time until)
     {
         const auto& progress = m_progressByMember[moment.member];

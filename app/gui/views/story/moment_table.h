@@ -54,7 +54,8 @@ public:
 
 Q_SIGNALS:
     void selectedMomentChanged(int moment);
-    void momentActivated(int moment); ///< Emitted on a double click or Enter.
+    /// Emitted when a row is double-clicked or Enter is pressed. `moment` is the row's index.
+    void momentActivated(int moment);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -13,7 +13,8 @@ namespace {
 /// Preferred distance in pixels between two consecutive points in time (StoryAxis::Anchor) in a lane.
 constexpr qreal anchorSpacing = 30;
 constexpr qreal foldedPeriodWidth = 92; ///< Pixels for an idle period whose middle is cut out.
-constexpr qreal foldEdgeFraction = 0.36; ///< Fraction of that width that stays visible on each side of the cut.
+/// The fraction of foldedPeriodWidth that is drawn on each side of the cut in a shortened idle period.
+constexpr qreal foldEdgeFraction = 0.36;
 constexpr qreal outOfRangeOffset = 12; ///< Pixels beyond the edge at which out-of-range times are placed.
 
 } // namespace

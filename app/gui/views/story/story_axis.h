@@ -27,14 +27,17 @@ public:
     };
 
     StoryAxis() = default;
-    /// Fits the anchors between `from` and `until` into `left`…`right`. `allAnchors` must be sorted by time.
+    /// Builds a time axis between the x positions `left` and `right`. `allAnchors` are the times and lanes of the
+    /// events to place, and must be sorted by time. Only the anchors between `from` and `until` are used.
     StoryAxis(const std::vector<Anchor>& allAnchors, Time from, Time until, qreal left, qreal right);
 
-    qreal xOf(Time at) const; ///< Times out of range map to just beyond the edge.
+    /// Returns the x coordinate of the time `at`. A time outside the axis range maps to a point just beyond the nearer
+    /// edge.
+    qreal xOf(Time at) const;
     Time timeAt(qreal x) const;
     const std::vector<Fold>& folds() const { return m_folds; }
 
-    /// If the time between two anchors is longer than this, its middle is cut out of the axis.
+    /// The longest period without events that the time axis shows in full. The middle of a longer period is cut out.
     static constexpr Duration idleDurationMax = std::chrono::seconds{3};
 
 private:

@@ -210,7 +210,8 @@ void StoryDiagram::placeBars(const StoryDiagramSizes& sizes)
     }
 }
 
-/// Returns a part of `box` that is covered neither by a cut in the time axis nor by one of the member's event marks.
+/// Shrinks `box` horizontally so that it overlaps no collapsed section of the time axis and no event mark of the
+/// Alertmanager `member`. Returns the result.
 QRectF StoryDiagram::unobstructedPart(
     const QRectF& box, const std::string& member, const StoryDiagramSizes& sizes) const
 {

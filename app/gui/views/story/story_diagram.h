@@ -22,18 +22,22 @@ struct MemberActivity {
     std::string member;
     Time from = zeroTime, until = zeroTime;
     Kind kind = Kind::GroupWait;
-    bool isObserved = false; ///< True if it was reported directly, as lab nodes do; false if it was inferred from logs.
+    /// True if the activity was reported directly, as lab nodes do. False if it was inferred from logs.
+    bool isObserved = false;
     QString text, shortText; ///< Labels for the bar; the longer one is used if it fits.
 
     static QString colorName(Kind kind); ///< Returns the name of a semantic theme colour.
 };
 
-/// Derives the members' activities from the moments of `story`, in time order for each member.
+/// Derives what each Alertmanager was doing between the events of `story.timeline`. Each Alertmanager's activities are
+/// in time order.
 std::vector<MemberActivity> findMemberActivities(const explain::NotificationStory& story);
 
 /// The horizontal line of one Alertmanager or of the receiver.
 struct StoryLane {
-    std::string name; ///< Empty if unknown, as for an Alertmanager whose log is not available.
+    /// Name of the lane's Alertmanager or receiver. Empty if unknown, as for an Alertmanager whose log is not
+    /// available.
+    std::string name;
     bool isReceiver = false;
     /// The Alertmanager's position in the cluster; -1 if unknown.
     int position = -1;
@@ -50,20 +54,22 @@ struct StoryLabel {
 
 /// The position of the mark that represents one event in the diagram.
 struct PlacedStoryMark {
-    int momentIndex = 0; ///< Index into NotificationStory::timeline.
+    int momentIndex = 0; ///< The event that this mark represents, as an index into NotificationStory::timeline.
     int lane = 0;
     QPointF at;
 };
 
-/// The bar that represents a MemberActivity.
+/// A bar in the diagram that shows one activity of an Alertmanager (MemberActivity), such as a peer wait or retries.
 struct StoryBar {
     int activityIndex = 0;
     QRectF box;
-    QRectF textBox; ///< A part of `box` that is free of marks and folds, for the label.
+    /// The part of `box` that is available for the label. It avoids event markers and the cuts in the time axis.
+    QRectF textBox;
     QString text; ///< The longest label that fits into textBox; may be empty.
 };
 
-/// The line of a notification sent to the receiver, or of a log entry gossiped to another member.
+/// A line in the timeline diagram. It represents either a notification to the receiver, or a notification log entry
+/// gossiped to another Alertmanager.
 struct StoryMessagePath {
     QLineF line;
     bool isLogEntry = false; ///< True for a notification log entry, false for a notification.
@@ -95,8 +101,9 @@ public:
     /// Returns one label for each idle period that is cut out of the time axis, stating how much time is omitted.
     const std::vector<StoryLabel>& folds() const { return m_folds; }
     const StoryAxis& axis() const { return m_axis; }
-    /// Returns the arrow that shows how late a notification log entry arrived. It leads from the member's log check to
-    /// the entry's arrival. The line is null if no late entry is in view.
+    /// Returns the arrow that shows how late a gossiped notification log entry arrived. It runs from the time when an
+    /// Alertmanager checked its notification log to the time when the entry arrived. Returns a null line if no late
+    /// entry is in view.
     const QLineF& lateEntryArrow() const { return m_lateEntryArrow; }
     const QString& lateEntryText() const { return m_lateEntryText; }
     const std::vector<StoryAxis::Anchor>& anchors() const { return m_anchors; }
@@ -117,7 +124,8 @@ private:
 
     explain::NotificationStory m_story;
     std::vector<MemberActivity> m_activities;
-    std::vector<StoryLane> m_lanes; ///< Sorted by cluster position, with the receiver last.
+    /// The diagram's lanes: one per Alertmanager, sorted by cluster position, and then one for the receiver.
+    std::vector<StoryLane> m_lanes;
     std::vector<StoryAxis::Anchor> m_anchors;
     StoryAxis m_axis;
     std::vector<PlacedStoryMark> m_marks;

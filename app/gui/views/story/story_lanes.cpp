@@ -155,7 +155,8 @@ const PlacedStoryMark* StoryLanes::markAt(const QPointF& position) const
     return nearest;
 }
 
-/// Returns the moment's exact time, its description and its offset from the selected mark.
+/// Returns the tooltip of the timeline entry with the index `moment`. It gives the entry's exact time, its description,
+/// and how long before or after the selected entry it occurred.
 QString StoryLanes::toolTipOf(int moment) const
 {
     const auto& hovered = m_story.timeline[std::size_t(moment)];

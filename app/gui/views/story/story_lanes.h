@@ -21,9 +21,10 @@ class StoryLanes : public QWidget {
 public:
     explicit StoryLanes(QWidget* parent = nullptr);
 
-    /// Displays `story`. `members` get a lane even if they did nothing.
+    /// Displays the timeline of `story`, the events around one alert group's notifications. Each Alertmanager in
+    /// `members` gets a lane, even if it has no events.
     void setStory(const explain::NotificationStory& story, const std::vector<std::string>& members);
-    /// Selects the moment with this index; -1 clears the selection.
+    /// Selects the event at index `moment` of NotificationStory::timeline. -1 clears the selection.
     void selectMoment(int moment);
     int selectedMoment() const { return m_selectedMoment; }
     /// Shows or hides the directly observed elements and the concluded (inferred) ones.
@@ -39,7 +40,9 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void selectedMomentChanged(int moment); ///< Emitted only for selections made by mouse or keyboard.
+    /// Emitted when the user selects an event by mouse or keyboard, but not when code selects one. `moment` is an index
+    /// into NotificationStory::timeline.
+    void selectedMomentChanged(int moment);
     void copyRequested();
 
 protected:

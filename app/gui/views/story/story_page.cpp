@@ -90,7 +90,7 @@ QString explanationLabel(const NotificationStory& story, const NotificationExpla
     return explanation.diagnosis.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
-/// Builds the text for a story that needs no diagnosis because only one notification is known.
+/// Builds the explanation shown for an alert group with only one known notification, which needs no diagnosis.
 NotificationExplanation singleNotificationExplanation(const NotificationStory& story)
 {
     NotificationExplanation out;

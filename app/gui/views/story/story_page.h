@@ -47,17 +47,17 @@ public:
     void chooseFiles(bool append = false);
     /// Analyzes the trace events of the lab's own nodes.
     void readEvents(std::vector<Event> events);
-    /// Selects the story of `group` at `receiver`. If `received` (RFC 3339) is given, also selects the notification
-    /// received at that time. Does nothing if there is no such story.
+    /// Shows the notification history of the alert group `group` at `receiver`. If `received` (RFC 3339) is given, also
+    /// selects the notification received at that time. Does nothing if there is no such history.
     void showStoryOf(const QString& group, const QString& receiver, const QString& received = {});
-    /// Focuses the diagram, or the file button if there is no story.
+    /// Focuses the notification diagram. If no diagram is shown, focuses the button for choosing files.
     void focusFirst();
-    /// Returns the displayed story and its sources as plain text.
+    /// Returns the displayed explanation of an alert group's notifications, and its sources, as plain text.
     QString text() const;
 
     bool isReading() const { return m_isReading; }
     const explain::DiagnosisReport& report() const { return m_report; }
-    /// Returns the displayed part of the selected story: one explanation and the moments drawn for it.
+    /// Returns the displayed part of the selected notification history: one explanation and its timeline events.
     const explain::NotificationStory& shownStory() const { return m_shownStory; }
     StoryLanes* lanes() const { return m_lanes; }
     MomentTable* momentTable() const { return m_momentTable; }
@@ -88,7 +88,7 @@ private:
     void setReport(explain::DiagnosisReport report);
     void showReadError(const QString& error);
     QString logCaveatsText() const;
-    /// Shows a progress or error message instead of a story.
+    /// Shows a progress or error message instead of the log analysis.
     void showPlaceholder(const QString& text, bool isBusy);
     void fillGroups();
     void showStory();
@@ -117,7 +117,8 @@ private:
     ElidedLabel* m_title = nullptr;
     QWidget* m_selectors = nullptr;
     QBoxLayout* m_topRow = nullptr;
-    QFrame* m_secondBar = nullptr; ///< Holds m_selectors in a narrow window.
+    /// A second toolbar row. The group and notification selectors move into it when the window is narrow.
+    QFrame* m_secondBar = nullptr;
     QComboBox* m_groupSelector = nullptr;
     QComboBox* m_notificationSelector = nullptr;
     QPushButton* m_copyButton = nullptr;
@@ -130,7 +131,8 @@ private:
     QPushButton* m_chooseFilesButton = nullptr;
     WrapLabel* m_answer = nullptr;
     WrapLabel* m_reasonLabel = nullptr;
-    QLabel* m_scopeLabel = nullptr; ///< For example, "One group, two Alertmanagers".
+    /// Says what the displayed explanation covers, such as "One group, two Alertmanagers".
+    QLabel* m_scopeLabel = nullptr;
     ElidedLabel* m_date = nullptr;
     QToolButton* m_observedToggle = nullptr;
     QToolButton* m_concludedToggle = nullptr;
@@ -138,9 +140,11 @@ private:
     ElidedLabel* m_fileNamesLabel = nullptr;
     QPushButton* m_addFile = nullptr;
     MomentTable* m_momentTable = nullptr;
-    WrapLabel* m_logLineLabel = nullptr; ///< Shows the original log line of the selected moment.
+    WrapLabel* m_logLineLabel = nullptr; ///< Shows the original log line of the selected timeline event.
     QBoxLayout* m_lowerLayout = nullptr;
-    QList<CardWidget*> m_sideCards; ///< In order: advice, ruled-out causes, unknowns, other problems.
+    /// The cards that accompany the explanation. In order, they show the advice, the ruled-out causes, what is unknown,
+    /// and other problems.
+    QList<CardWidget*> m_sideCards;
     ElidedLabel* m_momentCountsLabel = nullptr;
     /// States that the lab is paused, or that files are only read and never sent anywhere.
     ElidedLabel* m_statusNoteLabel = nullptr;

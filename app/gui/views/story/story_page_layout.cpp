@@ -274,7 +274,8 @@ QWidget* StoryPage::makeSideCards(QWidget* parent)
     return side;
 }
 
-/// Creates the page shown instead of a story: a spinner, a message and a button for choosing files.
+/// Creates the page shown while there is no log analysis to display. It has a spinner, a message and a button for
+/// choosing files.
 QWidget* StoryPage::makePlaceholder()
 {
     m_placeholder = new QWidget(m_stack);

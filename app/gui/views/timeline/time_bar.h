@@ -50,7 +50,7 @@ public:
     };
     std::vector<MarkGroup> markGroups() const;
 
-    /// The oldest marks are dropped beyond this limit.
+    /// Maximum number of event markers on the time bar. The oldest are dropped when it is reached.
     static constexpr std::size_t marksMax = 5000;
 
 protected:
@@ -69,7 +69,7 @@ private:
     qreal lineY() const;
 
     Playhead& m_playhead;
-    std::vector<RunMark> m_marks; ///< Sorted by time.
+    std::vector<RunMark> m_marks; ///< The event markers on the timeline, sorted by time.
     QMap<QString, QString> m_stepTitles;
     Time m_highlightFrom = zeroTime, m_highlightTo = zeroTime;
     QTimer* m_announceTimer;

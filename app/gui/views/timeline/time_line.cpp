@@ -16,8 +16,9 @@ namespace halab::app {
 
 namespace {
 
-/// Width below which the timeline uses its compact layout. The number is used with two units. Below this many
-/// characters, the buttons get short labels. Below this many font heights, the buttons move to the left end.
+/// Width threshold for the timeline's compact layout, used with two units. If the timeline is narrower than this many
+/// characters, its buttons get short labels. If it is narrower than this many font heights, the buttons move to the
+/// left end.
 constexpr int compactTimeLineWidth = 60;
 
 QToolButton* makeMarkButton(QWidget* parent, const char* name, const QString& text)

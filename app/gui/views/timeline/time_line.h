@@ -37,7 +37,7 @@ public:
     void disableBranching();
 
 Q_SIGNALS:
-    /// Emitted when the student wants to continue differently from the displayed moment.
+    /// Emitted when the student asks to start an alternative run from the point in time being displayed.
     void branchRequested();
 
 protected:

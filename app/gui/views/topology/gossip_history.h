@@ -17,14 +17,15 @@ namespace halab::app {
 
 class GossipHistory {
 public:
-    /// Limit per notification log, per list of silences and per link. The oldest changes are dropped.
+    /// The maximum number of changes remembered for each notification log, each list of silences and each link. The
+    /// oldest changes are dropped.
     static constexpr std::size_t changesMax = 1000;
 
     void add(const Event& event);
 
     StoredRecords notificationLog(const std::string& node, Time moment) const;
-    /// Returns a summary of a node's silences at `moment`: one silence to display, and the number of other active
-    /// silences. That number also uses the node's own count, because the trace doesn't show every silence.
+    /// Summarizes a node's silences at the time `moment`: one silence to display, and the number of other active
+    /// silences. The trace doesn't show every silence, so that number also takes `node.silencesActive` into account.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
     /// Returns one entry for each link direction that is cut at `moment` and has dropped gossip. The entry describes
     /// only the last loss.
@@ -45,7 +46,9 @@ private:
     struct MemberHistory {
         std::deque<RecordChange> log, silences;
         std::deque<NodeStart> starts;
-        bool hasEntries = false; ///< The node has had log entries since its last wipe, so its disk may hold some.
+        /// True if the node has had notification log entries since its disk was last wiped, so the disk may still hold
+        /// entries.
+        bool hasEntries = false;
     };
     /// A state change in one direction of a link.
     struct LinkChange {
@@ -66,7 +69,8 @@ private:
     static NodeStart lastStart(const MemberHistory& member, Time moment);
 
     std::map<std::string, MemberHistory> m_members;
-    std::map<std::pair<std::string, std::string>, std::deque<LinkChange>> m_links; ///< Keyed by sender and receiver.
+    /// The state changes of each network link over time, keyed by source node and destination node.
+    std::map<std::pair<std::string, std::string>, std::deque<LinkChange>> m_links;
     std::map<std::string, std::string> m_titleByGroup; ///< Alert title of each group's latest notification.
 };
 

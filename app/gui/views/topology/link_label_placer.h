@@ -15,7 +15,8 @@ class LinkLabelPlacer {
 public:
     struct Placement {
         QRectF marker = {}; ///< The marker on the link; of zero size if there is none.
-        QRectF textBox = {}; ///< Null if the text doesn't fit.
+        /// The rectangle for the text of the link's label. A null rectangle if the text doesn't fit.
+        QRectF textBox = {};
     };
 
     /// `occupied` areas are never covered by text. `linePoints` are samples of lines that text should avoid if

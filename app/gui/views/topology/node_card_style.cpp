@@ -25,7 +25,8 @@ constexpr std::array<CardDensity, 9> projectorDensities{
     {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
 /// Minimum font size of a card, in pixels. Smaller fonts are illegible.
 constexpr qreal cardFontPixelsMin = 10.5;
-constexpr qreal cardWidthMax = 17.5, largeCardWidthMax = 13.5; ///< In em.
+/// Maximum width of a normal node card and of a large (projector) card, in em.
+constexpr qreal cardWidthMax = 17.5, largeCardWidthMax = 13.5;
 
 qreal widestNameWidth(const std::vector<lab::NodeView>& nodes, const QFont& font, bool withTargets)
 {

@@ -17,14 +17,14 @@ namespace halab::app {
 /// is the small tag on its upper edge.
 struct NodeCardStyle {
     enum class Kind {
-        Full, ///< Name, role and status pill.
-        Compact, ///< Like Full, but without the role.
+        Full, ///< The card shows the node's name, its role and a coloured status badge.
+        Compact, ///< A card with the node's name and status, but without the node's role.
         Icon, ///< The node's icon with its name below it.
         Large, ///< For a projector: all text at one size, with up to two lines below the name.
     };
 
     Kind kind = Kind::Full;
-    qreal fontScale = 1; ///< Relative to the theme's font.
+    qreal fontScale = 1; ///< The card's font size, as a multiple of the theme's font size.
     QSizeF cardSize, targetSize;
     qreal columnGap = 0, rowGap = 0; ///< Minimum spacing between columns, and between the cards of a column.
     bool showsIcon = false; ///< The cards are wide enough for the node's icon beside the name.

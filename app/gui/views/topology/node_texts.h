@@ -13,10 +13,13 @@ namespace halab::app {
 
 /// The texts below the name on a node's card.
 struct CardTexts {
-    QString role; ///< Such as "position 0 · sends first". Small cards show only the first clause.
+    /// Describes the node's role, such as "position 0 · sends first". Small cards show only the first clause.
+    QString role;
     QString pill; ///< Status of the newest alert, such as "sent 1 notification". Empty if the node isn't running.
-    QString pillColorName; ///< Name of the pill's semantic theme colour.
-    QString shortPill = {}; ///< Short form of `pill`, such as "sent 1"; may be empty.
+    QString pillColorName; ///< Name of the theme colour for the card's status badge (`pill`).
+    /// A short form of the status badge's text (`pill`), such as "sent 1". Used if the full text does not fit. May be
+    /// empty.
+    QString shortPill = {};
 };
 CardTexts cardTexts(const lab::NodeView& node);
 
@@ -30,7 +33,8 @@ struct FittedText {
 FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
 /// Fits the text of a card's status badge into `width`. Uses the short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
-/// Like fittedText(), but wraps onto up to `linesMax` lines and drops clauses before it shrinks the font.
+/// Fits `fullText` into `width` by wrapping it onto at most `linesMax` lines. If it is too long, drops trailing
+/// clauses. As a last resort, shrinks the font and elides the text on a single line.
 FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax);
 /// Fits a node name by shrinking the font and then eliding the middle, because names differ at their end.
 FittedText fittedName(const QString& name, const QFont& font, qreal width);

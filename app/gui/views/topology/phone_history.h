@@ -34,7 +34,7 @@ private:
     /// or if fewer than three heartbeats have arrived.
     static Time silentSince(const Entries& entries, const Entries::const_iterator& end, Time moment);
 
-    std::map<std::string, Entries> m_entries; ///< Keyed by receiver.
+    std::map<std::string, Entries> m_entries; ///< The notification history of each receiver, keyed by receiver name.
     explain::NotificationClassifier m_classifier;
 };
 

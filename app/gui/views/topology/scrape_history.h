@@ -34,7 +34,7 @@ private:
     struct Scrape {
         Time at = zeroTime;
         Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
-        int successCount = 0; ///< Running total, including this scrape.
+        int successCount = 0; ///< Number of successful scrapes of the target up to and including this scrape.
         bool isUp = true;
         /// The result differs from that of the previous scrape, or this scrape comes directly before or after an
         /// interruption in scraping.
@@ -52,7 +52,8 @@ private:
     std::pair<ScrapeIterator, ScrapeIterator> scrapesUntil(
         const std::string& server, const std::string& target, Time moment) const;
 
-    std::map<std::pair<std::string, std::string>, Series> m_series; ///< Keyed by server and target.
+    /// The recorded scrapes, keyed by Prometheus server and scrape target.
+    std::map<std::pair<std::string, std::string>, Series> m_series;
 };
 
 } // namespace halab::app

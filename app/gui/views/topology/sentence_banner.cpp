@@ -21,9 +21,11 @@ namespace halab::app {
 
 namespace {
 
-constexpr int bannerShadowWidth = 5; ///< In pixels, inside the widget's bounds.
+/// Width of the banner's shadow in pixels. The shadow lies inside the widget's bounds.
+constexpr int bannerShadowWidth = 5;
 constexpr int bannerTopMargin = 10; ///< Pixels from the top of the topology view.
-/// Tried in order until the banner fits a short view or a long text.
+/// Scale factors for the banner's font. They are tried in order until the banner fits, so a long text or a short view
+/// gets a smaller font.
 constexpr std::array bannerFontScales{1.0, 0.92, 0.85, 0.78, 0.72};
 constexpr qreal headlineFontScale = 1.38, detailsFontScale = 1.08;
 /// Maximum banner height as a fraction of the topology view's height.
@@ -109,8 +111,9 @@ QString SentenceBanner::sentence() const { return isHidden() ? QString() : acces
 /// Keeps the narration visible until it is replaced, expires or no longer matches the lab's state.
 void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
 {
-    /// The delay between a new narration and the recording of the lab's state. A later change of that state makes the
-    /// narration outdated. In lab time, because at ×20 speed a lot can happen in one real second.
+    /// How long to wait after a new narration text before taking a baseline of the lab's state. The text is outdated
+    /// once the state differs from that baseline. Measured in lab time, because at ×20 speed a lot can happen in one
+    /// real second.
     constexpr Duration settleTime = std::chrono::milliseconds{1500};
     constexpr int displayTimeMaxMs = 40'000;
     if (std::exchange(m_isResuming, snapshot.guide.isCatchingUp()) &&

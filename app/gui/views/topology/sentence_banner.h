@@ -25,7 +25,8 @@ class SentenceBanner : public QFrame {
     Q_OBJECT
 
 public:
-    /// `canvas` holds the topology view and its alternatives. The banner becomes a sibling of `canvas`.
+    /// Creates the banner as a sibling widget of `canvas`. `canvas` is the stack that holds the topology view and the
+    /// views that can replace it.
     SentenceBanner(LabController& controller, QStackedWidget& canvas, TopologyView& topologyView);
 
     /// Hides the banner while the past is shown, because its text describes the present.
@@ -60,15 +61,19 @@ private:
     QPushButton* m_continueButton;
     std::string m_narration; ///< The exercise's latest narration.
     std::uint64_t m_narrationNumber = 0;
-    std::string m_situationKey; ///< Fingerprint of the nodes and links shortly after m_narration appeared.
-    /// The nodes that m_narration mentions and that were in their peer wait when m_situationKey was recorded.
+    /// Fingerprint of the node and link states, taken shortly after m_narration appeared. The narration is outdated
+    /// once the current states have a different fingerprint.
+    std::string m_situationKey;
+    /// The Alertmanagers that were waiting for their peers shortly after the current narration appeared. Includes only
+    /// those that the narration mentions.
     std::vector<std::string> m_waitingNodes;
     QElapsedTimer m_narrationAge;
     Time m_narrationLabTime = zeroTime;
     bool m_isNarrationStale = false;
-    bool m_isResuming = false; ///< The lab is catching up to restore a step.
+    /// True while the lab fast-forwards through earlier actions to restore an exercise step.
+    bool m_isResuming = false;
     bool m_isLive = true;
-    qreal m_fontScale = 1; ///< Relative to the banner's full font size.
+    qreal m_fontScale = 1; ///< The current font size, as a fraction of the banner's full font size.
 };
 
 } // namespace halab::app

@@ -14,7 +14,8 @@ namespace halab::app {
 
 namespace {
 
-/// A card variant and density to try. The table below goes from spacious to tight.
+/// A combination of card variant, font scale and column spacing to try when fitting the diagram. stateStyleCandidates
+/// lists the combinations from most spacious to most compact.
 struct StateStyleCandidate {
     NodeCardStyle::Kind kind;
     qreal fontScale;

@@ -16,21 +16,26 @@ namespace halab::app {
 struct StateCardMetrics {
     explicit StateCardMetrics(const NodeCardStyle& style);
 
-    /// Returns the total height of all parts of `state`, except for the phone that represents a receiver.
+    /// Returns the height in pixels needed to draw `state` on a node's card. Excludes the picture of a phone that is
+    /// drawn for a receiver.
     qreal heightOf(const NodeCardState& state) const;
 
     QFont plainFont, boldFont, countFont;
     qreal lineHeight = 0;
     qreal spacing = 0; ///< Gap between parts, and padding around text in a box.
     qreal iconWidth = 0; ///< Width of an icon before a text, including the gap.
-    qreal stripHeight = 0, recordHeight = 0, notificationHeight = 0; ///< Heights without the heading.
+    /// The heights of a card's parts, excluding their headings: the sample chart, a log entry or silence, and a
+    /// notification.
+    qreal stripHeight = 0, recordHeight = 0, notificationHeight = 0;
     qreal phoneBorderWidth = 0, phoneHeaderHeight = 0;
 };
 
 /// The style and sizes of cards that display their node's full state.
 struct StateCardStyle {
-    NodeCardStyle cards; ///< Its cardSize covers only a card's header.
-    lab::picture::DiagramMetrics measures; ///< Holds the full size of each node's card.
+    /// The base style of the node cards. Here, `cards.cardSize` is the size of a card's header only.
+    NodeCardStyle cards;
+    /// The sizes used to lay out the diagram, including the full size of each node's card.
+    lab::picture::DiagramMetrics measures;
 };
 
 /// Returns the largest style that fits into `available`. Returns std::nullopt if no style fits, if no node has state to

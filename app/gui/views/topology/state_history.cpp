@@ -79,8 +79,8 @@ TopologyState StateHistory::at(const lab::Snapshot& snapshot, const lab::Topolog
     return out;
 }
 
-/// Adds the scrape counts and sample strips. The strips show the target that went down last, since that is the subject
-/// of the lesson.
+/// Adds each Prometheus server's scrape counts and its small chart of recent scrapes (SampleStrip) to `out`. The charts
+/// show the target that went down last, since that target is the subject of the lesson.
 void StateHistory::addSamples(const lab::Snapshot& snapshot, TopologyState& out) const
 {
     const auto scraped = scrapedNodes(snapshot, [](const lab::NodeView&) { return true; });

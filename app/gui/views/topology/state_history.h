@@ -34,7 +34,7 @@ private:
     ScrapeHistory m_scrapes;
     GossipHistory m_gossip;
     PhoneHistory m_phones;
-    std::map<std::string, Time> m_stepStarts; ///< Keyed by step ID.
+    std::map<std::string, Time> m_stepStarts; ///< The start time of each exercise step, by step ID.
 };
 
 } // namespace halab::app

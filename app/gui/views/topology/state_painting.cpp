@@ -28,7 +28,7 @@ QRectF squareAt(const QPointF& centre, qreal side)
 struct NotificationStyle {
     QColor color, background;
     Qt::PenStyle border = Qt::NoPen;
-    std::optional<Symbol> symbol = {}; ///< std::nullopt draws the envelope.
+    std::optional<Symbol> symbol = {}; ///< The notification's icon. If std::nullopt, an envelope is drawn.
 };
 
 NotificationStyle notificationStyleOf(PhoneNotification::Kind kind)

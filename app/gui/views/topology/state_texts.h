@@ -16,26 +16,35 @@ class StateText {
 public:
     /// Returns the caption of a scrape chart, such as "its scrapes of app".
     static QString stripCaption(const std::string& server, const std::string& target);
-    static QString totalScrapes(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
-    static QString scrapesBy(const ScrapeCount& count); ///< "12 by prometheus-1"
+    /// Returns the label for the sum of all `counts`, such as "scraped 24 times".
+    static QString totalScrapes(const std::vector<ScrapeCount>& counts);
+    /// Formats one server's number of scrapes: "12 by prometheus-1".
+    static QString scrapesBy(const ScrapeCount& count);
 
     static QString logHeading();
     static QString silencesHeading();
-    /// These return the placeholder that is shown if there is no record.
+    /// noEntry() and noSilence() return the placeholder text for a node's card that has no notification log entry or no
+    /// silence to show.
     static QString noEntry(const StoredRecords& log);
     static QString noSilence(const StoredRecords& silences);
-    static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
-    static QString recordOrigin(const StoredRecord& record, Time start); ///< "from alertmanager-1 · 00:21"
+    /// Returns the title of a silence or notification log entry, such as "resolved: AppDown · app".
+    static QString recordTitle(const StoredRecord& record);
+    /// Returns where and when the node got a log entry or silence, such as "from alertmanager-1 · 00:21".
+    static QString recordOrigin(const StoredRecord& record, Time start);
     /// Returns a short status of the newest log entry or silence, such as "from a peer" or "expired".
     static QString recordSummary(const StoredRecords& records, bool isLog);
-    static QString lostGossip(const LostGossip& gossip); ///< "log entry lost"
+    /// Returns the label for a lost gossip message: "log entry lost" or "silence lost".
+    static QString lostGossip(const LostGossip& gossip);
 
-    static QString receivedCount(int count); ///< "2 notifications"
+    /// Returns the label for the number of notifications that a receiver got, such as "2 notifications".
+    static QString receivedCount(int count);
     static QString notificationTitle(const PhoneNotification& notification);
     static QString notificationKind(
         const PhoneNotification& notification, const TopologyState& state); ///< "duplicate · 00:24"
     static QString notificationSender(const PhoneNotification& notification);
-    static QString earlierCount(int count); ///< "and 3 earlier", for notifications that don't fit on the phone
+    /// Returns a label such as "and 3 earlier". It stands for the older notifications that don't fit on a receiver's
+    /// card, which is drawn as a phone.
+    static QString earlierCount(int count);
     static QString noHeartbeat();
     static QString since(Time at, Time start);
 

@@ -29,7 +29,8 @@ QString positionLabelOf(const lab::NodeView& view)
     return view.kind == lab::NodeKind::Alertmanager && view.position >= 0 ? QString::number(view.position) : QString();
 }
 
-/// Returns a card's texts, with the pill replaced by the text of `mark` if another view has set one.
+/// Returns the texts for a node's card. If another view has set `mark.text`, that text replaces the text of the status
+/// badge.
 CardTexts cardTextsWithMark(const lab::NodeView& view, const NodeMark& mark)
 {
     auto texts = cardTexts(view);

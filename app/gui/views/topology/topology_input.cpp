@@ -251,7 +251,8 @@ void TopologyView::mouseReleaseEvent(QMouseEvent* event)
         Q_EMIT nodeDropped(press->node, QString::fromStdString(frame->name));
 }
 
-/// Handles a click that didn't hit a node. A right click hits a frame anywhere inside it, not only on its title.
+/// Handles a click that didn't hit a node. `forMenu` is true for a right click. A right click activates the frame
+/// around a machine or zone anywhere inside the frame, not only on its title.
 void TopologyView::handleClick(const QPointF& position, bool forMenu)
 {
     const auto at = mapToGlobal(position.toPoint());
@@ -387,7 +388,7 @@ void TopologyView::selectNextLink()
     selectLinkOrFrame(next == links.end() ? std::nullopt : std::optional(*next), {});
 }
 
-/// Cycles through the frames, starting with the selected node's machine.
+/// Selects the next machine or zone in the diagram, wrapping around. Starts with the selected node's machine.
 void TopologyView::selectNextFrame()
 {
     const auto& frames = plan().frames;

@@ -18,7 +18,8 @@ namespace halab::app {
 namespace {
 
 constexpr qreal markerTextGap = 4;
-constexpr qreal cardClearance = 5; ///< Leaves space for the outline of a selected node.
+/// The margin that link labels keep around a node's card. It leaves space for the outline of a selected node.
+constexpr qreal cardClearance = 5;
 /// The maximum number of faults that all get a text label. More labels would hide the diagram, so above this limit only
 /// the faults of the hovered node get text.
 constexpr std::size_t labelledFaultsMax = 10;

@@ -18,7 +18,7 @@ class TopologyLegend : public QWidget {
     Q_OBJECT
 
 public:
-    /// `parent` must contain both the topology view and the legend.
+    /// Creates the legend for `topologyView`. `parent` must contain both the topology view and the legend.
     TopologyLegend(const TopologyView& topologyView, QWidget* parent);
 
     /// Shows or hides the legend. It stays hidden regardless while the parent is too small.

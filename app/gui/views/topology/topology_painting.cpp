@@ -218,7 +218,8 @@ void TopologyView::placeMessages()
     }
 }
 
-/// Returns true if `message` is a log entry or a silence and the cards currently display that kind of state.
+/// Returns true if the animated `message` carries state that the node cards currently display: a notification log entry
+/// or a silence.
 bool TopologyView::carriesDisplayedState(const MovingGlyph& message) const
 {
     return m_showsState &&

@@ -18,7 +18,9 @@ namespace halab::app {
 /// same time axis.
 struct SampleStrip {
     struct Sample {
-        double x = 0; ///< From 0 at the left edge to 1 at the newest scrape of any server.
+        /// The sample's horizontal position in the chart. 0 is the left edge, and 1 is the time of the newest scrape by
+        /// any server.
+        double x = 0;
         bool isUp = true;
 
         bool operator==(const Sample&) const = default;
@@ -45,8 +47,9 @@ struct StoredRecord {
 
     std::string title; ///< The alert's title or the silence's matchers.
     State state = State::Active;
-    bool isLocal = true; ///< True if this node wrote it, false if it arrived by gossip.
-    std::string peer = {}; ///< The peer that gossiped it; empty if unknown.
+    /// True if this node created the silence or notification log entry, false if it arrived by gossip.
+    bool isLocal = true;
+    std::string peer = {}; ///< The Alertmanager that gossiped this silence or notification log entry. Empty if unknown.
     Time at = zeroTime;
     bool isNew = false; ///< It was stored less than recentHighlightDuration ago.
 
@@ -79,7 +82,7 @@ struct PhoneNotification {
 /// The state of a receiver, which the topology view draws as a phone.
 struct PhoneState {
     int receivedCount = 0; ///< Notifications since the start of the run.
-    std::vector<PhoneNotification> recentNotifications = {}; ///< Newest first.
+    std::vector<PhoneNotification> recentNotifications = {}; ///< The receiver's latest notifications, newest first.
     /// A notification arrived less than recentHighlightDuration ago.
     bool isRinging = false;
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
@@ -111,18 +114,21 @@ struct TopologyState {
     Time labStartTime = zeroTime;
     /// The Prometheus servers. The index determines each one's marker shape and colour.
     std::vector<std::string> servers = {};
-    std::map<std::string, NodeCardState> cards = {}; ///< Keyed by node name. Nodes that display no state are omitted.
+    /// The state shown on each node's card, keyed by node name. Nodes that display no state are omitted.
+    std::map<std::string, NodeCardState> cards = {};
     std::vector<LostGossip> lostGossip = {};
 
     /// Returns the state of `node`, or nullptr if it displays none.
     const NodeCardState* findCard(const std::string& node) const;
     /// Returns the index of `server` in `servers`, or -1.
     int serverIndexOf(const std::string& server) const;
-    /// Returns true if the same nodes show the same parts in both states, so that the cards keep their sizes.
+    /// Returns true if every node card has the same sections in `other`, such as silences or the notification log. The
+    /// cards then keep their sizes.
     bool hasSameParts(const TopologyState& other) const;
 };
 
-/// Lab time for which a record is highlighted as new and a phone rings.
+/// How long a new silence or notification log entry stays highlighted, in lab time. A receiver's phone icon rings for
+/// the same time.
 inline constexpr std::chrono::seconds recentHighlightDuration{3};
 
 /// Returns a title for the notification or alert group of `event`, such as "AppDown · app-2". Returns an empty string

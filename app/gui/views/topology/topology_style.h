@@ -15,7 +15,8 @@ struct TopologyStyle {
     bool showsState = false, showsBands = false;
 };
 
-/// Returns the most detailed style that fits. See chooseCardStyle() for `isPreview` and `isProjector`.
+/// Returns the most detailed card style with which the diagram fits into `available`. `isPreview` means that the nodes
+/// are not running and need no status badge. `isProjector` prefers cards with large text.
 TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
     const QSizeF& available, bool isPreview, bool isProjector);
 

@@ -325,8 +325,8 @@ void TopologyView::layOut()
     Q_EMIT laidOut();
 }
 
-/// Lays out the diagram in `layoutArea`. While the node panel is closed, tries to keep the panel's space free. The
-/// space is used after all if the diagram would not fit, or if the cards would lose their full state or shrink to
+/// Lays out the diagram in `layoutArea`. While the node panel is closed, the layout normally leaves room for it to
+/// open. No room is left if the narrower diagram would not fit, or if its cards would show less state or shrink to
 /// icons.
 void TopologyView::layOutIn(QRectF layoutArea)
 {

@@ -48,10 +48,12 @@ public:
     void showMessages(const std::vector<MovingGlyph>& messages);
     void setSelectedNode(const QString& name);
     QString selectedNode() const { return m_selectedNode; }
-    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< nullptr before the first snapshot
+    /// Returns the displayed lab snapshot, or nullptr before the first one has arrived.
+    const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
     const lab::picture::DiagramScene& scene() const { return m_scene; }
     const lab::picture::DiagramPlan& plan() const { return m_scene.plan; }
-    /// Highlights nodes on behalf of another view. A mark's text replaces the node's own badge.
+    /// Highlights the nodes in `marks` at the request of another view. The text given for a node replaces that node's
+    /// status badge.
     void setMarks(const NodeMarks& marks);
     /// Sets links that should exist but don't. They are drawn as if they were cut.
     void setMissingLinks(std::vector<lab::LinkView> links);
@@ -88,8 +90,10 @@ public:
     const NodeCardStyle& cardStyle() const { return m_cardStyle; }
     /// Returns the path of `link` in widget coordinates.
     QPainterPath linkPath(const lab::LinkView& link) const;
-    QRectF frameTitleRect(std::size_t frame) const; ///< In widget coordinates. `frame` is an index into plan().frames.
-    qreal scale() const; ///< Includes the zoom.
+    /// Returns the rectangle of a machine's or zone's title, in widget coordinates. `frame` is an index into
+    /// plan().frames.
+    QRectF frameTitleRect(std::size_t frame) const;
+    qreal scale() const; ///< Returns the factor by which the diagram is scaled on screen, including the user's zoom.
     const std::optional<lab::LinkView>& selectedLink() const { return m_selectedLink; }
     /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
     lab::picture::DiagramFocus focus() const;
@@ -108,7 +112,7 @@ public:
         lab::LinkView link;
         LinkLabelPlacer::Placement placement;
         QStringList lines;
-        bool hasLoss = false; ///< The second line names the gossip that was lost on the link.
+        bool hasLoss = false; ///< True if gossip was lost on the link. The label's second line then says what was lost.
     };
     /// Returns the labels as last painted, in scene coordinates.
     const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels; }
@@ -146,7 +150,7 @@ private:
     struct PlacedMessage {
         MovingGlyph glyph;
         QPointF at;
-        QRectF labelBox; ///< Null if the message has no label.
+        QRectF labelBox; ///< The bounds of the message's label. A null rectangle if the message has no label.
         QRectF area; ///< Bounds of the icon and the label.
 
         bool looksLike(const PlacedMessage& other) const;
@@ -195,7 +199,7 @@ private:
     }
     /// Returns the name of the card that contains `node`, or an empty string.
     std::string cardName(const QString& node) const;
-    /// Returns `link` with its endpoints replaced by the names of their cards.
+    /// Returns `link` as the diagram draws it. Each node name is replaced by the name of the card that shows the node.
     lab::LinkView lineOf(lab::LinkView link) const;
     /// Returns the polyline along which `line` is drawn. The result is cached.
     const lab::picture::Polyline& routeOf(const lab::LinkView& line) const;
@@ -243,7 +247,8 @@ private:
     bool m_isPanelOpen = false;
     NodeCardStyle m_cardStyle;
     QString m_selectedNode;
-    std::optional<lab::LinkView> m_selectedLink; ///< Selected in addition to m_selectedNode.
+    /// The selected link, if any. A node (m_selectedNode) can be selected at the same time.
+    std::optional<lab::LinkView> m_selectedLink;
     std::optional<lab::picture::DiagramFrame> m_selectedFrame; ///< The selected machine or zone.
     std::string m_hoveredCard;
     std::optional<MousePress> m_press;

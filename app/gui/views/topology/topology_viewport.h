@@ -19,7 +19,7 @@ class TopologyViewport : public QObject {
     Q_OBJECT
 
 public:
-    /// Becomes a child of `view` and overlays its controls on it.
+    /// Creates the viewport as a child of `view`, and places scroll bars and zoom buttons on top of `view`.
     explicit TopologyViewport(QWidget& view);
 
     /// Sets the geometry of the diagram. `content` is its size in scene coordinates. `layoutArea` is the widget area
@@ -61,7 +61,7 @@ private:
     QSizeF m_contentSize;
     QRectF m_layoutArea;
     qreal m_scale = 1, m_zoom = 1;
-    /// Set by the user; std::nullopt while the zoom is automatic.
+    /// The zoom factor that the user chose, or std::nullopt while the zoom is automatic.
     std::optional<qreal> m_userZoom;
     bool m_isFitted = false, m_isAlwaysFitted = false, m_areButtonsAlwaysVisible = false;
 };

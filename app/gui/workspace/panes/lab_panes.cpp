@@ -33,7 +33,8 @@ constexpr double defaultStoryHeight = 17, storyMin = 6, storyWithNodeHeightMin =
 /// Minimum width in em of the history or step story pane beside a full-height inspector.
 constexpr double lowerPaneMin = 40;
 constexpr double savedPaneSizeMax = 200;
-/// Fractions of the window: the width of a wide inspector, and the maximum heights of the history and the story.
+/// Pane sizes as fractions of the window: the width of the widened inspector, the maximum height of the history pane,
+/// and the maximum height of the step's timeline pane.
 constexpr double wideInspectorFraction = 0.6, historyFractionMax = 0.42, storyFractionMax = 0.27;
 
 /// Returns a pane's saved size in em. Returns `defaultSize` if the setting is missing or out of range.

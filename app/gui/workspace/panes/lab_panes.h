@@ -40,7 +40,8 @@ public:
     CollapseLevel collapseLevel() const { return m_collapseLevel; }
     static CollapseLevel collapseLevelFor(double widthEm);
 
-    /// Sets the step story, which replaces the history in the calm view. Takes ownership.
+    /// Sets the widget with the current step's timeline. It replaces the history pane in the calm (simplified) view.
+    /// Takes ownership.
     void setStory(QWidget* story);
     QWidget* story() const { return m_story; }
     /// Shows `cover` instead of all panes except the guide, until called with nullptr. Takes ownership.
@@ -78,7 +79,9 @@ Q_SIGNALS:
     /// Reports how opening the calm view's inspector resizes the topology. The topology loses space.width() and gains
     /// space.height().
     void panelSpaceChanged(const QSize& space, bool isOpen);
-    void detailsRequested(); ///< Emitted when the user requests a page that the calm view doesn't have.
+    /// Emitted when the user requests a page that exists only in the detailed view, not in the simplified ("calm")
+    /// view.
+    void detailsRequested();
     void closeRequested(); ///< Emitted on Esc while the inspector is open in the calm view.
     void arranged(); ///< Emitted when the set of visible panes may have changed.
 
@@ -106,8 +109,11 @@ private:
     bool isHistoryPage(const QString& page) const;
     bool shouldShowStory() const;
     bool isInspectorTall() const; ///< Returns true if the inspector has the full height beside the topology.
-    bool hasSpaceBelow() const; ///< Returns true if the history or story fits below the topology.
-    /// Returns the splitter that holds the history and the story.
+    /// Returns true if the area below the topology view is wide enough for the history pane or the step's event
+    /// diagram.
+    bool hasSpaceBelow() const;
+    /// Returns the splitter that currently holds the lower panes: the event history and the timeline of the exercise
+    /// step.
     QSplitter* lowerPaneSplitter() const { return isInspectorTall() ? m_topologyRows : m_rows; }
     void placeLowerPanes();
     int guideWidthMin() const;
@@ -130,9 +136,13 @@ private:
     QSplitter* m_columns = nullptr; ///< Splits the guide from all other panes.
     QWidget* m_mainArea = nullptr;
     QVBoxLayout* m_mainAreaLayout = nullptr;
-    QSplitter* m_rows = nullptr; ///< Stacks the topology and inspector above the history or story.
+    /// The vertical splitter with the topology view and the inspector at the top, and the pane of past events below
+    /// them.
+    QSplitter* m_rows = nullptr;
     QSplitter* m_middle = nullptr; ///< Splits the topology from the inspector.
-    QSplitter* m_topologyRows = nullptr; ///< Stacks the topology above the history or story, beside a tall inspector.
+    /// The vertical splitter that holds the topology view. While the inspector has the full height, it also holds the
+    /// pane of past events, below the topology.
+    QSplitter* m_topologyRows = nullptr;
     EdgeTab* m_edgeTab = nullptr;
     QWidget* m_tabRow = nullptr;
     TabStrip* m_tabs = nullptr;

@@ -49,10 +49,10 @@ public:
     QString agoText() const;
 
     void clear();
-    /// These store the lab's state for rewinding, without displaying it.
+    /// recordSnapshot() and recordEvents() store the lab's state for rewinding, without displaying it.
     void recordSnapshot(const lab::SnapshotPtr& snapshot) { m_history.add(*snapshot); }
     void recordEvents(const lab::EventBatch& events) { m_history.recordEventTimes(*events); }
-    /// These forward updates that are due for display to the panes.
+    /// showSnapshot(), addEvents() and showMessages() pass an update to the panes when it is time to display it.
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void addEvents(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);

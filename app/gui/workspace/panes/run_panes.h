@@ -26,7 +26,8 @@ class RunPanes : public QObject {
     Q_OBJECT
 
 public:
-    /// `lab` serves the panes' queries. `page` owns the widgets and must add panes() to its layout.
+    /// Creates the panes that show a run, such as the topology, the inspector and the event history. The panes get
+    /// their data from `lab`. `page` owns the widgets and must add panes() to its layout.
     RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page);
 
     /// Removes all actions that could change the nodes.
@@ -45,11 +46,13 @@ public:
     void focusCanvas();
 
     LabPanes* panes() const { return m_panes; }
-    /// Holds the topology, the table and any replacement that the page adds.
+    /// Returns the widget stack that shows the topology view or the table view. The owning page may add other views to
+    /// it.
     QStackedWidget* canvas() const { return m_canvas; }
     /// Lets the page add widgets above and below the canvas.
     QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
-    /// Holds the inspector and any replacement that the page adds.
+    /// Returns the widget stack that holds the inspector. The owning page may add widgets to show in place of the
+    /// inspector.
     QStackedWidget* rightStack() const { return m_rightStack; }
     TopologyView* topology() const { return m_topology; }
     NodeTable* table() const { return m_table; }

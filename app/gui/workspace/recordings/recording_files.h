@@ -19,8 +19,8 @@ void saveRecording(const QByteArray& recordingBytes, const QString& title, QWidg
 /// Asks for a path and saves the recording's report as PDF or HTML. A separate process renders it if possible, and the
 /// user is notified when it is done.
 void saveReport(const QByteArray& recordingBytes, const QString& title, QWidget* window);
-/// Like saveReport(), but writes to `path` without asking for one. Asks for confirmation first if the report is a PDF
-/// and contains characters that no available font can print.
+/// Saves the recording's report to `path` as PDF or HTML. Asks for confirmation first if a PDF would contain characters
+/// that no available font can print.
 void saveReportTo(const QString& path, const QByteArray& recordingBytes, QWidget* window);
 
 } // namespace halab::app

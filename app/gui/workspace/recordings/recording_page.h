@@ -29,8 +29,8 @@ public:
 
     /// Loads and shows a recording. On error, the previous recording stays open.
     Status open(const QString& path);
-    /// Shows the story of a drill finding, and moves the playhead to the start of the story. The open recording must be
-    /// the run that demonstrates `finding`. A non-empty `heading` replaces the default title.
+    /// Lists the events behind a drill finding, and moves the playhead to where those events begin. The open recording
+    /// must be the run that demonstrates `finding`. A non-empty `heading` replaces the default title.
     void showFinding(const lab::drill::DrillFinding& finding, const QString& heading = {});
     /// Shows this run's points and times beside those of another recording of the same lab.
     void compareWith(const QString& path);

@@ -30,8 +30,8 @@ public:
     void setRun(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& stepStarts,
         const QString& description);
     void showProgress(const std::shared_ptr<const lab::GuideView>& guide);
-    /// Lists the story of a drill finding, each line with a link to its time. Used for recorded clusters, which have no
-    /// steps to list.
+    /// Lists the sequence of events behind a drill finding. Each line has a link that jumps to its time. Used for the
+    /// recording of a cluster, which has no exercise steps to list.
     void addStory(const lab::drill::DrillFinding& finding, Time start, const QString& heading);
 
 Q_SIGNALS:

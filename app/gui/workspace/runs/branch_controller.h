@@ -27,7 +27,8 @@ public:
     /// Discards all runs. Call when a lab is opened or started over.
     void reset();
     void updateRunEnd(const lab::SnapshotPtr& snapshot);
-    /// Branches at the playhead. A real-time lab cannot branch, so it emits simulatedWorldRequested() instead.
+    /// Starts a new run that branches off the current run at the timeline's playhead. A real-time lab cannot branch; in
+    /// that case, emits simulatedWorldRequested() instead.
     void branchFromPlayhead();
     /// Branches from `moment` of a recording of the open lab. The recording becomes the first run.
     void branchFromRecording(const lab::Recording& recording, Time moment);
@@ -50,7 +51,7 @@ private:
 
     /// A requested "What if" variant. It waits until there is a simulated run to branch from.
     struct PendingFork {
-        /// Index into the guide's forks; -1 if none is pending.
+        /// The requested “What if” variation, as an index into GuideView::forks. -1 if no request is pending.
         int index = -1;
         QString title;
         WhatIfStep step;

@@ -10,10 +10,11 @@ namespace halab::app {
 
 namespace {
 
-/// Marks at most this far apart count as simultaneous. A student's requests to the nodes can shift an event by less
-/// than this.
+/// When two runs are compared, timeline events at most this far apart count as simultaneous. A student's requests to
+/// the nodes can shift an event by less than this.
 constexpr auto simultaneityTolerance = std::chrono::milliseconds{1};
-/// Matching marks at most this far apart count as the same event, and are not listed as a difference.
+/// The time tolerance for comparing two runs. Matching events at most this far apart count as the same event, and are
+/// not listed as a difference.
 constexpr auto sameEventTolerance = std::chrono::seconds{2};
 
 using MarkPointers = std::vector<const RunMark*>;

@@ -25,7 +25,8 @@ struct RunDifference {
 struct RunDivergence {
     /// Time of the first difference, or std::nullopt if the runs are identical as far as both have progressed.
     std::optional<Time> divergesAt;
-    QList<RunDifference> differences; ///< From divergesAt onwards, in time order.
+    /// The events that occur in only one of the two runs, from divergesAt onwards, in chronological order.
+    QList<RunDifference> differences;
 
     static constexpr int differencesMax = 200;
 };

@@ -38,7 +38,8 @@ public:
     using QObject::QObject;
 
     static constexpr int runsMax = 12;
-    static constexpr std::size_t marksMax = 5000; ///< Limit per run. Later events are not compared.
+    /// Maximum number of events stored per run for comparing runs. Later events are not compared.
+    static constexpr std::size_t marksMax = 5000;
 
     const std::vector<LabRunBranch>& all() const { return m_runs; }
     const LabRunBranch& at(int index) const { return m_runs.at(std::size_t(index)); }
@@ -76,16 +77,18 @@ public:
     /// compared with its parent, or with another run if it has no parent. All other runs are compared with the current
     /// run.
     int counterpartOf(int index) const;
-    /// Returns the “What if” run that makes runs `first` and `second` diverge. Only these two runs are candidates. If
-    /// both qualify, returns the run that branches off earlier. Returns nullptr if neither qualifies.
+    /// Returns whichever of the runs `first` and `second` is a “What if” variation and not an ancestor of the other. If
+    /// both are, returns the run that branches off earlier. Returns nullptr if neither is.
     const LabRunBranch* whatIfBetween(int first, int second) const;
-    /// Returns the time up to which run `index` is compared: the end of the step that `whatIf` changes, or the run's
-    /// end if `whatIf` is nullptr.
+    /// Returns the time at which the comparison of run `index` with another run ends. `whatIf` is a run that tries a
+    /// variation of one step; the comparison ends with that step. If `whatIf` is nullptr, returns the end of run
+    /// `index`.
     Time comparisonEnd(int index, const LabRunBranch* whatIf) const;
 
 Q_SIGNALS:
     void changed(); ///< The list of runs, a name, the current run or its restore state has changed.
-    void currentRunAdvanced(); ///< The current run has new marks or a new end time.
+    /// Emitted when the current run gains important events (RunMark) or its end time changes.
+    void currentRunAdvanced();
 
 private:
     bool descendsFrom(int index, int ancestor) const;

@@ -31,7 +31,8 @@ struct DifferenceColumn {
 };
 
 constexpr int comparisonIntervalMs = 250; ///< Time between updates while a run advances.
-/// Largest fraction of a table's width for its run name column, so that a long name leaves space for the other columns.
+/// Maximum width of the column with run names, as a fraction of the table's width. The first limit is for the table of
+/// runs, the second for the table of differences. They keep a long name from crowding out the other columns.
 constexpr double nameColumnShareMax = 0.36, onlyInColumnShareMax = 0.22;
 /// Minimum page width for placing the two tables side by side, in em (the font height).
 constexpr int sideBySideWidthMin = 48;
@@ -309,8 +310,8 @@ void RunsPage::updateDifferences()
     updateButtons();
 }
 
-/// Shows that the current run is being restored or was lost. Differences are hidden, because the run's marks are
-/// incomplete.
+/// Shows that the current run is still being restored, or could not be restored. Hides the table of differences between
+/// runs, because the current run's timeline is incomplete.
 void RunsPage::showRestoreStatus()
 {
     static_cast<LaneDelegate*>(m_runTable->itemDelegateForColumn(RunColumn::Lane))->setDivergenceTime({});

@@ -40,7 +40,8 @@ private:
 
     std::atomic<quint64> m_latestRequestId = 0;
     QObject* m_worker = nullptr;
-    std::unique_ptr<EngineThread> m_thread; ///< Created by the first call of play().
+    /// The worker thread that runs the simulations. Created by the first call of play().
+    std::unique_ptr<EngineThread> m_thread;
 };
 
 } // namespace halab::app

@@ -25,7 +25,8 @@ class VariationView : public QWidget {
 public:
     struct Texts {
         QString title;
-        QString question; ///< Shown instead of the outcome during playback.
+        /// The question displayed during playback, in the place where the outcome appears afterwards.
+        QString question;
         QString backLabel; ///< Label of the button that leaves the view.
     };
 

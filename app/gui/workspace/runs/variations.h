@@ -22,10 +22,12 @@ class Variations : public QObject {
 public:
     Variations(const LabAccess& lab, GuidePanel& guide, LabPanes& panes);
 
-    void playFork(int index); ///< Plays the “What if” at `index` in GuideView::forks.
+    /// Plays one of the exercise's alternative “What if” scenarios. `index` refers to GuideView::forks.
+    void playFork(int index);
     /// Cancels or hides the variation and shows the student's lab again.
     void close();
-    VariationView* view() const { return m_view; } ///< nullptr until the first variation is shown.
+    /// Returns the widget that shows “What if” scenarios, or nullptr if no scenario has been shown yet.
+    VariationView* view() const { return m_view; }
 
 Q_SIGNALS:
     void outcomeShown(const QString& outcome);
@@ -45,7 +47,8 @@ private:
     VariationPlayer m_player;
     VariationView* m_view = nullptr;
     VariationView::Texts m_texts; ///< Texts of the most recently requested variation.
-    /// The exercise step whose slider requested the latest variation; -1 if that variation is a “What if”.
+    /// The index of the exercise step whose slider started the latest simulation. -1 if a “What if” variant started it
+    /// instead.
     int m_sliderStep = -1;
     int m_shownStep = -1; ///< The step that the guide is showing.
 };

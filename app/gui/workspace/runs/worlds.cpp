@@ -24,7 +24,8 @@ struct WorldTexts {
     const char* runtime;
     const char *menuText, *menuToolTip;
     const char *badgeText, *accessibleName, *badgeToolTip;
-    const char *question, *explanation, *confirmLabel; ///< Texts of the dialog that confirms a switch to this world.
+    /// Texts of the dialog that asks the user to confirm a switch to this runtime, such as "loopback".
+    const char *question, *explanation, *confirmLabel;
 };
 
 constexpr std::array<WorldTexts, 3> allWorldTexts{{

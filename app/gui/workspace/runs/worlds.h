@@ -23,8 +23,8 @@ public:
 
     QMenu* menu() const { return m_menu; }
     void showRuntime(const std::string& runtime);
-    /// Offers to switch to the other world, through confirmSwitchTo(). A simulated lab is offered loopback if that is
-    /// available. In all other cases, the simulated world is offered.
+    /// Asks the student whether to switch the lab's runtime. Proposes "loopback" if the lab is now simulated and
+    /// loopback is available. Otherwise proposes "simulated".
     void confirmToggle();
     /// Explains what switching to `runtime` changes and what is lost. Emits switchRequested() if the student agrees.
     void confirmSwitchTo(const std::string& runtime);

@@ -29,7 +29,8 @@ private:
     struct Progress {
         Step step = Step::Search;
         std::string issueKey = {}; ///< Key of the issue that the search found; empty if it found none.
-        std::optional<bool> isDone = {}; ///< Whether that issue's status is done; std::nullopt if it has no status.
+        /// Whether the Jira issue found by the search is done. std::nullopt if the issue has no status.
+        std::optional<bool> isDone = {};
         std::string transition = {}; ///< Name of the transition to apply to the issue.
     };
     using IssueFields = std::map<std::string, json::Value>;

@@ -16,8 +16,8 @@ public:
     /// Computes the stage's outcome after all alerts have been visited.
     using OutcomeBuilder = std::function<StageOutcome(const Alerts&)>;
 
-    /// Starts visiting `alerts`. Like Stage::start(), returns the pending run, or nullptr if `next` has already been
-    /// called.
+    /// Calls `visit` for each alert in batches, then passes the result of `finish` to `next`. Returns the pending run.
+    /// Returns nullptr if the work finished at once, in which case `next` has already been called.
     static std::unique_ptr<StageRun> start(
         Host& host, Alerts alerts, AlertVisitor visit, OutcomeBuilder finish, Stage::Next next);
 

@@ -24,7 +24,8 @@ namespace halab::lab::kubernetes {
 
 class ClusterController {
 public:
-    /// Probes are sent from the student's host, which link faults do not affect.
+    /// Creates the simulated Kubernetes control plane. It sends pod probes from the host `student`, which link faults
+    /// do not affect.
     ClusterController(
         World& world, Host& student, const Exercise& exercise, Fleet& fleet, LinkFaultController& linkController);
 
@@ -46,7 +47,8 @@ private:
 
     struct ProbeState {
         Time nextRunAt = zeroTime;
-        int failures = 0, successes = 0; ///< consecutive results
+        /// How many times in a row the probe has failed, and how many times in a row it has succeeded.
+        int failures = 0, successes = 0;
         Call pendingRequest;
     };
 
@@ -120,13 +122,14 @@ private:
     http::Client m_client;
     std::string m_apiNodeName;
     std::shared_ptr<const ManifestObjects> m_objects;
-    std::list<ManagedPod> m_pods; ///< ordered by StatefulSet and ordinal
+    std::list<ManagedPod> m_pods; ///< The pods that this controller manages, ordered by StatefulSet and ordinal.
     std::vector<Drain> m_drains;
     std::map<std::string, Fields> m_reportedStatus; ///< the last recorded status, by StatefulSet name
     using LinkEnds = std::pair<std::string, std::string>;
     /// the last recorded list of open ports, by source node and pod
     std::map<LinkEnds, std::string> m_reportedOpenPorts;
-    /// the link faults that implement the policies, for traffic that the nodes actually send
+    /// The link faults that simulate the NetworkPolicies, keyed by the link's two nodes. Covers only traffic that the
+    /// nodes actually send.
     std::map<LinkEnds, LinkFaults> m_policyFaults;
     Timer m_tickTimer;
 };

@@ -51,7 +51,8 @@ bool haveCrossReference(const VariableMap& a, const VariableMap& b, const std::s
     return false;
 }
 
-/// Returns the variables of all machines. Those with conflicting values are marked as unknown.
+/// Merges the variables of all machines into one map. A variable whose value differs between machines is marked as
+/// unknown.
 VariableMap mergeVariables(const std::vector<ComposeMachine>& machines)
 {
     VariableMap out;

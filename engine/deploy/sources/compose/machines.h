@@ -11,15 +11,18 @@ namespace halab::deploy::compose {
 
 /// A machine that runs the project, with the variables used for interpolation there.
 struct ComposeMachine {
-    std::string name; ///< "machine-1" for machine-1.env; empty if there is only one machine.
+    /// The machine's name, taken from its env file: "machine-1" for machine-1.env. Empty if there is only one machine.
+    std::string name;
     VariableMap variables;
     std::vector<Gap> gaps = {};
 };
 
-/// Returns the machines that run `project`. The result is never empty. Each env file in the project's folder is a
-/// candidate if it sets any of `referencedVariables`. Candidates become separate machines if they refer to each other,
-/// as when PEER in one file equals ADDRESS in another. Otherwise there is a single machine, which uses `.env`. If
-/// `.env` is missing, that machine uses the values on which all candidates agree.
+/// Infers the machines that run `project` from the env files in its folder. The result is never empty. Only files that
+/// set any of `referencedVariables` count.
+/// The files stand for separate machines if they refer to each other, as when PEER in one file equals ADDRESS in
+/// another.
+/// Otherwise there is a single machine, which uses `.env`. If `.env` is missing, the machine uses the values on which
+/// all the files agree.
 std::vector<ComposeMachine> findMachines(
     DeploymentInput& input, const ComposeProject& project, const std::set<std::string>& referencedVariables);
 

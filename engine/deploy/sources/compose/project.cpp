@@ -113,7 +113,7 @@ std::vector<std::string> mainFiles(
 /// A `docker compose up` or `docker stack deploy` command in a script.
 struct StartCommand {
     std::string folder;
-    /// Empty if the command uses the default files of `folder`.
+    /// The compose files named on the command line. Empty if the command uses the default files in `folder`.
     std::vector<std::string> files;
     bool isInSwarm = false;
 };
@@ -166,8 +166,8 @@ bool changesServer(DeploymentInput& input, const yaml::Node& changes, const std:
     });
 }
 
-/// Returns the projects of one folder, adding each of `candidates` to `mainProject` or to a new project. Unused
-/// override files are skipped.
+/// Groups the Compose files of one folder into projects. Each file in `candidates` either joins `mainProject` or
+/// becomes a new project. Unused override files are skipped.
 std::vector<ComposeProject> groupIntoProjects(
     DeploymentInput& input, ComposeProject mainProject, const std::vector<std::string>& candidates)
 {

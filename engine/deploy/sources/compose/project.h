@@ -12,8 +12,10 @@ namespace halab::deploy::compose {
 /// A set of compose files that are started together.
 struct ComposeProject {
     std::string folder;
-    std::string site; ///< The DeployedServer::site of the project's servers, which is the scope of their host names.
-    std::vector<std::string> files; ///< Later files override earlier ones.
+    /// Names the network scope in which the project's host names resolve. Becomes the DeployedServer::site of its
+    /// servers.
+    std::string site;
+    std::vector<std::string> files; ///< Paths of the project's Compose files. Later files override earlier ones.
     Tristate isInSwarm = Tristate::Unknown; ///< Whether a script deploys it to a Swarm; Unknown if no script starts it.
     /// The entries of `files` that are only assumed to be started with the others.
     std::vector<std::string> assumedFiles = {};

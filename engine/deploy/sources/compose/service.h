@@ -45,7 +45,8 @@ struct ComposeService {
     bool isDisabledByProfile = false; ///< True if the service has profiles and COMPOSE_PROFILES selects none of them.
     std::optional<int> replicas;
     bool isGlobal = false; ///< True for `deploy.mode: global`: one container on each Swarm node.
-    /// Yes if it uses Swarm-only keys; Unknown if its `deploy` section is also valid for Compose.
+    /// Whether the service runs in Docker Swarm. Yes if it uses Swarm-only keys. Unknown if it has a `deploy` section
+    /// that is also valid for plain Compose.
     Tristate isInSwarm = Tristate::No;
     SourceLocation replicasLocation;
     std::string nodeConstraints; ///< Swarm placement constraints, sorted and each prefixed with "|".

@@ -18,7 +18,8 @@ using yaml::Node;
 
 /// Maps a field of the custom resource to an alertmanager.yml setting.
 struct FieldMapping {
-    /// An empty `parentField` matches any parent. An empty `setting` drops the field.
+    /// The custom resource's `field`, nested under `parentField`, becomes the alertmanager.yml key `setting`. An empty
+    /// `parentField` matches any parent. An empty `setting` drops the field.
     std::string_view parentField, field, setting;
 };
 
@@ -39,8 +40,8 @@ bool isOneOf(std::string_view word, std::initializer_list<std::string_view> cand
     return std::ranges::find(candidates, word) != candidates.end();
 }
 
-/// Returns the setting name for a field ("group_wait" for "groupWait", "chat_id" for "chatID"), or an empty string if
-/// it is dropped.
+/// Converts an AlertmanagerConfig field name to its alertmanager.yml key: "groupWait" to "group_wait", "chatID" to
+/// "chat_id". Returns an empty string if the field is to be dropped.
 std::string settingFor(std::string_view parentField, std::string_view field)
 {
     for (const FieldMapping& mapping : fieldMappings)

@@ -14,7 +14,7 @@ namespace {
 /// The PodDisruptionBudgets that cover the pods of one workload.
 struct WorkloadBudgets {
     std::vector<k8s::PodDisruptionBudget> budgets;
-    SourceLocation location; ///< Location of the last budget.
+    SourceLocation location; ///< Source location of the last PodDisruptionBudget that was read.
     bool isComplete = true; ///< False if a budget that may cover the pods could not be read.
 };
 

@@ -51,9 +51,9 @@ void findRepeatedPeers(const yaml::Node& node, const std::string& file, std::vec
         findRepeatedPeers(member.value, file, ignored);
 }
 
-/// Returns the name of the supported chart that `release` installs, or an empty string. Tries the chart's name first
-/// and then the values. If an unknown chart is taken for kube-prometheus-stack, records that assumption in `release`
-/// and clears its version.
+/// Returns the name of the supported chart that `release` installs, or an empty string. Identifies the chart by its
+/// name, or else by the release's values. An unknown chart with the values of kube-prometheus-stack is treated as that
+/// chart. In that case, records the assumption in `release.gaps` and clears `release.version`.
 std::string chartOfRelease(HelmRelease& release)
 {
     if (auto known = supportedChartName(release.chart); !known.empty())
@@ -110,7 +110,8 @@ void addExtraObjects(const HelmRelease& release, ManifestCluster& cluster)
     }
 }
 
-/// Installs one chart without regard to `subcharts`, or records a gap if it is a known unsupported chart.
+/// Adds the objects of one Helm chart to `cluster`, ignoring `release.subcharts`. If the chart is known to be
+/// unsupported, records it as skipped in `cluster.gaps` instead.
 void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored)
 {
     const std::string requestedChart(fileNameOf(release.chart));

@@ -12,23 +12,27 @@ namespace halab::deploy::kubernetes {
 /// The Helm values from one file or command-line option.
 struct ValuesLayer {
     SourceDocument document;
-    yaml::Node values; ///< Node positions refer to the file of `document`.
+    yaml::Node values; ///< The parsed Helm values. Their line and column numbers refer to the file of `document`.
 };
 
 /// A dependency of a chart.
 struct Subchart {
-    std::string chart, valuesKey, version; ///< `valuesKey` is the key of the subchart's values in the parent's values.
+    /// The subchart's name, the key of its values within the parent chart's values, and its version.
+    std::string chart, valuesKey, version;
 };
 
 /// A chart with the values that it is installed with.
 struct HelmRelease {
     std::string chart, name, nameSpace;
-    SourceLocation location; ///< Location of the command or resource that installs it.
-    std::vector<ValuesLayer> layers; ///< Later layers override earlier ones.
+    SourceLocation location; ///< Location of the command or resource that installs this Helm release.
+    /// The Helm values, with one layer per source, such as a values file or --set. Later layers override earlier ones.
+    std::vector<ValuesLayer> layers;
     std::vector<Subchart> subcharts; ///< The supported dependencies, if this is the user's own chart.
     std::vector<Gap> gaps;
     // `values` and `document` are filled in by mergeLayers().
-    yaml::Node values; ///< All layers merged. Node positions refer to the file of `document`.
+    /// The Helm values that result from merging all `layers`. Their line and column numbers refer to the file of
+    /// `document`.
+    yaml::Node values;
     SourceDocument document;
     bool areDefaultsKnown = true; ///< False if values that were not read may override the chart's defaults.
     std::string version = {}; ///< The chart version as written; empty means the latest.
@@ -39,8 +43,9 @@ struct HelmRelease {
 /// meant for another cluster. Returns these additional clusters.
 std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestCluster& cluster);
 
-/// Returns a cluster for each release that a script or helmfile installs, and for each unreferenced values file.
-/// Unnamed releases get `defaultReleaseName`, or the chart's name if that is empty.
+/// Returns one set of Kubernetes objects for each Helm release that a script or helmfile installs. A values file that
+/// nothing references counts as a release too. An unnamed release is called `defaultReleaseName`. If that argument is
+/// empty, the chart's name is used.
 std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName);
 
 /// Adds the release's objects to `cluster`. Values that have no effect on the chart are recorded in `ignored`.
@@ -55,8 +60,8 @@ std::string detectChart(const yaml::Node* values);
 
 // Values layers.
 
-/// Adds `document` as the top layer. If it is unavailable or invalid, records a gap that mentions `displayName` and
-/// marks the defaults as unknown.
+/// Adds the Helm values in `document` to `release`, overriding earlier values. If the document is unavailable or
+/// invalid, records it as missing information (a Gap) under `displayName`. The chart's defaults then count as unknown.
 void addLayer(HelmRelease& release, const SourceDocument& document, const std::string& displayName);
 /// Adds a values file as the top layer. `path` is resolved against `folder` or one of its parents.
 void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::string& folder, const SourceValue& path);

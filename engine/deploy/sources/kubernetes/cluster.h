@@ -13,13 +13,16 @@ namespace halab::deploy::kubernetes {
 
 /// Objects that are applied together: plain manifests, or the output of a kustomization or chart.
 struct ManifestCluster {
-    std::string site; ///< The DeployedServer::site of the cluster's servers, which is the scope of their host names.
+    /// Names the network scope in which the cluster's host names resolve. Becomes the DeployedServer::site of its
+    /// servers.
+    std::string site;
     std::vector<Manifest> objects;
     bool isComplete = true; ///< False if some objects could not be read, so an absent object may still exist.
-    std::string file = {}; ///< The file that identifies it in messages. If empty, the file of its first server is used.
+    /// The file by which messages refer to this cluster. If empty, the file of the cluster's first server is used.
+    std::string file = {};
     std::vector<Gap> gaps = {}; ///< Unknown or assumed facts that apply to all servers of the cluster.
 
-    /// Records a gap for a part that was not read, and clears `isComplete`.
+    /// Records in `gaps` that part of the cluster's manifests was not read, and sets `isComplete` to false.
     void markIncomplete(
         Gap::Reason reason, SourceLocation location, std::string text, ServerAspect aspect = ServerAspect::Other);
 
@@ -28,7 +31,8 @@ struct ManifestCluster {
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;
 };
 
-/// Returns the clusters of all input files. Files used by a kustomization are not also read as plain manifests.
+/// Reads the Kubernetes objects of all input files, grouped into sets that are applied together. Files used by a
+/// kustomization are not also read as plain manifests.
 std::vector<ManifestCluster> readClusters(DeploymentInput& input);
 
 /// Returns one cluster for each top-level kustomization, that is, each kustomization not included by another.

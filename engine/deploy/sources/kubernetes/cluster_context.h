@@ -20,7 +20,8 @@ struct PodGroup {
     std::vector<k8s::ContainerPortSpec> ports;
     const yaml::Node* spec = nullptr; ///< The spec that holds `affinity` and `topologySpreadConstraints`.
     std::vector<int> hostPorts = {};
-    std::vector<std::size_t> serverIndexes; ///< Indexes into `Deployment::servers`.
+    /// The servers that run in these pods, as indexes into `Deployment::servers`.
+    std::vector<std::size_t> serverIndexes;
     std::size_t resourceIndex = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
     bool hasResource = false;
 
@@ -62,7 +63,8 @@ std::vector<Gap> replicaCountGaps(const yaml::Node* countNode, int modelledCount
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.
 void addWorkload(ClusterContext& site, const Manifest& manifest);
 
-/// Adds a frontend for each Service and Ingress, and publishes NodePort and LoadBalancer ports.
+/// Adds a ServiceFrontend (an address in front of several servers) for each Service and Ingress. Also records NodePort
+/// and LoadBalancer ports as published.
 void addFrontends(ClusterContext& site);
 /// Records for each Alertmanager whether the NetworkPolicies allow gossip over TCP and UDP.
 void applyNetworkPolicies(ClusterContext& site);

@@ -21,7 +21,8 @@ struct PodIdentity {
 
 struct ContainerEnvironment {
     std::map<std::string, SourceValue> variables;
-    bool isKnown = true; ///< False if `envFrom` refers to an object that is not in the input.
+    /// True if `variables` is complete. False if `envFrom` refers to an object that is not in the input.
+    bool isKnown = true;
 };
 
 /// Resolves the container's `envFrom` and `env`, and adds HOSTNAME.

@@ -38,8 +38,9 @@ bool isRemote(std::string_view path)
         path.find("?ref=") != std::string_view::npos;
 }
 
-/// Returns the aspect that becomes uncertain if a change to `manifest` cannot be applied, or std::nullopt if the object
-/// is irrelevant.
+/// Returns the category of server facts that `manifest` affects, such as rules or networking. These facts become
+/// uncertain if a Kustomize change to the manifest cannot be applied. Returns std::nullopt if the manifest is
+/// irrelevant to the servers.
 std::optional<ServerAspect> affectedAspect(const Manifest& manifest)
 {
     const std::string& kind = manifest.kind;
@@ -133,7 +134,8 @@ private:
         addUnsupportedFeatureGaps(document, cluster);
     }
 
-    /// Records gaps for the kustomize features that HA Lab does not support.
+    /// Records each use of an unsupported kustomize feature, such as `replacements`, as missing information about
+    /// `cluster`.
     static void addUnsupportedFeatureGaps(const SourceDocument& document, ManifestCluster& cluster)
     {
         for (const std::string key : {"replacements", "vars", "transformers", "generators"})

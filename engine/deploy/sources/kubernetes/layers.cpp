@@ -46,8 +46,8 @@ void copyPositions(Node& node, const Node* layerNode, const Node& parent)
     }
 }
 
-/// Returns the topmost layer that contains `path`. If no layer does, tries shorter prefixes of `path`, and finally
-/// falls back to the top layer.
+/// Returns the highest-priority layer of Helm values that sets the dotted `path`. If no layer sets it, retries with
+/// ever shorter prefixes of `path`. Falls back to the highest-priority layer.
 const ValuesLayer& findDefiningLayer(const std::vector<ValuesLayer>& layers, std::string_view path)
 {
     while (!path.empty()) {

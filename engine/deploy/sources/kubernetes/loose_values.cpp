@@ -215,7 +215,8 @@ bool canBeLayered(const HelmRelease& base, const HelmRelease& upper)
         folderOf(base.location.file) == folderOf(upper.location.file);
 }
 
-/// Returns a release with the values of `upper` over those of `base`, and records that assumption as a gap.
+/// Combines two Helm releases so that the values of `upper` override those of `base`. This order is a guess, so it is
+/// recorded as an assumption in the result's `gaps`.
 HelmRelease layerReleases(const HelmRelease& base, const HelmRelease& upper)
 {
     HelmRelease out = base.chart.empty() ? upper : base;

@@ -15,17 +15,19 @@ namespace halab::deploy::kubernetes {
 
 /// One Kubernetes object.
 struct Manifest {
-    std::string group, kind; ///< For example "apps" and "StatefulSet".
+    std::string group, kind; ///< The object's API group and kind, such as "apps" and "StatefulSet".
     std::string name; ///< The final name in the cluster.
     std::string originalName; ///< The name that other manifests use, without a kustomization's prefix and suffix.
-    std::string nameSpace; ///< Empty if it is chosen when the manifest is applied.
+    /// The object's Kubernetes namespace. Empty if the namespace is chosen only when the manifest is applied.
+    std::string nameSpace;
     std::map<std::string, std::string> labels;
     std::map<std::string, std::string> podLabels; ///< Additional pod labels from a kustomization.
     std::shared_ptr<const yaml::Node> root;
     const SourceDocument* document = nullptr; ///< The containing document, or nullptr for a generated object.
     /// The data of a generated ConfigMap or Secret, by key. Use filesOf() to read it.
     std::map<std::string, SourceDocument> files;
-    /// True if the name changes with the content, so that a change replaces the pods that mount it.
+    /// True if a hash of the content is appended to this ConfigMap's or Secret's name. Changing the content then
+    /// replaces the pods that mount the object.
     bool hasNameSuffixHash = false;
     SourceLocation location;
 };

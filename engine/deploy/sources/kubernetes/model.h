@@ -17,11 +17,12 @@ bool containsTemplate(const yaml::Node* node);
 /// Returns one pod for each server of a workload, without scheduling rules.
 std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods);
 
-/// Adds a gap to each server of a workload.
+/// Adds `gap`, a record of missing information, to each server of the workload `pods`.
 void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap);
 
-/// Reports unknown or invalid fields of the manifest `file` as gaps on the workload's servers. `errors` comes from HA
-/// Lab's Kubernetes model. Errors about placeholders are skipped, because placeholders get their own gaps.
+/// Adds a "not checked" note (Gap) to the workload's servers for each unknown or invalid field in the manifest `file`.
+/// `errors` comes from HA Lab's Kubernetes model. Errors about template placeholders are skipped, because placeholders
+/// get their own notes.
 void addFieldGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::ManifestError>& errors,
     const std::string& file, ServerAspect aspect);
 

@@ -202,7 +202,8 @@ private:
         m_mergedResources.push_back(base);
     }
 
-    /// Returns the AlertmanagerConfigs that the selectors match, in the operator's order. Adds gaps for the others.
+    /// Returns the AlertmanagerConfigs that the Alertmanager resource's selectors match, in the operator's order.
+    /// Records each of the remaining AlertmanagerConfigs as skipped or unknown input (a Gap).
     std::vector<const Manifest*> selectedConfigs()
     {
         std::vector<const Manifest*> out;
@@ -280,8 +281,9 @@ bool hasVectorSelector(const promql::Expr& expression)
     return std::ranges::any_of(children, [](const promql::ExprPtr* child) { return hasVectorSelector(**child); });
 }
 
-/// Returns true if the alert is not expected to have a `namespace` label. Neither the rule's labels nor the external
-/// labels may set it. The expression must also have no series selector, as in vector(1).
+/// Returns true if the alert is not expected to have a `namespace` label. Both of these must hold:
+/// - Neither the rule's labels nor the external labels include `namespace`.
+/// - The expression selects no series, as in vector(1).
 bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
 {
     if (alert.labels.contains("namespace") || setup.externalLabels.contains("namespace"))

@@ -156,7 +156,7 @@ std::string governingServiceName(const Manifest& manifest, ServerKind kind)
                                          : "alertmanager-operated";
 }
 
-/// Adds `server` to the frontend of the headless `service`, creating the frontend if needed.
+/// Adds `server` as a backend of the headless Service `service`. Creates the Service's ServiceFrontend if needed.
 void addToFrontend(
     ClusterContext& site, const Manifest& manifest, const std::string& service, const std::string& server)
 {
@@ -181,7 +181,8 @@ void addToFrontend(
     frontend->servers.push_back(server);
 }
 
-/// Adds gaps for a missing namespace, and for fields that affect the pods but are not supported.
+/// Records in `server.gaps` what cannot be determined from the manifest: a missing namespace, and unsupported fields
+/// that affect the pods.
 void addUnsupportedFieldGaps(const Manifest& manifest, const std::string& program, DeployedServer& server)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");

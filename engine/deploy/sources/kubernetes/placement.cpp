@@ -14,12 +14,14 @@ namespace {
 
 using Separation = WorkloadResource::AntiAffinity;
 
-/// A pod group together with its resource and its pods in the scheduling model.
+/// The data needed to evaluate where one Kubernetes workload's pods may run: its parsed pod description, its entry in
+/// Deployment::resources, and its pods as the scheduler model sees them.
 struct Workload {
     const PodGroup* podGroup;
     WorkloadResource* resource;
     std::vector<k8s::Pod> pods;
-    /// False if its scheduling rules depend on templates or unknown namespaces.
+    /// True if the workload's scheduling rules are fully known. False if they depend on templates or unknown
+    /// namespaces.
     bool isKnown = true;
 };
 
@@ -78,7 +80,8 @@ Separation separationOf(const Workload& workload, const std::vector<Workload>& w
     return best;
 }
 
-/// Assigns each server a machine and zone, using the worst placement that the rules allow.
+/// Assigns each server a machine and a zone. Assumes the worst case: the pods run as close together as their Kubernetes
+/// scheduling rules allow.
 void placeServers(ClusterContext& site, const std::vector<Workload>& workloads)
 {
     std::vector<k8s::Pod> pods;

@@ -16,7 +16,8 @@ using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 
 /// The combined effect of the ingress or egress policies on gossip.
 struct GossipFilter {
-    /// `isRestricted` is true if any policy may select the pods. `isKnown` is false if the result is uncertain.
+    /// `isRestricted` is true if any NetworkPolicy may select the Alertmanager pods. `isKnown` is false if the
+    /// policies' effect on gossip is uncertain.
     bool isRestricted = false, isKnown = true;
     bool allowsTcp = true, allowsUdp = true;
     SourceLocation location; ///< Location of the last port entry that covers gossip, or else of the first policy.

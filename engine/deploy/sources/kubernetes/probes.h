@@ -13,8 +13,9 @@ namespace halab::deploy::kubernetes {
 /// checks readiness, or if the timing is unknown.
 std::optional<StartupDeadline> startLimitOf(const yaml::Node& container, const std::string& file);
 
-/// Like startLimitOf(), but for the `spec` of a Prometheus resource: uses the operator's startup probe with the
-/// overrides in `containers`.
+/// Returns the time within which an operator-managed Prometheus must become ready, or std::nullopt if no limit is
+/// known. `spec` belongs to the Prometheus resource. The limit comes from the operator's startup probe, with the
+/// overrides in `spec.containers`.
 std::optional<StartupDeadline> operatorStartLimit(const yaml::Node* spec, const SourceLocation& resourceLocation);
 
 } // namespace halab::deploy::kubernetes

@@ -16,7 +16,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Adds values that are written inline in the manifest, as a map or a string, as the top layer.
+/// Adds the manifest's inline Helm `values` to `release` as the layer with the highest priority. `values` may be a map
+/// or a string that contains YAML.
 void addInlineValues(HelmRelease& release, const Manifest& manifest, const yaml::Node* values)
 {
     if (values != nullptr && values->kind == yaml::Node::Kind::Scalar)

@@ -12,7 +12,8 @@ namespace halab::deploy::kubernetes {
 /// The volumes of a pod spec, read once for all replicas.
 class PodVolumes {
 public:
-    /// `claims` is the `volumeClaimTemplates` list, from which each pod gets its own claims.
+    /// Reads the volumes of the pod spec `pod`. `claims` is the `volumeClaimTemplates` list, from which each pod gets
+    /// its own claims.
     PodVolumes(
         const ManifestCluster& cluster, const yaml::Node* pod, const yaml::Node* claims, const Manifest& manifest);
 

@@ -20,8 +20,8 @@ struct ShellCommand {
 
 using CommandCallback = std::function<void(const ShellCommand& command)>;
 
-/// Interprets the script `files[name]` and calls `onCommand` for each command that it may run. The initial working
-/// directory is the script's folder. Returns gaps if a limit cut the interpretation short.
+/// Interprets the shell script `files[name]`, starting in the script's folder. Calls `onCommand` for each command that
+/// the script may run. If a limit ends the interpretation early, returns records of the missing information (Gap).
 std::vector<Gap> readScript(
     const std::map<std::string, std::string>& files, const std::string& name, const CommandCallback& onCommand);
 

@@ -13,7 +13,8 @@ struct ShellToken {
     enum class Kind { Word, Operator };
 
     Kind kind = Kind::Word;
-    std::string text; ///< A word retains its quotes and expansions, but not line continuations.
+    /// The token's source text. A word keeps its quotes and unexpanded variables, but line continuations are removed.
+    std::string text;
     int line = 0, column = 0;
 
     bool isOperator(std::string_view op) const { return kind == Kind::Operator && text == op; }

@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t wordsMax = 1000; ///< Maximum number of words that one word may expand to.
 constexpr int expansionDepthMax = 20; ///< Maximum depth of nested expansions: ${A:-${B:-…}}.
 
-/// Prefixes a relative `folder` with workingDirectoryMarker.
+/// Prefixes a relative `folder` with workingDirectoryMarker, the placeholder for the user's unknown working directory.
 std::string addDirectoryMarker(const std::string& folder)
 {
     return folder.starts_with('/') ? folder : std::string(workingDirectoryMarker) + (folder.empty() ? "." : folder);

@@ -26,11 +26,15 @@ inline constexpr std::size_t wordBytesMax = 16 * 1024;
 
 /// The variables, arguments and folders that expansion depends on.
 struct ShellState {
-    /// Values by name; an array has several elements.
+    /// The values of the shell variables, keyed by variable name. Only an array variable has more than one value.
     std::map<std::string, std::vector<SourceValue>, std::less<>> variables;
     std::vector<SourceValue> arguments; ///< The arguments of the current function, starting with "$1".
-    bool hasArguments = false; ///< False outside functions, because the script's own arguments are unknown.
-    std::string folder, scriptFolder; ///< The working directory and the script's folder, as input paths.
+    /// True if the positional parameters ($1, $2, …) are known. False outside shell functions, because the script's own
+    /// arguments are unknown.
+    bool hasArguments = false;
+    /// The shell's working directory and the folder that contains the script. Both have the same form as the paths of
+    /// the input files.
+    std::string folder, scriptFolder;
 };
 
 /// Expands one source word into zero or more words.

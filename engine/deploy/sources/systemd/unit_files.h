@@ -21,7 +21,7 @@ struct DebianPackage {
 /// Returns the Debian package that provides `unit`, or nullptr.
 const DebianPackage* packageOf(std::string_view unit);
 
-/// The files of one unit on one machine.
+/// The files of one systemd unit on one machine.
 struct UnitFiles {
     std::string unitFile; ///< Path of the .service file; empty if it is not in the input.
     std::vector<std::string> dropIns;
@@ -30,8 +30,8 @@ struct UnitFiles {
 
 /// Identifies one unit on one machine.
 struct UnitKey {
-    /// The input folder that represents /etc. It is "-" if the unit is not under systemd/system; `folder` then holds
-    /// the unit's folder.
+    /// The input folder that stands for the machine's /etc. If the unit file is not under systemd/system, this is "-"
+    /// and the member `folder` holds the file's directory.
     std::string etcFolder;
     std::string folder, name;
 

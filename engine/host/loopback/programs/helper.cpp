@@ -33,11 +33,15 @@ namespace {
 // only system calls and preallocated memory.
 
 constexpr char interfaceName[] = "eth0";
-constexpr int commandSocket = 3; ///< The first descriptor after the standard streams.
+/// File descriptor of the socket on which the helper process receives commands. It is the first after stdin, stdout and
+/// stderr.
+constexpr int commandSocket = 3;
 
 std::array<int, hostsMax> hostNamespaceFds; ///< Network namespace of each host, or -1 if the host does not exist.
 alignas(HelperCommand) std::array<char, commandBytesMax> commandBuffer;
-std::array<char*, 4096> commandStrings; ///< Pointers into commandBuffer.
+/// Storage for the null-terminated argument and environment arrays of the program to start. The entries point into
+/// commandBuffer.
+std::array<char*, 4096> commandStrings;
 
 struct StepError {
     const char* step = nullptr; ///< The operation that failed, or nullptr on success.
@@ -161,11 +165,12 @@ struct ExecParameters {
     char* hostName;
     char** mountPaths; ///< Alternating mount sources and mount points. Not null-terminated.
     std::uint32_t mountPathCount;
-    char** arguments; ///< Null-terminated, as is `environment`.
+    char** arguments; ///< The program's argv array. Both this array and `environment` end with nullptr.
     char** environment;
 };
 
-/// Sets the host name, bind-mounts the machine's folders, and makes the host's folder the root directory.
+/// Moves this process into a lab host's file system. Sets the host name, bind-mounts folders of the real machine, and
+/// chroots into the lab host's folder.
 StepError enterHostRoot(const ExecParameters& parameters)
 {
     if (::unshare(CLONE_NEWNS | CLONE_NEWUTS) != 0)

@@ -24,9 +24,9 @@ struct HelperCommand {
     std::uint32_t mountPathCount = 0, argumentCount = 0, variableCount = 0;
 };
 
-/// The helper's reply to a command.
+/// The reply to a command sent to the helper process, which manages the lab's network namespaces.
 struct HelperStatus {
-    std::int32_t error = 0; ///< an errno, or 0
+    std::int32_t error = 0; ///< The errno of the failed operation, or 0 on success.
     char step[60] = {}; ///< The operation that failed, such as "open /dev/net/tun".
 };
 

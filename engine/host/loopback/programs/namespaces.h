@@ -19,10 +19,12 @@ namespace halab::loopback {
 /// Identifies a host's network namespace in the helper process.
 using HostNumber = std::uint32_t;
 
-/// Starts the helper process and sends it commands. All calls block until it replies.
+/// Starts the helper process that owns the hosts' network namespaces, and sends commands to it. Each call blocks until
+/// the helper replies.
 class NamespaceManager {
 public:
-    /// Starts the helper. An error explains what the system forbids, and how to allow it.
+    /// Starts the helper process that manages the Linux namespaces. If the system forbids this, the error says how to
+    /// allow it.
     Status start();
 
     /// Creates a host with this address, and returns its TUN descriptor. Each read yields one IP packet that the host

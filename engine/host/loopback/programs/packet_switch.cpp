@@ -11,7 +11,8 @@ namespace halab::loopback {
 namespace {
 
 constexpr std::size_t packetBytesMax = 65536;
-constexpr int packetsPerWakeupMax = 64; ///< Keeps other sockets from starving.
+/// The maximum number of packets to read per wakeup of the event loop, so that other sockets do not starve.
+constexpr int packetsPerWakeupMax = 64;
 constexpr std::size_t ipv4DestinationOffset = 16;
 constexpr std::size_t ipv4HeaderBytes = 20;
 

@@ -28,7 +28,7 @@ public:
 private:
     /// A switch port, to which one host's interface is attached.
     struct Port {
-        std::string host; ///< Empty once detached.
+        std::string host; ///< The name of the host attached to this switch port. Empty once the host is detached.
         Descriptor tun;
         std::uint64_t watchId = 0;
     };
@@ -39,7 +39,8 @@ private:
     WallTimeline& m_timeline;
     const LinkTable& m_links;
     Random& m_random;
-    std::map<std::uint32_t, Port> m_ports; ///< By IPv4 address in network byte order.
+    /// The switch port of each host, keyed by the host's IPv4 address in network byte order.
+    std::map<std::uint32_t, Port> m_ports;
 };
 
 } // namespace halab::loopback

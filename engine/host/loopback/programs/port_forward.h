@@ -16,7 +16,7 @@ public:
 
 private:
     static constexpr std::size_t connectionsMax = 512;
-    /// A connection is closed if a slow reader's backlog exceeds this.
+    /// The maximum number of bytes buffered for a slow reader. A connection that exceeds it is closed.
     static constexpr std::size_t unsentBytesMax = 64 * 1024 * 1024;
 
     struct Connection {

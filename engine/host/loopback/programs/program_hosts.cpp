@@ -14,7 +14,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int versionTimeoutMs = 30'000; ///< Generous, because the machine may be busy.
+/// How long to wait for a program to print its version. It is generous, because the machine may be busy.
+constexpr int versionTimeoutMs = 30'000;
 
 /// The machine's folders that a program needs for its executable, libraries, time zones and certificates.
 constexpr std::array mountedFolders{

@@ -21,7 +21,8 @@ namespace halab::loopback {
 
 class ProgramHosts final : public ProgramLauncher {
 public:
-    /// `searchFolders` are searched for programs before the PATH. `findHost` returns a host of the world by name.
+    /// Creates the launcher that runs real programs on lab hosts. Programs are looked up in `searchFolders` first, then
+    /// in the PATH. `findHost` returns a lab host by name.
     ProgramHosts(WallTimeline& timeline, const LinkTable& links, Random& random, std::vector<std::string> searchFolders,
         std::function<SocketHost*(const std::string&)> findHost);
 
@@ -58,7 +59,8 @@ private:
     std::function<SocketHost*(const std::string&)> m_findHost;
     std::map<std::string, HostEntry> m_hosts;
     HostNumber m_nextHostNumber = 0;
-    std::map<std::string, std::weak_ptr<RunningProgram*>> m_running; ///< By host name.
+    /// The program that runs on each host, keyed by host name.
+    std::map<std::string, std::weak_ptr<RunningProgram*>> m_running;
     std::map<std::string, std::string> m_releases; ///< Cache of releaseOf(), by program path.
 };
 

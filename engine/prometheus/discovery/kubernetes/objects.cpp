@@ -15,7 +15,8 @@ constexpr std::array<std::string_view, 22> unusedFields{"affinity", "args", "com
     "startupProbe", "state", "terminationMessagePath", "tolerations", "volumeDevices", "volumeMounts", "volumes",
     "volumesAttached", "volumesInUse"};
 
-/// Maps with user-defined keys, from which nothing may be stripped.
+/// The fields of Kubernetes objects that hold maps with user-defined keys. stripUnusedFields() must not remove anything
+/// from these maps.
 constexpr std::array<std::string_view, 3> userKeyedFields{"annotations", "deprecatedTopology", "labels"};
 
 } // namespace

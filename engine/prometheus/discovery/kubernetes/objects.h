@@ -13,7 +13,8 @@
 namespace halab::prometheus::kubernetes {
 
 struct ObjectKey {
-    std::string nameSpace; ///< empty for nodes and namespaces
+    /// The Kubernetes object's namespace. Empty for Node and Namespace objects, which are cluster-wide.
+    std::string nameSpace;
     std::string name;
 
     auto operator<=>(const ObjectKey&) const = default;

@@ -23,7 +23,7 @@ const json::Value& findObjectOrNull(const ObjectCache& objects, const std::strin
 
 std::string hostWithPort(const std::string& host, std::uint16_t port) { return Endpoint{host, port}.toString(); }
 
-/// Builds the targets of one role.
+/// Builds the targets for one kubernetes_sd_configs role, such as "pod" or "service".
 class RoleTargetBuilder {
 public:
     RoleTargetBuilder(const WatchedObjects& cluster, const RoleOptions& options)

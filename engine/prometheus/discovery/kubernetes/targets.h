@@ -11,7 +11,8 @@
 
 namespace halab::prometheus::kubernetes {
 
-/// The cached objects of a cluster. The kinds that the role does not need are empty.
+/// The Kubernetes objects that service discovery has cached, by kind. A cache stays empty if the `role` in
+/// kubernetes_sd_configs does not need that kind.
 struct WatchedObjects {
     ObjectCache nodes, namespaces, services, pods, endpoints, endpointSlices, ingresses;
 };

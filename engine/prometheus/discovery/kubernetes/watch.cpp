@@ -11,7 +11,8 @@ constexpr std::size_t pageBytesMax = 256UL * 1024 * 1024;
 constexpr std::size_t eventBytesMax = 16UL * 1024 * 1024;
 constexpr char objectsPerPage[] = "500";
 constexpr Duration listTimeout = std::chrono::seconds{60};
-constexpr std::chrono::seconds watchTimeout{300}; ///< the server then ends the watch, and we start a new one
+/// How long one Kubernetes watch request lasts. The API server then ends the watch, and the client starts a new one.
+constexpr std::chrono::seconds watchTimeout{300};
 /// How much longer than watchTimeout the client waits for the server to end a watch.
 constexpr Duration watchGrace = std::chrono::seconds{30};
 constexpr Duration backoffMin = std::chrono::seconds{1}, backoffMax = std::chrono::seconds{30};

@@ -14,9 +14,10 @@ namespace halab::prometheus::kubernetes {
 
 /// Selects the objects to list and watch.
 struct WatchedResource {
-    std::string apiPath; ///< "/api/v1", "/apis/discovery.k8s.io/v1"
-    std::string plural; ///< "pods"
-    std::string nameSpace; ///< empty = all
+    /// The URL path of the resource's API group and version, such as "/api/v1" or "/apis/discovery.k8s.io/v1".
+    std::string apiPath;
+    std::string plural; ///< The resource's plural name in the API path, such as "pods".
+    std::string nameSpace; ///< The namespace to watch. Empty means all namespaces.
     std::string labelSelector, fieldSelector;
 };
 
@@ -29,7 +30,8 @@ public:
         std::function<void(const std::string& error)> onError;
     };
 
-    /// `cache` may be shared with the watches of other namespaces. All references must outlive the watch.
+    /// Creates a watch that stores the Kubernetes objects of `resource` in `cache`. The cache may be shared with the
+    /// watches of other namespaces. All arguments passed by reference must outlive the watch.
     ResourceWatch(Services& services, outbound::Client& client, Url server, WatchedResource resource,
         ObjectCache& cache, Listener listener);
 

@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-/// The web build has only one thread, so the worker stays on it.
+/// Takes ownership of `worker` but starts no thread, because the web build is single-threaded.
 EngineThread::EngineThread(QObject* worker, const char* /*name*/)
     : m_worker(worker)
 {

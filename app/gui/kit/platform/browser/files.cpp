@@ -171,7 +171,8 @@ void ask(QWidget* parent, const FileDialogOptions& question, bool many, bool fol
         folder.toUtf8().constData(), bytesMax, filesMax);
 }
 
-/// Passes the top-level entries of the request's folder to its callback. A chosen folder is one such entry.
+/// Completes a browser upload: passes the paths at the top level of the upload folder to the request's callback. If the
+/// user chose a folder, the callback gets that folder's path, not the files in it.
 void answer(const UploadRequest& question)
 {
     QStringList paths;

@@ -13,7 +13,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the callback stored by setFrameEnteredHandler().
+/// Returns the stored callback for when the keyboard focus enters from the embedding web page. setFrameEnteredHandler()
+/// sets it.
 std::function<void(bool)>& enter()
 {
     static std::function<void(bool)> handler;
