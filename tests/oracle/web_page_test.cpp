@@ -150,7 +150,9 @@ private Q_SLOTS:
         picture("web_silences_light");
         QVERIFY(m_browser->click(button)); // asks
         QCOMPARE(text(button), QString("Expire now?"));
+        m_browser->evaluate("addEventListener('click', () => window.focusAtClick = document.activeElement.id, {once: true})");
         QVERIFY(m_browser->click(button)); // does it
+        QCOMPARE(m_browser->evaluate("window.focusAtClick").toString(), QString("new-silence")); // not after a response
         QVERIFY(m_browser->becomes("document.querySelector('#notice').textContent.includes('has expired')"));
         QCOMPARE(halab::test::http(m_port, "GET", "/am/api/v2/silence/" + id.toUtf8()).json()["status"]["state"].toString(),
             QString("expired"));

@@ -212,11 +212,11 @@ async function expireSilence(id, button) {
     }, {once: true});
     return;
   }
+  byId('new-silence').focus(); // before the requests: by the time they return, the user may be typing elsewhere
   await attempt(async () => {
     await call('DELETE', 'silence/' + encodeURIComponent(id));
     byId('notice').textContent = 'Silence ' + id + ' has expired.';
     await refresh();
-    byId('new-silence').focus();
   });
 }
 
