@@ -8,10 +8,21 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace halab::lab {
+
+/// The state of a node's Kubernetes pod, as `kubectl get pods` reports it.
+struct PodView {
+    std::string statefulSet;
+    std::string status; ///< "Running", "Pending", "Terminating", "CrashLoopBackOff" or "Unknown".
+    bool isReady = false;
+    int restarts = 0; ///< Restarts of the container since the pod was created.
+
+    bool operator==(const PodView&) const = default;
+};
 
 /// The displayed state of one node.
 struct NodeView {
@@ -56,6 +67,7 @@ struct NodeView {
     /// True if nothing prevents a scheduler from placing this node on the same machine as another node of its kind.
     bool mayShareMachine = false;
     std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
+    std::optional<PodView> pod = {}; ///< std::nullopt if the node is not a pod.
 
     bool operator==(const NodeView&) const = default;
 };

@@ -176,6 +176,7 @@ struct Step {
     std::vector<Round> rounds; ///< that `play` goes through; each has checks of its own
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
     std::optional<TopologyDisplayOptions> picture = {}; ///< none: as the exercise says
+    std::optional<StepEvidence> evidence = {}; ///< std::nullopt derives it from the nodes and from `picture`
     std::optional<Slider> slider = {}; ///< offered once the step is done
     std::optional<Challenge> challenge = {}; ///< of the kind "challenge"
     std::vector<StepChart> charts = {};

@@ -8,6 +8,9 @@
 
 namespace halab::lab {
 
+/// The page below the topology view that shows what a step is about. Parsed from the `evidence` key of lab.yaml.
+enum class StepEvidence { Story, Samples, Pods };
+
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
 struct TopologyDisplayOptions {
     bool samples = false; ///< Show the samples of each Prometheus, and which servers scrape a target.
@@ -16,6 +19,7 @@ struct TopologyDisplayOptions {
     bool phone = false; ///< If true, each receiver is drawn as a phone that shows its notifications.
     /// True if the receiver, drawn as a phone, expects heartbeat notifications at regular intervals.
     bool heartbeat = false;
+    StepEvidence evidence = StepEvidence::Story;
 
     bool operator==(const TopologyDisplayOptions&) const = default;
 };

@@ -43,10 +43,14 @@ std::uint64_t digestEvent(const Event& event, std::uint64_t state)
     state = digestNumber(static_cast<std::uint64_t>(unixNanoseconds(event.at)), state);
     state = digestText(event.node, state);
     state = digestText(event.kind, state);
-    state = digestNumber(event.fields.size(), state);
+    // Links store the digest, so it must ignore the fields that release 1.1 did not have.
+    const auto isCovered = [](const auto& field) {
+        return field.first != "timestamp_ms" && field.first != "oldest_ms" && field.first != "newest_ms";
+    };
+    state = digestNumber(static_cast<std::uint64_t>(std::ranges::count_if(event.fields, isCovered)), state);
     // The text is in the reader's language, and so are these fields.
-    for (const auto& [key, value] : event.fields)
-        if (key != "title" && key != "says" && key != "findings")
+    for (const auto& field : event.fields)
+        if (const auto& [key, value] = field; isCovered(field) && key != "title" && key != "says" && key != "findings")
             state = digestValue(value, digestText(key, state));
     return digestText(event.reason, state);
 }

@@ -37,8 +37,8 @@ inline constexpr char walRepaired[] = "wal.repaired";   ///< the write-ahead log
 inline constexpr char targetsFound[] = "targets.found"; ///< a source names targets that it did not name before: mechanism (file_sd_configs …), source, job, targets (the first ten), count
 inline constexpr char targetsGone[] = "targets.gone";   ///< it names them no more: the same
 inline constexpr char discoveryFailed[] = "discovery.failed"; ///< it could not be asked, and what it named stays: mechanism, source, job, error
-inline constexpr char scrapeOk[] = "scrape.ok";         ///< to, job, instance, samples, duration, bytes
-inline constexpr char scrapeFailed[] = "scrape.failed"; ///< to, job, instance, error, why (the error in plain words)
+inline constexpr char scrapeOk[] = "scrape.ok";         ///< to, job, instance, samples, duration, bytes, timestamp_ms (of its samples)
+inline constexpr char scrapeFailed[] = "scrape.failed"; ///< to, job, instance, error, why (the error in plain words), timestamp_ms
 inline constexpr char targetUp[] = "target.up";         ///< up 0→1 (or first seen up): to, job, instance
 inline constexpr char targetDown[] = "target.down";     ///< up 1→0 (or first seen down): to, job, instance, error, why
 inline constexpr char alertPending[] = "alert.pending";   ///< alertname, labels, instance, fingerprint, value
@@ -59,9 +59,9 @@ inline constexpr char remoteWriteLost[] = "remote_write.lost";      ///< refused
 inline constexpr char remoteWriteStuck[] = "remote_write.stuck";    ///< the first failure after a success; samples wait in the log: to, error
 inline constexpr char remoteWriteResumed[] = "remote_write.resumed"; ///< the first success after that: to, behind (seconds)
 inline constexpr char remoteWriteShards[] = "remote_write.shards";  ///< so many requests at a time from now on: to, shards, before
-inline constexpr char remoteWriteReceived[] = "remote_write.received"; ///< from, samples, exemplars, protocol
+inline constexpr char remoteWriteReceived[] = "remote_write.received"; ///< from, samples, exemplars, protocol, oldest_ms and newest_ms (timestamps of the samples)
 inline constexpr char remoteWriteRefused[] = "remote_write.refused";   ///< the same, error
-inline constexpr char remoteWriteSkipped[] = "remote_write.skipped";   ///< of a replica that is not elected: from, samples, cluster, replica, elected
+inline constexpr char remoteWriteSkipped[] = "remote_write.skipped";   ///< of a replica that is not elected: from, samples, cluster, replica, elected, oldest_ms, newest_ms
 inline constexpr char replicaElected[] = "replica.elected"; ///< by a store that takes the samples of one: cluster, replica, from; at a failover before, silence (seconds)
 
 // Alertmanager: alerts and notifications.

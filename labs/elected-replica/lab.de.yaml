@@ -71,8 +71,8 @@ texts:
     de: Der gewählte Server ist **{{elected}}**. Klick ihn mit der rechten Maustaste an und wähle *Abschießen*.
   - en: Explain the gap
     de: Die Lücke erklären
-  - en: The strip of **{{survivor}}** shows what it has scraped during the gap. Open its *Log*, and look for errors from the store.
-    de: Der Streifen von **{{survivor}}** zeigt, was er während der Lücke gescrapt hat. Öffne sein *Log* und such nach Fehlern vom Speicher.
+  - en: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
+    de: Der Reiter *Messwerte* zeigt, was **{{survivor}}** während der Lücke gescrapt hat. Öffne sein *Log* und such nach Fehlern vom Speicher.
   - en: The missing samples
     de: Die fehlenden Messwerte
   - en: Why does this server not send the missing samples now?

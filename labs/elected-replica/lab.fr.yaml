@@ -71,8 +71,8 @@ texts:
     fr: Le serveur élu est **{{elected}}**. Faites un clic droit dessus et choisissez *Tuer*.
   - en: Explain the gap
     fr: Expliquer le trou
-  - en: The strip of **{{survivor}}** shows what it has scraped during the gap. Open its *Log*, and look for errors from the store.
-    fr: La bande de **{{survivor}}** montre ce qu'il a collecté pendant le trou. Ouvrez son *Journal* et cherchez des erreurs du stockage.
+  - en: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
+    fr: L'onglet *Échantillons* montre ce que **{{survivor}}** a collecté pendant le trou. Ouvrez son *Journal* et cherchez des erreurs du stockage.
   - en: The missing samples
     fr: Les échantillons manquants
   - en: Why does this server not send the missing samples now?

@@ -50,6 +50,7 @@ ready:
 steps:
   # [docs]: one replica of each cluster is elected, by the labels cluster and __replica__. The replica label is dropped.
   - id: who
+    evidence: story   # the samples would give the answer away
     title: Find the elected server
     text: |-
       Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.
@@ -141,7 +142,7 @@ steps:
   # [docs], "Error responses": samples of a replica that is not elected are answered with 202 Accepted.
   - id: why
     title: Explain the gap
-    text: The strip of **{{survivor}}** shows what it has scraped during the gap. Open its *Log*, and look for errors from the store.
+    text: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
     kind: explain
     charts: [*age]
     solve:

@@ -101,8 +101,8 @@ texts:
     de: Der Webhook bekam {{count}} Benachrichtigungen über {{stopped}}. Es sollte genau eine sein.
   - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
     de: '{{from}} benachrichtigt gerade den Webhook. Der andere Alertmanager hat denselben Alarm. Schickt er auch eine Benachrichtigung?'
-  - en: Click a Prometheus in the picture. Its panel opens, and **Stop** is at the top.
-    de: Klick im Bild auf einen Prometheus. Daneben öffnet sich seine Ansicht, und oben steht **Stoppen**.
+  - en: Click a Prometheus in the picture. **Stop** appears beside its card.
+    de: Klick im Bild auf einen Prometheus. Neben seiner Karte erscheint **Stoppen**.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     de: 'Zähl die Zeiten zusammen: bis zu {{scrape}}, bis ein Scrape fehlschlägt, bis zu {{evaluation}} bis zur Auswertung der Regeln, {{hold}} pending und {{group_wait}} im Alertmanager.'
   - en: The other Alertmanager

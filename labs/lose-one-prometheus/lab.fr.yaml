@@ -101,8 +101,8 @@ texts:
     fr: Le webhook a reçu {{count}} notifications sur {{stopped}}. Il en faudrait exactement une.
   - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
     fr: '{{from}} est en train de notifier le webhook. L''autre Alertmanager a la même alerte. Enverra-t-il aussi une notification ?'
-  - en: Click a Prometheus in the picture. Its panel opens, and **Stop** is at the top.
-    fr: Cliquez sur un Prometheus dans l'image. Son panneau s'ouvre, avec **Arrêter** en haut.
+  - en: Click a Prometheus in the picture. **Stop** appears beside its card.
+    fr: Cliquez sur un Prometheus dans l'image. **Arrêter** apparaît à côté de sa carte.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     fr: 'Additionnez les délais : jusqu''à {{scrape}} avant qu''une collecte échoue, jusqu''à {{evaluation}} avant l''évaluation des règles, {{hold}} en pending et {{group_wait}} dans Alertmanager.'
   - en: The other Alertmanager

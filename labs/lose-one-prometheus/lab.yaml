@@ -103,6 +103,7 @@ narration:
 
 steps:
   - id: predict
+    evidence: samples
     title: Predict
     text: |-
       Two Prometheus servers watch each other. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
@@ -197,7 +198,7 @@ steps:
         when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
         say: "{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?"
     hints:
-      - {after: 60s, say: "Click a Prometheus in the picture. Its panel opens, and **Stop** is at the top."}
+      - {after: 60s, say: "Click a Prometheus in the picture. **Stop** appears beside its card."}
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
 
   - id: one
@@ -269,6 +270,7 @@ steps:
       - {after: 45s, say: "**{{not-sender}}** is the one that did not send. The reason is in its last decision."}
 
   - id: back
+    evidence: samples
     title: Start it again
     text: |-
       Click **{{stopped}}**, then **Start**.

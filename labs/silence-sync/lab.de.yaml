@@ -52,7 +52,7 @@ texts:
   - en: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
     de: Ein Paket ist unterwegs. Sieh es dir im Bild an und klick dann auf „Weiter“, damit es ankommt.
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
-    de: Klick auf die Karte von **alertmanager-2**. Daneben öffnet sich eine Ansicht mit der Seite *Silences*.
+    de: Klick auf die Karte von **alertmanager-2**. Darunter öffnet sich eine Ansicht mit der Seite *Silences*.
   - en: 'Use one matcher only: `alertname="InstanceDown"`. The silence has to start now.'
     de: 'Ein einziger Matcher genügt: `alertname="InstanceDown"`. Die Silence muss sofort beginnen.'
   - en: Find it on alertmanager-1

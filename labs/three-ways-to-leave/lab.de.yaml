@@ -99,8 +99,8 @@ texts:
     de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm, und keiner hat ihn schon gemeldet. Stopp jetzt alertmanager-1 und klick dann auf „Weiter“.
-  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel.
-    de: Klick im Bild auf **alertmanager-1**. **Stoppen**, **Abschießen** und **Anhalten** stehen oben in seiner Ansicht.
+  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card.
+    de: Klick im Bild auf **alertmanager-1**. **Stoppen**, **Abschießen** und **Anhalten** erscheinen neben seiner Karte.
   - en: Both Alertmanagers have the second alert
     de: Beide Alertmanager haben den zweiten Alarm
   - en: alertmanager-1 is still stopped. Start it first.

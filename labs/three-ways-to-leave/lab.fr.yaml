@@ -99,8 +99,8 @@ texts:
     fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte, et aucun ne l'a encore signalée. Arrêtez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
-  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel.
-    fr: Cliquez sur **alertmanager-1** dans l'image. **Arrêter**, **Tuer** et **Suspendre** sont en haut de son panneau.
+  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card.
+    fr: Cliquez sur **alertmanager-1** dans l'image. **Arrêter**, **Tuer** et **Suspendre** apparaissent à côté de sa carte.
   - en: Both Alertmanagers have the second alert
     fr: Les deux Alertmanagers ont la deuxième alerte
   - en: alertmanager-1 is still stopped. Start it first.

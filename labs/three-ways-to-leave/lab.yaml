@@ -177,7 +177,7 @@ steps:
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
         say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     hints:
-      - {after: 30s, say: "Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel."}
+      - {after: 30s, say: "Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card."}
 
   - id: break-2
     title: Prepare the crash

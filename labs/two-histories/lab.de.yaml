@@ -226,13 +226,13 @@ texts:
 
       If you need one complete history, send the samples of both servers to a store that can merge them.
 
-      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Figures*.
+      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Cluster*.
     de: |-
       Zwei Prometheus-Server haben zwei getrennte Verläufe, und jeder hat seine eigenen Lücken. Graphen ziehen eine Linie über Lücken von weniger als 5 Minuten. `count_over_time` deckt sie auf.
 
       Wenn du einen vollständigen Verlauf brauchst, schick die Messwerte beider Server an einen Speicher, der sie vereinen kann.
 
-      Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Zahlen*.
+      Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Cluster*.
   - en: prometheus-1 does not record it
     de: prometheus-1 zeichnet ihn nicht auf
   - en: It has made no failed scrape.

@@ -333,5 +333,5 @@ finish:
 
     If you need one complete history, send the samples of both servers to a store that can merge them.
 
-    The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Figures*.
+    The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Cluster*.
 grading: {pass: 70}

@@ -1685,10 +1685,6 @@
         <translation>Versuch %1 ist gescheitert: %2</translation>
     </message>
     <message>
-        <source>Position 0: does not wait</source>
-        <translation>Position 0: wartet nicht</translation>
-    </message>
-    <message>
         <source>Alert received from %1</source>
         <translation>Alarm von %1 erhalten</translation>
     </message>
@@ -1779,6 +1775,10 @@
     <message>
         <source>resolved alerts</source>
         <translation>resolved-Alarme</translation>
+    </message>
+    <message>
+        <source>Does not wait for its peers</source>
+        <translation>Wartet nicht auf seine Peers</translation>
     </message>
 </context>
 <context>
@@ -8616,6 +8616,22 @@
         <source>Both are in the same group, so its notifications report the alert twice.</source>
         <translation>Beide sind in derselben Gruppe, daher melden deren Benachrichtigungen den Alarm zweimal.</translation>
     </message>
+    <message>
+        <source>no pod is ready</source>
+        <translation>kein Pod ist bereit</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>firing notifications</comment>
+        <translation>
+            <numerusform>%n Alarmierung</numerusform>
+            <numerusform>%n Alarmierungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>clock %1</source>
+        <translation>Uhr %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -9577,6 +9593,41 @@
     </message>
 </context>
 <context>
+    <name>PodHistory</name>
+    <message>
+        <source>down</source>
+        <translation>aus</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>hangs</source>
+        <translation>hängt</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>bereit</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>nicht bereit</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>outage: %1</source>
+        <translation>Ausfall: %1</translation>
+    </message>
+    <message>
+        <source>failed liveness or startup probe</source>
+        <translation>gescheiterte Liveness- oder Startup-Probe</translation>
+    </message>
+</context>
+<context>
     <name>ProjectorContent</name>
     <message>
         <source>… %1 identical lines</source>
@@ -9912,6 +9963,41 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Wrong answers before: %1</source>
         <translation>Falsche Antworten davor: %1</translation>
+    </message>
+</context>
+<context>
+    <name>SampleHistory</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>no samples for %1</source>
+        <translation>%1 lang keine Messwerte</translation>
+    </message>
+    <message>
+        <source>samples of %1</source>
+        <translation>Messwerte von %1</translation>
+    </message>
+    <message>
+        <source>sample</source>
+        <translation>Messwert</translation>
+    </message>
+    <message>
+        <source>in the store</source>
+        <translation>im Speicher</translation>
+    </message>
+    <message>
+        <source>waits to be sent</source>
+        <translation>wartet auf den Versand</translation>
+    </message>
+    <message>
+        <source>dropped or never sent</source>
+        <translation>verworfen oder nie gesendet</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>gescheiterter Scrape</translation>
     </message>
 </context>
 <context>
@@ -10470,6 +10556,15 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <comment>a silence</comment>
         <translation>abgelaufen</translation>
     </message>
+    <message>
+        <source>%1 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 „resolved“</translation>
+    </message>
+    <message>
+        <source>earlier steps</source>
+        <translation>frühere Schritte</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -10884,6 +10979,29 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>halab::app::BottomPane</name>
+    <message>
+        <source>Show the page below the tabs</source>
+        <translation>Die Seite unter den Reitern einblenden</translation>
+    </message>
+    <message>
+        <source>Hide the page below the tabs</source>
+        <translation>Die Seite unter den Reitern ausblenden</translation>
+    </message>
+    <message>
+        <source>%1 (double-click the tabs)</source>
+        <translation>%1 (Doppelklick auf die Reiter)</translation>
+    </message>
+    <message>
+        <source>Pages below the picture</source>
+        <translation>Seiten unter dem Bild</translation>
+    </message>
+    <message>
+        <source>Use the whole height</source>
+        <translation>Die ganze Höhe nutzen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::BranchController</name>
     <message>
         <source>You already have %1 runs. Delete one of them first.</source>
@@ -11076,22 +11194,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
 </context>
 <context>
     <name>halab::app::CheckRow</name>
-    <message>
-        <source>for %1 s</source>
-        <translation>%1 s lang</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1–%2 s</source>
-        <translation>%1–%2 s</translation>
-    </message>
-    <message>
-        <source>%1 s left</source>
-        <translation>noch %1 s</translation>
-    </message>
     <message>
         <source>%1 of %2 points</source>
         <translation>%1 von %2 Punkten</translation>
@@ -11537,6 +11639,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
         <translation>%1 wurde entfernt. Von den Routen dorthin wird nur die von HA Lab hinzugefügte entfernt.</translation>
+    </message>
+    <message>
+        <source>Fire an alert</source>
+        <translation>Alarm auslösen</translation>
     </message>
 </context>
 <context>
@@ -12293,6 +12399,17 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::EvidenceView</name>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message>
+        <source>Samples</source>
+        <translation>Messwerte</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExerciseRow</name>
     <message>
         <source>Builds on: %1</source>
@@ -12969,10 +13086,6 @@ ausgefallen für %2</translation>
         <translation>Von dir ausgelöst</translation>
     </message>
     <message>
-        <source>Fire an alert</source>
-        <translation>Alarm auslösen</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
@@ -13091,10 +13204,6 @@ ausgefallen für %2</translation>
     <message>
         <source>%1 will fire as soon as the Alertmanagers have found each other.</source>
         <translation>%1 wird gesendet, sobald die Alertmanager einander gefunden haben.</translation>
-    </message>
-    <message>
-        <source>as Prometheus would send it</source>
-        <translation>so wie Prometheus ihn senden würde</translation>
     </message>
     <message>
         <source>&amp;Based on</source>
@@ -13287,18 +13396,6 @@ ausgefallen für %2</translation>
         <translation>Anleitung</translation>
     </message>
     <message>
-        <source>GUIDE</source>
-        <translation>ANLEITUNG</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Score</source>
-        <translation>Punkte</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>Schritte</translation>
     </message>
@@ -13334,16 +13431,8 @@ ausgefallen für %2</translation>
         <translation>Tipp</translation>
     </message>
     <message>
-        <source>No more hints</source>
-        <translation>Keine Tipps mehr</translation>
-    </message>
-    <message>
         <source>Hint (−%1)</source>
         <translation>Tipp (−%1)</translation>
-    </message>
-    <message>
-        <source>costs %1 points</source>
-        <translation>kostet %1 Punkte</translation>
     </message>
     <message>
         <source>Try this step again</source>
@@ -13368,25 +13457,6 @@ ausgefallen für %2</translation>
     <message>
         <source>There are no more hints for this step</source>
         <translation>Für diesen Schritt gibt es keine weiteren Tipps</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::HistoryPanel</name>
-    <message>
-        <source>What has happened</source>
-        <translation>Was geschehen ist</translation>
-    </message>
-    <message>
-        <source>Show the page below the tabs</source>
-        <translation>Die Seite unter den Reitern einblenden</translation>
-    </message>
-    <message>
-        <source>Hide the page below the tabs</source>
-        <translation>Die Seite unter den Reitern ausblenden</translation>
-    </message>
-    <message>
-        <source>%1 (double-click the tabs)</source>
-        <translation>%1 (Doppelklick auf die Reiter)</translation>
     </message>
 </context>
 <context>
@@ -13489,20 +13559,16 @@ ausgefallen für %2</translation>
 <context>
     <name>halab::app::InspectorHeader</name>
     <message>
-        <source>Make this pane wider</source>
-        <translation>Diesen Bereich verbreitern</translation>
-    </message>
-    <message>
         <source>Close this pane</source>
         <translation>Diesen Bereich schließen</translation>
     </message>
     <message>
-        <source>Close this pane (Esc)</source>
-        <translation>Diesen Bereich schließen (Esc)</translation>
-    </message>
-    <message>
         <source>web %1</source>
         <translation>Web %1</translation>
+    </message>
+    <message>
+        <source>All actions for this node</source>
+        <translation>Alle Aktionen für diesen Knoten</translation>
     </message>
 </context>
 <context>
@@ -13695,10 +13761,6 @@ Die Uhr der Knoten zeigt %1, </translation>
         <translation>Workshop</translation>
     </message>
     <message>
-        <source>Menus</source>
-        <translation>Menüs</translation>
-    </message>
-    <message>
         <source>All exercises</source>
         <translation>Alle Übungen</translation>
     </message>
@@ -13733,10 +13795,6 @@ Die Uhr der Knoten zeigt %1, </translation>
     <message>
         <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
         <translation>Wie schnell die Lab-Zeit läuft. Das ändert, wie lange die Knoten warten, aber nicht, wie lange Pakete unterwegs sind.</translation>
-    </message>
-    <message>
-        <source>Speed ×%1</source>
-        <translation>Tempo ×%1</translation>
     </message>
     <message>
         <source>Details</source>
@@ -14025,6 +14083,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>From a link</source>
         <translation>Aus einem Link</translation>
     </message>
+    <message>
+        <source>Story</source>
+        <translation>Verlauf</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>
@@ -14033,32 +14095,8 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <translation>Anleitung</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspektor</translation>
-    </message>
-    <message>
-        <source>Inspector: %1</source>
-        <translation>Inspektor: %1</translation>
-    </message>
-    <message>
-        <source>the cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
         <source>Picture</source>
         <translation>Bild</translation>
-    </message>
-    <message>
-        <source>Story</source>
-        <translation>Verlauf</translation>
-    </message>
-    <message>
-        <source>Open or close the panel of %1 (Ctrl+2)</source>
-        <translation>Ansicht öffnen oder schließen: %1 (Strg+2)</translation>
     </message>
 </context>
 <context>
@@ -14838,6 +14876,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Go back to live first</source>
         <translation>Geh zuerst zurück zu live</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>Ansehen</translation>
     </message>
 </context>
 <context>
@@ -16145,6 +16187,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Events</source>
         <translation>Ereignisse</translation>
     </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunSummary</name>
@@ -16802,13 +16848,33 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Steps</source>
         <translation>Schritte</translation>
     </message>
+    <message>
+        <source>done</source>
+        <translation>geschafft</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>current step</source>
+        <translation>aktueller Schritt</translation>
+    </message>
+    <message>
+        <source>comes later</source>
+        <translation>kommt später</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 points</source>
+        <translation>%1 von %2 Punkten</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepCard</name>
-    <message>
-        <source>within</source>
-        <translation>binnen</translation>
-    </message>
     <message>
         <source>WHAT YOU SHOULD SEE</source>
         <translation>DAS SOLLTEST DU SEHEN</translation>
@@ -16824,10 +16890,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>STEP %1</source>
         <translation>SCHRITT %1</translation>
-    </message>
-    <message>
-        <source>What happens next</source>
-        <translation>Was als Nächstes passiert</translation>
     </message>
     <message>
         <source>Draw: %1</source>
@@ -16881,13 +16943,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepNumberRow</name>
-    <message>
-        <source>Finished steps</source>
-        <translation>Geschaffte Schritte</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::StepSegment</name>
     <message>
         <source>%1
@@ -16898,10 +16953,6 @@ Zum Ansehen klicken</translation>
 </context>
 <context>
     <name>halab::app::StepStoryPanel</name>
-    <message>
-        <source>The story of this step</source>
-        <translation>Der Verlauf dieses Schritts</translation>
-    </message>
     <message>
         <source>stopped at %1 until you answer the question</source>
         <translation>angehalten bei %1, bis du die Frage beantwortest</translation>
@@ -16951,45 +17002,6 @@ Zum Ansehen klicken</translation>
     <message>
         <source>The lab only had to wait.</source>
         <translation>Das Lab musste nur warten.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepTitle</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>geschafft</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>übersprungen</translation>
-    </message>
-    <message>
-        <source>current step</source>
-        <translation>aktueller Schritt</translation>
-    </message>
-    <message>
-        <source>comes later</source>
-        <translation>kommt später</translation>
-    </message>
-    <message>
-        <source>Step %1</source>
-        <translation>Schritt %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 points</source>
-        <translation>%1 von %2 Punkten</translation>
-    </message>
-    <message>
-        <source>expanded</source>
-        <translation>aufgeklappt</translation>
-    </message>
-    <message>
-        <source>collapsed</source>
-        <translation>zugeklappt</translation>
     </message>
 </context>
 <context>
@@ -17640,10 +17652,6 @@ Klick, um eins davon zu wählen</translation>
         <translation>%1 wird unter %2 erreichbar sein</translation>
     </message>
     <message>
-        <source>Right-click to stop, kill, pause or start this node</source>
-        <translation>Mit der rechten Maustaste stoppen, abschießen, anhalten oder starten</translation>
-    </message>
-    <message>
         <source>On its way by gossip from %2 to %3: %1</source>
         <translation>Per Gossip unterwegs von %2 zu %3: %1</translation>
     </message>
@@ -17684,8 +17692,12 @@ Click to cut, restore or slow the link</source>
 Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</translation>
     </message>
     <message>
-        <source>Click a node to open its panel here.</source>
-        <translation>Klicke auf einen Knoten, um ihn hier zu öffnen.</translation>
+        <source>Click to stop, kill, pause or start this node</source>
+        <translation>Klick, um diesen Knoten zu stoppen, abzuschießen, anzuhalten oder zu starten</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>Gossip</translation>
     </message>
 </context>
 <context>

@@ -293,6 +293,14 @@
             <numerusform>%n notifications in %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>firing notifications</comment>
+        <translation>
+            <numerusform>%n page</numerusform>
+            <numerusform>%n pages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

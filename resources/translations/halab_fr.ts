@@ -1685,10 +1685,6 @@
         <translation>L&apos;essai %1 a échoué : %2</translation>
     </message>
     <message>
-        <source>Position 0: does not wait</source>
-        <translation>Position 0 : n&apos;attend pas</translation>
-    </message>
-    <message>
         <source>Alert received from %1</source>
         <translation>Alerte reçue de %1</translation>
     </message>
@@ -1779,6 +1775,10 @@
     <message>
         <source>resolved alerts</source>
         <translation>alertes resolved</translation>
+    </message>
+    <message>
+        <source>Does not wait for its peers</source>
+        <translation>N&apos;attend pas ses pairs</translation>
     </message>
 </context>
 <context>
@@ -8616,6 +8616,22 @@
         <source>Both are in the same group, so its notifications report the alert twice.</source>
         <translation>Les deux sont dans le même groupe, donc ses notifications signalent l’alerte deux fois.</translation>
     </message>
+    <message>
+        <source>no pod is ready</source>
+        <translation>aucun pod prêt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>firing notifications</comment>
+        <translation>
+            <numerusform>%n appel</numerusform>
+            <numerusform>%n appels</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>clock %1</source>
+        <translation>horloge %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -9577,6 +9593,41 @@
     </message>
 </context>
 <context>
+    <name>PodHistory</name>
+    <message>
+        <source>down</source>
+        <translation>arrêté</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>démarre</translation>
+    </message>
+    <message>
+        <source>hangs</source>
+        <translation>bloqué</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>prêt</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>pas prêt</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>outage: %1</source>
+        <translation>panne&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>failed liveness or startup probe</source>
+        <translation>échec de la sonde liveness ou startup</translation>
+    </message>
+</context>
+<context>
     <name>ProjectorContent</name>
     <message>
         <source>… %1 identical lines</source>
@@ -9912,6 +9963,41 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Wrong answers before: %1</source>
         <translation>Mauvaises réponses avant : %1</translation>
+    </message>
+</context>
+<context>
+    <name>SampleHistory</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>no samples for %1</source>
+        <translation>aucun échantillon pendant %1</translation>
+    </message>
+    <message>
+        <source>samples of %1</source>
+        <translation>échantillons de %1</translation>
+    </message>
+    <message>
+        <source>sample</source>
+        <translation>échantillon</translation>
+    </message>
+    <message>
+        <source>in the store</source>
+        <translation>dans le stockage</translation>
+    </message>
+    <message>
+        <source>waits to be sent</source>
+        <translation>attend d&apos;être envoyé</translation>
+    </message>
+    <message>
+        <source>dropped or never sent</source>
+        <translation>rejeté ou jamais envoyé</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>collecte échouée</translation>
     </message>
 </context>
 <context>
@@ -10470,6 +10556,15 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <comment>a silence</comment>
         <translation>expiré</translation>
     </message>
+    <message>
+        <source>%1 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 «&#xa0;resolved&#xa0;»</translation>
+    </message>
+    <message>
+        <source>earlier steps</source>
+        <translation>étapes précédentes</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -10884,6 +10979,29 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>halab::app::BottomPane</name>
+    <message>
+        <source>Show the page below the tabs</source>
+        <translation>Afficher la page sous les onglets</translation>
+    </message>
+    <message>
+        <source>Hide the page below the tabs</source>
+        <translation>Masquer la page sous les onglets</translation>
+    </message>
+    <message>
+        <source>%1 (double-click the tabs)</source>
+        <translation>%1 (double-clic sur les onglets)</translation>
+    </message>
+    <message>
+        <source>Pages below the picture</source>
+        <translation>Pages sous l&apos;image</translation>
+    </message>
+    <message>
+        <source>Use the whole height</source>
+        <translation>Utiliser toute la hauteur</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::BranchController</name>
     <message>
         <source>You already have %1 runs. Delete one of them first.</source>
@@ -11076,22 +11194,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
 </context>
 <context>
     <name>halab::app::CheckRow</name>
-    <message>
-        <source>for %1 s</source>
-        <translation>pendant %1 s</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1–%2 s</source>
-        <translation>%1–%2 s</translation>
-    </message>
-    <message>
-        <source>%1 s left</source>
-        <translation>encore %1 s</translation>
-    </message>
     <message>
         <source>%1 of %2 points</source>
         <translation>%1 points sur %2</translation>
@@ -11537,6 +11639,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
         <translation>%1 a été retiré. Parmi les routes qui y mènent, seule celle ajoutée par HA Lab est retirée.</translation>
+    </message>
+    <message>
+        <source>Fire an alert</source>
+        <translation>Déclencher une alerte</translation>
     </message>
 </context>
 <context>
@@ -12293,6 +12399,17 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::EvidenceView</name>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message>
+        <source>Samples</source>
+        <translation>Échantillons</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExerciseRow</name>
     <message>
         <source>Builds on: %1</source>
@@ -12969,10 +13086,6 @@ arrêté pendant %2</translation>
         <translation>Déclenchées par vous</translation>
     </message>
     <message>
-        <source>Fire an alert</source>
-        <translation>Nouvelle alerte</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Fermer</translation>
     </message>
@@ -13091,10 +13204,6 @@ arrêté pendant %2</translation>
     <message>
         <source>%1 will fire as soon as the Alertmanagers have found each other.</source>
         <translation>%1 sera envoyée dès que les Alertmanagers se seront trouvés.</translation>
-    </message>
-    <message>
-        <source>as Prometheus would send it</source>
-        <translation>comme Prometheus l&apos;enverrait</translation>
     </message>
     <message>
         <source>&amp;Based on</source>
@@ -13287,18 +13396,6 @@ arrêté pendant %2</translation>
         <translation>Guide</translation>
     </message>
     <message>
-        <source>GUIDE</source>
-        <translation>GUIDE</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Score</source>
-        <translation>Points</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>Étapes</translation>
     </message>
@@ -13334,16 +13431,8 @@ arrêté pendant %2</translation>
         <translation>Indice</translation>
     </message>
     <message>
-        <source>No more hints</source>
-        <translation>Plus d&apos;indices</translation>
-    </message>
-    <message>
         <source>Hint (−%1)</source>
         <translation>Indice (−%1)</translation>
-    </message>
-    <message>
-        <source>costs %1 points</source>
-        <translation>coûte %1 points</translation>
     </message>
     <message>
         <source>Try this step again</source>
@@ -13368,25 +13457,6 @@ arrêté pendant %2</translation>
     <message>
         <source>There are no more hints for this step</source>
         <translation>Il n&apos;y a plus d&apos;indice pour cette étape</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::HistoryPanel</name>
-    <message>
-        <source>What has happened</source>
-        <translation>Ce qui s&apos;est passé</translation>
-    </message>
-    <message>
-        <source>Show the page below the tabs</source>
-        <translation>Afficher la page sous les onglets</translation>
-    </message>
-    <message>
-        <source>Hide the page below the tabs</source>
-        <translation>Masquer la page sous les onglets</translation>
-    </message>
-    <message>
-        <source>%1 (double-click the tabs)</source>
-        <translation>%1 (double-clic sur les onglets)</translation>
     </message>
 </context>
 <context>
@@ -13489,20 +13559,16 @@ arrêté pendant %2</translation>
 <context>
     <name>halab::app::InspectorHeader</name>
     <message>
-        <source>Make this pane wider</source>
-        <translation>Élargir ce volet</translation>
-    </message>
-    <message>
         <source>Close this pane</source>
         <translation>Fermer ce volet</translation>
     </message>
     <message>
-        <source>Close this pane (Esc)</source>
-        <translation>Fermer ce volet (Échap)</translation>
-    </message>
-    <message>
         <source>web %1</source>
         <translation>web %1</translation>
+    </message>
+    <message>
+        <source>All actions for this node</source>
+        <translation>Toutes les actions pour ce nœud</translation>
     </message>
 </context>
 <context>
@@ -13695,10 +13761,6 @@ L&apos;horloge des nœuds indique %1, </translation>
         <translation>atelier</translation>
     </message>
     <message>
-        <source>Menus</source>
-        <translation>Menus</translation>
-    </message>
-    <message>
         <source>All exercises</source>
         <translation>Tous les exercices</translation>
     </message>
@@ -13733,10 +13795,6 @@ L&apos;horloge des nœuds indique %1, </translation>
     <message>
         <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
         <translation>Vitesse du temps du lab. Elle change la durée des attentes des nœuds, mais pas la durée du trajet des paquets.</translation>
-    </message>
-    <message>
-        <source>Speed ×%1</source>
-        <translation>Vitesse ×%1</translation>
     </message>
     <message>
         <source>Details</source>
@@ -14025,6 +14083,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>From a link</source>
         <translation>Depuis un lien</translation>
     </message>
+    <message>
+        <source>Story</source>
+        <translation>Récit</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>
@@ -14033,32 +14095,8 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <translation>Guide</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspecteur</translation>
-    </message>
-    <message>
-        <source>Inspector: %1</source>
-        <translation>Inspecteur : %1</translation>
-    </message>
-    <message>
-        <source>the cluster</source>
-        <translation>cluster</translation>
-    </message>
-    <message>
         <source>Picture</source>
         <translation>Image</translation>
-    </message>
-    <message>
-        <source>Story</source>
-        <translation>Récit</translation>
-    </message>
-    <message>
-        <source>Open or close the panel of %1 (Ctrl+2)</source>
-        <translation>Ouvrir ou fermer le panneau : %1 (Ctrl+2)</translation>
     </message>
 </context>
 <context>
@@ -14838,6 +14876,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Go back to live first</source>
         <translation>Revenez d&apos;abord au direct</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>Inspecter</translation>
     </message>
 </context>
 <context>
@@ -16145,6 +16187,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Events</source>
         <translation>Événements</translation>
     </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunSummary</name>
@@ -16802,13 +16848,33 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Steps</source>
         <translation>Étapes</translation>
     </message>
+    <message>
+        <source>done</source>
+        <translation>terminé</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>passé</translation>
+    </message>
+    <message>
+        <source>current step</source>
+        <translation>étape en cours</translation>
+    </message>
+    <message>
+        <source>comes later</source>
+        <translation>vient plus tard</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>Étape %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 points</source>
+        <translation>%1 points sur %2</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepCard</name>
-    <message>
-        <source>within</source>
-        <translation>en moins de</translation>
-    </message>
     <message>
         <source>WHAT YOU SHOULD SEE</source>
         <translation>CE QUE VOUS DEVRIEZ VOIR</translation>
@@ -16824,10 +16890,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>STEP %1</source>
         <translation>ÉTAPE %1</translation>
-    </message>
-    <message>
-        <source>What happens next</source>
-        <translation>Ce qui se passe ensuite</translation>
     </message>
     <message>
         <source>Draw: %1</source>
@@ -16881,13 +16943,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepNumberRow</name>
-    <message>
-        <source>Finished steps</source>
-        <translation>Étapes terminées</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::StepSegment</name>
     <message>
         <source>%1
@@ -16898,10 +16953,6 @@ Cliquez pour revoir</translation>
 </context>
 <context>
     <name>halab::app::StepStoryPanel</name>
-    <message>
-        <source>The story of this step</source>
-        <translation>Le récit de cette étape</translation>
-    </message>
     <message>
         <source>stopped at %1 until you answer the question</source>
         <translation>arrêté à %1 jusqu&apos;à votre réponse</translation>
@@ -16951,45 +17002,6 @@ Cliquez pour revoir</translation>
     <message>
         <source>The lab only had to wait.</source>
         <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepTitle</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 sur %2</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>terminé</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>passé</translation>
-    </message>
-    <message>
-        <source>current step</source>
-        <translation>étape en cours</translation>
-    </message>
-    <message>
-        <source>comes later</source>
-        <translation>vient plus tard</translation>
-    </message>
-    <message>
-        <source>Step %1</source>
-        <translation>Étape %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 points</source>
-        <translation>%1 points sur %2</translation>
-    </message>
-    <message>
-        <source>expanded</source>
-        <translation>déplié</translation>
-    </message>
-    <message>
-        <source>collapsed</source>
-        <translation>replié</translation>
     </message>
 </context>
 <context>
@@ -17640,10 +17652,6 @@ Cliquez pour en choisir une</translation>
         <translation>%1 écoutera sur %2</translation>
     </message>
     <message>
-        <source>Right-click to stop, kill, pause or start this node</source>
-        <translation>Clic droit pour arrêter, tuer, suspendre ou démarrer ce nœud</translation>
-    </message>
-    <message>
         <source>On its way by gossip from %2 to %3: %1</source>
         <translation>En route par gossip de %2 vers %3 : %1</translation>
     </message>
@@ -17684,8 +17692,12 @@ Click to cut, restore or slow the link</source>
 Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
     <message>
-        <source>Click a node to open its panel here.</source>
-        <translation>Cliquez sur un nœud pour ouvrir son panneau ici.</translation>
+        <source>Click to stop, kill, pause or start this node</source>
+        <translation>Cliquez pour arrêter, tuer, suspendre ou démarrer ce nœud</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>gossip</translation>
     </message>
 </context>
 <context>

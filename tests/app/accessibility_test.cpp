@@ -4,7 +4,7 @@
 #include "app/lab_window.h"
 #include "gui/views/events/events_panel.h"
 #include "support/registry.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -175,9 +175,9 @@ private Q_SLOTS:
         lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         student.clickNode(QStringLiteral("prometheus-1"));
-        const std::array<QWidget*, 4> panes{lab.page().guide(), lab.page().run()->canvas(), lab.page().inspector(), lab.page().history()};
+        const std::array<QWidget*, 3> panes{lab.page().guide(), lab.page().run()->canvas(), lab.page().bottomPane()};
         lab.page().topology()->setFocus();
-        for (const int pane : {2, 3, 0, 1}) {
+        for (const int pane : {2, 0, 1}) {
             student.key(Qt::Key_F6);
             QVERIFY2(panes[std::size_t(pane)]->isAncestorOf(QApplication::focusWidget()), qPrintable(QStringLiteral("pane %1").arg(pane)));
             if (pane == 0)

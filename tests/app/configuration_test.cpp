@@ -102,7 +102,7 @@ private Q_SLOTS:
             page().statusText().contains(QStringLiteral("still uses the version")), qPrintable(page().statusText()));
         QCOMPARE(targetCountOf("prometheus-1"), 4);
         for (const bool wide : {false, true}) {
-            m_lab->window().findChild<QToolButton*>(QStringLiteral("inspectorWide"))->setChecked(wide);
+            m_lab->window().findChild<QToolButton*>(QStringLiteral("maximizePane"))->setChecked(wide);
             for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
                 m_lab->window().resize(size);
                 page().editor()->verticalScrollBar()->setValue(0);
@@ -112,7 +112,7 @@ private Q_SLOTS:
             }
         }
         m_lab->window().resize(1440, 900);
-        m_lab->window().findChild<QToolButton*>(QStringLiteral("inspectorWide"))->setChecked(false);
+        m_lab->window().findChild<QToolButton*>(QStringLiteral("maximizePane"))->setChecked(false);
         click("configurationGiven");
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(m_student->waitFor([&] { return page().editor()->findings().isEmpty(); }));
@@ -273,6 +273,7 @@ private Q_SLOTS:
         };
         setDelay("1s");
         QVERIFY(waitForStatus("Restart webhook"));
+        m_student->clickNode("webhook");
         click("verb:Restart");
         QVERIFY(waitForFlags({"--answer.delay=1s"}));
         QVERIFY(waitForStatus("In use since"));
@@ -281,6 +282,7 @@ private Q_SLOTS:
         QVERIFY(waitForFlags({"--answer.delay=3s"}));
         QVERIFY(waitForStatus("In use since"));
         setDelay("soon");
+        m_student->clickNode("webhook");
         click("verb:Restart");
         const auto showsError = [&] {
             const auto* banner = m_student->find<QLabel>(QStringLiteral("message"));
@@ -333,7 +335,7 @@ private Q_SLOTS:
         restart->setFocus(Qt::TabFocusReason);
         m_lab->window().controller().perform({.fault = "pause", .node = "alertmanager-2", .otherNode = {}});
         QVERIFY(m_student->waitFor([&] { return !restart->isEnabled(); }));
-        QVERIFY(m_lab->page().inspector()->isAncestorOf(m_lab->window().focusWidget()));
+        QVERIFY(m_lab->page().inspector()->tabs()->isAncestorOf(m_lab->window().focusWidget()));
         m_lab->window().controller().perform({.fault = "resume", .node = "alertmanager-2", .otherNode = {}});
         QVERIFY(m_student->waitFor([&] { return restart->isEnabled(); }));
     }

@@ -8,7 +8,7 @@
 #include "gui/kit/widgets/number_field.h"
 #include "gui/kit/widgets/stepper.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "support/registry.h"
 
 #include <QAbstractItemView>
@@ -46,9 +46,9 @@ private Q_SLOTS:
         student.key(Qt::Key_Return);
         QVERIFY(lab.window().isInLab());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
-        QVERIFY(student.tabToName(QStringLiteral("foldHistory")));
+        QVERIFY(student.tabToName(QStringLiteral("collapsePane")));
         student.key(Qt::Key_Enter);
-        QVERIFY(lab.page().history()->isCollapsed());
+        QVERIFY(lab.page().bottomPane()->isCollapsed());
     }
 
     void arrowKeysMoveFocusWithoutChoosing()

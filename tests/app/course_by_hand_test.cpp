@@ -190,13 +190,9 @@ private:
     void openInspectorTab(const char* name)
     {
         auto* tabs = m_window->page().inspector()->tabs();
-        if (usesMouse()) {
-            if (!tabs->button(QString::fromLatin1(name))->isVisible()) // a wider pane shows all tabs
-                m_student->click(m_student->find(QStringLiteral("inspectorWide")));
-            return m_student->click(tabs->button(QString::fromLatin1(name)));
-        }
-        QVERIFY(
-            m_student->tabTo([](QWidget* widget) { return widget->objectName().startsWith(QStringLiteral("tab:")); }));
+        if (usesMouse())
+            return m_student->clickInspectorTab(QString::fromLatin1(name));
+        QVERIFY(m_student->tabToInspectorTabs());
         for (int i = 0; i < 9 && tabs->current() != QString::fromLatin1(name); ++i)
             m_student->key(Qt::Key_Right);
         QCOMPARE(tabs->current(), QString::fromLatin1(name));

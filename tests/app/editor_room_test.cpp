@@ -8,7 +8,7 @@
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/inspector/pages/silence_tools.h"
 #include "gui/kit/widgets/term_label.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
 
@@ -198,10 +198,11 @@ private Q_SLOTS:
         editor().replaceText(QString(validText).replace(QStringLiteral("replica: a"), QStringLiteral("replica: b")));
         QVERIFY(m_student->waitFor([&] { return editor().findings().isEmpty(); }));
         verifyVisibleLines(QStringLiteral("right"), 20);
-        QVERIFY2(m_lab->page().panes()->story()->isVisible(), "the story has gone");
+        QVERIFY(m_lab->page().topology()->isVisible());
+        QVERIFY(editor().viewport()->width() >= editor().fontMetrics().horizontalAdvance(QString(80, u'x')));
         m_lab->page().setDetails(true);
         verifyVisibleLines(QStringLiteral("details"), 18);
-        QVERIFY(m_lab->page().history()->isVisible());
+        QVERIFY(m_lab->page().bottomPane()->isVisible());
         editor().replaceText(invalidText + u'\n'); // must differ from the text that the node already has
         QVERIFY(waitForStatus("A reload would fail"));
         verifyVisibleLines(QStringLiteral("details-error"), 18);

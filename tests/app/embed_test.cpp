@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/shell/link_controller.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_header_bar.h"
 #include "support/registry.h"
@@ -53,12 +54,14 @@ private Q_SLOTS:
         auto& page = lab.page();
         const auto showsBoth = [&] { return page.topology()->isVisible() && page.guide()->isVisible(); };
         QVERIFY(showsBoth());
-        QVERIFY(
-            !page.header()->isVisible() && !page.panes()->tabs()->isVisible() && !page.panes()->story()->isVisible());
+        QVERIFY(!page.header()->isVisible() && !page.panes()->tabs()->isVisible() && !page.bottomPane()->isVisible());
         QVERIFY(lab.window().findChildren<QMenuBar*>().isEmpty());
         QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
 
         student.clickNode("alertmanager-2");
+        lab.picture(name + "-actions");
+        QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
+        student.click(student.find("inspect"));
         lab.picture(name + "-node");
         QVERIFY(page.inspector()->isVisible());
         QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());

@@ -97,18 +97,18 @@ class EveryStateTest : public QObject {
         auto& window = tour.lab.window();
         auto& controller = window.controller();
         tour.lab.open(QStringLiteral("lose-one-prometheus"));
-        tour.inspect(QStringLiteral("calm-first"));
+        tour.inspect(QStringLiteral("simple-first"));
         solveStep(tour);
-        tour.inspect(QStringLiteral("calm-done"));
+        tour.inspect(QStringLiteral("simple-done"));
         tour.student.click(tour.student.find(QStringLiteral("nextStep")));
         controller.showHint(0);
         tour.lab.page().guide()->askToSolve();
-        tour.inspect(QStringLiteral("calm-help"));
+        tour.inspect(QStringLiteral("simple-help"));
         solveStep(tour);
         tour.student.click(tour.student.find(QStringLiteral("nextStep")));
-        tour.inspect(QStringLiteral("calm-question"));
+        tour.inspect(QStringLiteral("simple-question"));
         tour.student.clickNode(QStringLiteral("alertmanager-2"));
-        tour.inspect(QStringLiteral("calm-node"));
+        tour.inspect(QStringLiteral("simple-node"));
         tour.inspectDialog(QStringLiteral("start-over"), [&] { tour.lab.page().confirmRestart(); });
     }
 
@@ -186,7 +186,7 @@ class EveryStateTest : public QObject {
         QVERIFY2(tour.student.getsSolvedUpTo(QStringLiteral("finished")), tour.student.story());
         tour.inspect(QStringLiteral("details-end"));
         tour.lab.page().setDetails(false);
-        tour.inspect(QStringLiteral("calm-end"));
+        tour.inspect(QStringLiteral("simple-end"));
         QByteArray bytes;
         window.controller().fetchRecording(&window, [&](const QByteArray& file) { bytes = file; });
         QVERIFY(tour.student.waitFor([&] { return !bytes.isEmpty(); }));

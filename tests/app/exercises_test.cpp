@@ -36,7 +36,7 @@ private Q_SLOTS:
         picture(QStringLiteral("silence-1-ready"));
 
         student.clickNode(QStringLiteral("alertmanager-2"));
-        clickTab(student, QStringLiteral("silences"));
+        student.clickInspectorTab(QStringLiteral("silences"));
         createSilenceByMouse(student);
         QVERIFY2(student.reaches(QStringLiteral("look")), student.story());
 
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         goToPicture(student);
         walkTo(student, QStringLiteral("alertmanager-2"));
-        QVERIFY(student.tabTo([](QWidget* widget) { return widget->objectName().startsWith(QStringLiteral("tab:")); }));
+        QVERIFY(student.tabToInspectorTabs());
         for (int i = 0; i < 8 && currentTab() != u"silences"; ++i)
             student.key(Qt::Key_Right);
         QCOMPARE(currentTab(), QStringLiteral("silences"));
@@ -165,11 +165,6 @@ private:
 
     QString currentTab() const { return m_window->page().inspector()->tabs()->current(); }
 
-    void clickTab(Student& student, const QString& id)
-    {
-        auto* button = m_window->page().inspector()->tabs()->button(id);
-        student.click(button);
-    }
 
     /// `open` shows a dialog, and `inside` does something in it that closes it.
     static void inDialog(

@@ -42,7 +42,7 @@ public:
         student.comeBack();
         lab.window().resize(size);
         lab.page().panes()->showPage(QStringLiteral("node")); // in a small window it waits behind a tab
-        for (const char* toggle : {"inspectorWide", "expressionLabels"})
+        for (const char* toggle : {"maximizePane", "expressionLabels"})
             release(toggle);
         for (const char* node : {"prometheus-2", "prometheus-1"}) {
             look(QString::fromLatin1(node));

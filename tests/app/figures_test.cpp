@@ -156,7 +156,7 @@ private Q_SLOTS:
         Theme::instance().setTextScale(text);
         openClusterFigures();
         m_lab->page().panes()->showPage(QStringLiteral("node"));
-        if (auto* wide = m_student->find<QToolButton>(QStringLiteral("inspectorWide")))
+        if (auto* wide = m_student->find<QToolButton>(QStringLiteral("maximizePane")))
             wide->setChecked(isWide);
         const auto tag = QLatin1String(QTest::currentDataTag());
         m_lab->pictures(QStringLiteral("figures-%1").arg(tag));
@@ -164,7 +164,7 @@ private Q_SLOTS:
         m_lab->picture(QStringLiteral("compare-%1").arg(tag));
         Theme::instance().setTextScale(1);
         m_lab->window().resize(1440, 900);
-        if (auto* wide = m_student->find<QToolButton>(QStringLiteral("inspectorWide")))
+        if (auto* wide = m_student->find<QToolButton>(QStringLiteral("maximizePane")))
             wide->setChecked(false);
     }
 

@@ -85,16 +85,15 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
     }
 
-    void inspectorButtonsStopAndStartNode()
+    void nodeButtonsStopAndStartNode()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
-        lab.page().select(QStringLiteral("webhook"));
+        student.clickNode(QStringLiteral("webhook"));
         const auto button = [&](const char* action) {
-            return lab.page().inspector()->findChild<QPushButton*>(
-                QStringLiteral("verb:") + QString::fromLatin1(action));
+            return lab.page().findChild<QPushButton*>(QStringLiteral("verb:") + QString::fromLatin1(action));
         };
         QVERIFY(button("Stop") && button("Pause") && button("Kill"));
         lab.pictures(QStringLiteral("node-buttons"));

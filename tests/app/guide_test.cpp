@@ -13,8 +13,6 @@
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
-#include "gui/learn/guide/step_numbers.h"
-#include "gui/learn/guide/step_title.h"
 #include "support/registry.h"
 
 #include <QApplication>
@@ -217,64 +215,32 @@ class GuideTest : public QObject {
     };
 
 private Q_SLOTS:
-    /// In compact mode, a finished step is shown only as its number. Clicking the number or pressing Enter on it
-    /// expands the step. The Left key collapses the step again.
-    void smallPanelCollapsesFinishedStepsToNumbers()
-    {
-        PanelFixture window({316, 420});
-        window.panel.setCompact(true);
-        window.show(guideAtQuestion());
-        QVERIFY(!window.find<StepTitle>("title:predict") && !window.find<StepTitle>("title:stop"));
-        QVERIFY(window.find<StepTitle>("title:one") && window.find<StepTitle>("title:back"));
-        QVERIFY(!window.find<StepNumberButton>("number:one"));
-        auto* number = window.find<StepNumberButton>("number:predict");
-        QVERIFY(number);
-        QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, collapsed"));
-        window.saveScreenshots("numbers");
-        QTest::mouseClick(number, Qt::LeftButton);
-        test::waitForStableLayout();
-        QVERIFY(window.find<StepTitle>("title:predict") && window.isInView(window.find<StepTitle>("title:predict")));
-        QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
-        window.saveScreenshots("numbers-open");
-        auto* title = window.find<StepTitle>("title:predict");
-        title->setFocus();
-        QTest::keyClick(title, Qt::Key_Left); // collapses the step and moves the focus to its number
-        QVERIFY(!title->isVisible() && number->hasFocus());
-        QTest::keyClick(number, Qt::Key_Return);
-        QVERIFY(title->isVisible());
-        window.panel.setCompact(false);
-        QVERIFY(!number->isVisible() && window.find<StepTitle>("title:stop"));
-    }
 
-    void finishedStepsExpandAndCollapse()
+    void reopensFinishedSteps()
     {
         for (const int width : {316, 540}) {
             PanelFixture window({width, width == 316 ? 1150 : 900});
             window.show(guideAtQuestion());
-            auto* first = window.find<StepTitle>("title:predict");
+            auto* first = window.panel.findChild<QAbstractButton*>("segment:predict");
             QVERIFY(first);
             QVERIFY(!window.panel.findChild<DurationBreakdownBar*>());
-            QTest::mouseClick(first, Qt::LeftButton);
-            QTest::mouseClick(window.find<StepTitle>("title:stop"), Qt::LeftButton); // several may be open
+            first->click();
             auto* bar = window.panel.findChild<DurationBreakdownBar*>();
             QVERIFY(bar && bar->isVisible());
             QCOMPARE(bar->accessibleName(),
                 QStringLiteral("6.7 seconds: scrape fails 0.5, rules look 0.2, the rule holds 4.0, the group waits "
                                "2.0. Your answer: 3."));
-            QCOMPARE(first->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
+            QCOMPARE(first->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points"));
+            window.saveScreenshots(width == 316 ? "finished-narrow" : "finished-wide");
+            Q_EMIT window.panel.stepBar()->stepClicked(1);
+            QVERIFY(!bar->isVisible());
             // feedback on mistakes is hidden once the step is done
             for (const auto* label : window.panel.findChildren<WrapLabel*>())
                 QVERIFY(!label->text().contains(QStringLiteral("Please let both Alertmanagers run")));
-            window.saveScreenshots(width == 316 ? "finished-narrow" : "finished-wide");
-            first->setFocus();
-            QTest::keyClick(first, Qt::Key_Left);
-            QVERIFY(!bar->isVisible());
-            QTest::keyClick(first, Qt::Key_Right);
-            QVERIFY(bar->isVisible());
         }
     }
 
-    void newStepKeepsFocusAndPreviousStepExpanded()
+    void newStepKeepsFocusAndPreviousStepVisible()
     {
         PanelFixture window;
         auto before = guideAtQuestion();
@@ -285,33 +251,10 @@ private Q_SLOTS:
         auto* focus = QApplication::focusWidget();
         window.show(guideAtQuestion());
         QCOMPARE(QApplication::focusWidget(), focus);
-        const auto isOpen = [&] {
-            return window.panel.findChild<StepCard*>(QStringLiteral("step:stop"))->isExpanded();
-        };
+        const auto isOpen = [&] { return window.panel.findChild<StepCard*>(QStringLiteral("step:stop"))->isVisible(); };
         QVERIFY(isOpen());
         window.show(guideAtQuestion("it never got the alert", "Look at the alerts it holds."));
         QVERIFY(!isOpen());
-    }
-
-    /// The title stays visible while earlier steps collapse and the current one grows, until the user scrolls.
-    void currentStepTitleStaysVisible()
-    {
-        PanelFixture window({316, 520});
-        auto before = guideAtQuestion();
-        before.steps[1].state = lab::StepState::Current;
-        before.steps[2].state = lab::StepState::Waiting;
-        before.currentStep = 1;
-        window.show(before);
-        window.show(guideAtQuestion());
-        const auto isTitleVisible = [&] { return window.isInView(window.find<StepTitle>("title:one")); };
-        QTRY_VERIFY_WITH_TIMEOUT(isTitleVisible(), test::waitTimeoutMs);
-        window.show(guideAtQuestion("it never got the alert"));
-        QTRY_VERIFY_WITH_TIMEOUT(isTitleVisible(), test::waitTimeoutMs);
-        auto* bar = window.panel.findChild<QScrollArea*>()->verticalScrollBar();
-        bar->triggerAction(QAbstractSlider::SliderToMaximum);
-        window.panel.resize(316, 500);
-        test::waitForStableLayout();
-        QVERIFY(!isTitleVisible());
     }
 
     void showsFeedbackBelowWrongAnswer()
@@ -454,16 +397,15 @@ private Q_SLOTS:
         window.saveScreenshots("finish");
         window.find<QPushButton>("finishNext")->click();
         QCOMPARE(next.size(), 1);
-        QTest::mouseClick(window.find<StepTitle>("title:back"), Qt::LeftButton);
+        Q_EMIT window.panel.stepBar()->stepClicked(3);
         window.saveScreenshots("done-by-the-lab");
     }
 
-    /// In the simplified view, a finished step stays on screen until the student continues, even if later steps pass
+    /// A finished step stays on screen until the student continues, even if later steps pass
     /// meanwhile.
     void defersResultUntilStepsAreRead()
     {
         PanelFixture window;
-        window.panel.setCalm(true);
         window.show(guideAtStep(1));
         window.show(guideAtStep(2));
         window.show(guideAtStep(4));
@@ -481,12 +423,11 @@ private Q_SLOTS:
         QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
     }
 
-    /// If two steps pass at once, the simplified view still shows each step in turn. This happens when the student does
+    /// If two steps pass at once, the guide still shows each step in turn. This happens when the student does
     /// the next step's work before answering a question.
     void showsStepThatPassedImmediately()
     {
         PanelFixture window;
-        window.panel.setCalm(true);
         window.show(guideAtStep(0));
         window.show(guideAtStep(2));
         auto* next = window.find<QPushButton>("nextStep");
@@ -509,7 +450,6 @@ private Q_SLOTS:
     void showsPredictionOutcomeInStepThatRevealsIt()
     {
         PanelFixture window({380, 760});
-        window.panel.setCalm(true);
         auto guide = guideAtStep(1);
         window.show(guide);
         QVERIFY(!window.find<QFrame>("predictionAnswers"));
@@ -547,7 +487,6 @@ private Q_SLOTS:
     void headerNamesDisplayedStep()
     {
         PanelFixture window;
-        window.panel.setCalm(true);
         const auto headerText = [&] { return window.panel.stepBar()->text()->text(); };
         const auto scoredGuideAt = [](int current) {
             auto guide = guideAtStep(current);
@@ -576,7 +515,6 @@ private Q_SLOTS:
     void showsRestartedStepAfterReplay()
     {
         PanelFixture window;
-        window.panel.setCalm(true);
         for (const int lastSeenStep : {-1, 0}) {
             window.show(guideAtStep(2));
             window.panel.clear();
@@ -592,7 +530,6 @@ private Q_SLOTS:
     void jumpsToCurrentStepOnMistake()
     {
         PanelFixture window;
-        window.panel.setCalm(true);
         auto guide = guideAtStep(3);
         window.show(guideAtStep(2));
         window.show(guide);

@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         LabController controller;
         InspectorPanel panel(controller);
-        QVERIFY(panel.tabs()->isHidden());
+        QVERIFY(panel.tabs()->current().isEmpty());
         panel.showSnapshot(test::sampleSnapshot());
         panel.setNode(QStringLiteral("alertmanager-1"));
         QVERIFY(panel.tabs()->button(QStringLiteral("silences")));
@@ -102,7 +102,7 @@ private Q_SLOTS:
         panel.showPageOf(sampleEvent("alertmanager-1", kind::silenceCreated, {}));
         QCOMPARE(panel.tabs()->current(), QStringLiteral("groups"));
         panel.clear();
-        QVERIFY(panel.tabs()->isHidden());
+        QVERIFY(panel.tabs()->current().isEmpty());
     }
 
     /// Silence and target cards show times relative to the lab's start, like the rest of the window. The absolute time

@@ -6,6 +6,7 @@
 #include "app/screenshots.h"
 #include "app/student.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "gui/shell/cluster_tools.h"
 #include "gui/shell/explainer.h"
 #include "gui/shell/file_opener.h"
@@ -15,6 +16,7 @@
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_pages.h"
 
+#include <QPushButton>
 #include <QSettings>
 #include <QTemporaryDir>
 
@@ -43,9 +45,11 @@ public:
         if (const auto pauses = QStringLiteral("labPauses"); !QSettings().contains(pauses))
             QSettings().setValue(pauses, false); // a lab's own pauses are for tests that ask for them
         if (const auto details = QStringLiteral("details"); !QSettings().contains(details))
-            QSettings().setValue(details, true); // calm_test.cpp is about the view without them
+            QSettings().setValue(details, true); // lesson_layout_test.cpp is about the view without them
         m_window = std::make_unique<app::MainWindow>(labsFolder);
         m_window->labOpener().setOptions({.runtime = "simulated"});
+        if (QSettings().value(QStringLiteral("details")).toBool())
+            skipFinishedSteps();
         m_window->resize(size);
         m_window->show();
         [this] { QVERIFY(QTest::qWaitForWindowActive(m_window.get(), waitTimeoutMs)); }();
@@ -81,6 +85,16 @@ public:
     }
 
 private:
+    /// Presses "Next step" as soon as it appears, for tests that are not about reading a finished step.
+    void skipFinishedSteps()
+    {
+        auto* next = page().guide()->findChild<QPushButton*>(QStringLiteral("nextStep"));
+        QObject::connect(&m_window->controller(), &app::LabController::snapshotChanged, next, [next] {
+            while (!next->isHidden())
+                next->click();
+        });
+    }
+
     std::unique_ptr<app::MainWindow> m_window;
 };
 

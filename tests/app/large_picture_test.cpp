@@ -483,7 +483,8 @@ private Q_SLOTS:
         const int width = topology.width();
         student.clickNode("prometheus-1");
         lab.picture(QStringLiteral("large-open-") + QLatin1String(QTest::currentDataTag()));
-        QVERIFY(topology.width() < width);
+        QVERIFY(lab.page().inspector()->isVisible());
+        QCOMPARE(topology.width(), width);
         QCOMPARE(topology.cardRect("alertmanager-2"), before);
     }
 

@@ -119,7 +119,9 @@ class LessonTest : public QObject {
         const auto* moment = lecture.currentMoment();
         const auto* topology = lecture.projector.topologyView();
         const auto& form = topology->cardStyle();
-        const int divisor = lecture.lab == u"tell-every-one" ? 33 : 30; // five columns leave less space
+        const auto columnCount = std::ranges::count_if(
+            topology->scene().layout.columns, [](const auto& column) { return column.right > column.left; });
+        const int divisor = columnCount >= 5 ? 33 : 30; // five columns leave less space
         const double minPixels = lecture.projector.height() / double(divisor) - 0.5;
         double smallestPixels = 1000;
         for (const auto& font : {form.nameFont(), form.pillFont(), form.targetFont()})

@@ -188,10 +188,8 @@ private Q_SLOTS:
     void theGuideFitsItsPane_data()
     {
         QTest::addColumn<double>("scale");
-        QTest::addColumn<bool>("isSmall");
         for (const double scale : {0.8, 1.0, 1.5, 2.0})
-            for (const bool isSmall : {false, true})
-                QTest::addRow("text at %g %%%s", scale * 100, isSmall ? ", small window" : "") << scale << isSmall;
+            QTest::addRow("%g", scale) << scale;
     }
 
     /// Checks that the guide's content fits its pane at the pane's minimum width. The guide has no horizontal scroll
@@ -199,12 +197,10 @@ private Q_SLOTS:
     void theGuideFitsItsPane()
     {
         QFETCH(double, scale);
-        QFETCH(bool, isSmall);
         Theme::instance().setTextScale(scale);
-        constexpr double narrowest = 19.3; // in multiples of the font size
+        constexpr double narrowest = 22; // in multiples of the font size
         GuidePanel panel;
         panel.resize(std::max(214, int(narrowest * Theme::letter())), 500);
-        panel.setCompact(isSmall);
         auto guide = test::sampleGuide();
         guide.steps[1].points = 100;
         panel.QWidget::show();
@@ -214,11 +210,11 @@ private Q_SLOTS:
         const auto* area = panel.findChild<QScrollArea*>();
         QVERIFY2(area->widget()->width() <= area->viewport()->width(),
             qPrintable(QStringLiteral("%1 > %2").arg(area->widget()->width()).arg(area->viewport()->width())));
-        // In a small window the Solve button stays outside the scroll area.
+        // The Solve button stays outside the scroll area.
         int pinnedCount = 0;
         for (const auto* solve : panel.findChildren<QWidget*>(QStringLiteral("solve")))
             pinnedCount += solve->isVisible() && !area->isAncestorOf(solve);
-        QCOMPARE(pinnedCount, isSmall ? 1 : 0);
+        QCOMPARE(pinnedCount, 1);
     }
 };
 

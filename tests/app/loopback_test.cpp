@@ -5,7 +5,7 @@
 #include "app/runs_page_helpers.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/student_session.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "support/real_time.h"
 
@@ -32,6 +32,7 @@ private Q_SLOTS:
         Student student(lab.window());
         lab.open(QStringLiteral("silence-sync"));
         QCOMPARE(student.step(), QStringLiteral("create"));
+        student.click(student.find(QStringLiteral("production")));
         auto* copy = lab.window().findChild<QToolButton*>(QStringLiteral("copyCommand"));
         QVERIFY(copy && copy->isVisible());
         copy->click();
@@ -103,7 +104,7 @@ private Q_SLOTS:
         }),
             student.story());
         QCOMPARE(lab.window().findChild<QToolButton*>(QStringLiteral("badge"))->text(), QStringLiteral("SIMULATED"));
-        lab.page().history()->showPage(QStringLiteral("runs"));
+        lab.page().bottomPane()->showPage(QStringLiteral("runs"));
         lab.pictures(QStringLiteral("runs-alone"));
     }
 
@@ -135,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return isBack() || test::showsInvalidRunComparison(student); }));
         const auto sentence = test::runComparisonText(student);
         QVERIFY2(!test::showsInvalidRunComparison(student), qPrintable(sentence));
-        QCOMPARE(lab.page().history()->currentPage(), QStringLiteral("runs"));
+        QCOMPARE(lab.page().bottomPane()->currentPage(), QStringLiteral("runs"));
         QVERIFY(std::ranges::count(runs.at(1).marks, RunMark::Kind::Notification, &RunMark::kind) >= 2);
         QVERIFY2(lab.page().branching()->page()->differenceTable()->rowCount() > 1, qPrintable(sentence));
         QVERIFY2(sentence.endsWith(QStringLiteral("ends with the step “Stop one Prometheus”.")), qPrintable(sentence));

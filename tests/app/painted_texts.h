@@ -14,6 +14,7 @@
 #include <QPaintEngine>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QTextDocumentFragment>
 
 #include <algorithm>
@@ -122,7 +123,8 @@ inline QString visibleWidgetTexts(const QWidget& root)
 }
 
 /// Detects a word that is broken across two consecutive lines, `first` and `second`. Returns the word with the break
-/// marked, e.g. "Benachrichtigun|g", or an empty string. A break counts only if the joined word occurs in `fullTexts`.
+/// marked, e.g. "Benachrichtigun|g", or an empty string. A break counts only if the joined text begins a word in
+/// `fullTexts`.
 inline QString findSplitWord(const PaintedText& first, const PaintedText& second, const QString& fullTexts)
 {
     const double lineHeight = first.bounds.height(), verticalOffset = second.bounds.top() - first.bounds.top();
@@ -135,7 +137,8 @@ inline QString findSplitWord(const PaintedText& first, const PaintedText& second
     const auto end = second.text.left(
         std::distance(second.text.begin(), std::find_if(second.text.begin(), second.text.end(), isSeparator)));
     const bool areLetters = !begin.isEmpty() && begin.back().isLetter() && !end.isEmpty() && end.front().isLetter();
-    return areLetters && fullTexts.contains(begin + end) ? begin + u'|' + end : QString();
+    return areLetters && fullTexts.contains(QRegularExpression("(?<!\\p{L})" + begin + end)) ? begin + u'|' + end
+                                                                                             : QString();
 }
 
 /// Returns the texts that are exempt from the clipping check, separated by newlines. Input fields and editors without

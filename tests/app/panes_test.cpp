@@ -1,8 +1,8 @@
-// Tests the layout, folding and resizing of the lab page's panes: guide, topology view, inspector and history.
+// Tests the layout, collapsing and resizing of the lab page's panes: guide, topology view and bottom pane.
 
 #include "app/lab_window.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "support/registry.h"
 
 #include <QLineEdit>
@@ -28,7 +28,6 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    /// The history spans the topology view and the inspector. The guide takes the full height.
     void laysOutPanesInDefaultPositions()
     {
         LabWindow lab;
@@ -38,11 +37,11 @@ private Q_SLOTS:
         student.clickNode(QStringLiteral("alertmanager-1"));
         const auto guide = paneRectInWindow(lab.page().guide()), canvas = paneRectInWindow(lab.page().run()->canvas()),
                    inspector = paneRectInWindow(lab.page().inspector());
-        const auto history = paneRectInWindow(lab.page().history());
-        QVERIFY(guide.right() < canvas.left() && canvas.right() < inspector.left());
-        QVERIFY(inspector.bottom() < history.top());
-        QVERIFY(history.left() <= canvas.left() && history.right() >= inspector.right());
-        QVERIFY(guide.bottom() >= history.bottom());
+        const auto pane = paneRectInWindow(lab.page().bottomPane());
+        QVERIFY(guide.right() < canvas.left() && canvas.right() == lab.window().rect().right());
+        QVERIFY(canvas.bottom() < pane.top() && pane.contains(inspector));
+        QVERIFY(pane.left() == canvas.left() && pane.right() == canvas.right());
+        QVERIFY(guide.bottom() >= pane.bottom());
         QVERIFY2(inspector.width() >= 340 && guide.width() >= 310, "the panes are narrower than usual");
         lab.pictures(QStringLiteral("panes"));
     }
@@ -52,43 +51,45 @@ private Q_SLOTS:
         LabWindow lab;
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
         Student student(lab.window());
-        auto* history = lab.page().history();
-        const int unfoldedHeight = history->height();
-        auto* tab = student.find<QToolButton>(QStringLiteral("tab:events"), history);
+        auto* pane = lab.page().bottomPane();
+        auto* tab = student.find<QToolButton>(QStringLiteral("tab:events"), pane);
+        student.click(tab);
+        student.rest();
+        const int unfoldedHeight = pane->height();
         doubleClick(tab);
-        QVERIFY(history->isCollapsed());
+        QVERIFY(pane->isCollapsed());
         QVERIFY(!lab.page().events()->isVisible());
-        QVERIFY(student.waitFor([&] { return history->height() < unfoldedHeight / 2; }));
+        QVERIFY(student.waitFor([&] { return pane->height() < unfoldedHeight / 2; }));
         QVERIFY(tab->isVisible()); // needed to unfold it again
         lab.pictures(QStringLiteral("panes-history-folded"));
         doubleClick(tab);
-        QVERIFY(!history->isCollapsed());
-        QVERIFY(student.waitFor([&] { return history->height() == unfoldedHeight; }));
-        student.click(student.find(QStringLiteral("foldHistory")));
-        QVERIFY(history->isCollapsed());
+        QVERIFY(!pane->isCollapsed());
+        QVERIFY(student.waitFor([&] { return pane->height() == unfoldedHeight; }));
+        student.click(student.find(QStringLiteral("collapsePane")));
+        QVERIFY(pane->isCollapsed());
         student.click(tab);
-        QVERIFY(!history->isCollapsed());
-        student.click(student.find(QStringLiteral("foldHistory")));
-        student.key(Qt::Key_F, Qt::ControlModifier); // filtering the events unfolds the history
+        QVERIFY(!pane->isCollapsed());
+        student.click(student.find(QStringLiteral("collapsePane")));
+        student.key(Qt::Key_F, Qt::ControlModifier); // filtering the events unfolds the pane
         QVERIFY(lab.page().events()->isVisible() && lab.page().events()->filterField()->hasFocus());
     }
 
     void remembersSplitterPositions()
     {
-        int guide = 0, history = 0;
+        int guide = 0, pane = 0;
         {
             LabWindow lab;
             lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
             dragSplitter(lab.page().guide(), QPoint(90, 0));
-            dragSplitter(lab.page().history(), QPoint(0, -60));
+            dragSplitter(lab.page().bottomPane(), QPoint(0, -60));
             guide = lab.page().guide()->width();
-            history = lab.page().history()->height();
+            pane = lab.page().bottomPane()->height();
         }
         LabWindow lab;
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
         QCOMPARE(lab.page().guide()->width(), guide);
-        QCOMPARE(lab.page().history()->height(), history);
-        QVERIFY(guide > 390); // the default is 316
+        QCOMPARE(lab.page().bottomPane()->height(), pane);
+        QVERIFY(guide > 430); // the default is 358
     }
 
 private:

@@ -10,7 +10,7 @@
 #include "gui/views/timeline/time_bar.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
@@ -65,13 +65,14 @@ private Q_SLOTS:
         QCOMPARE(m_lab->page().guide()->isVisible(), true);
         QVERIFY(m_student->snapshot()->now > rewind().playhead().moment());
         // Node actions are disabled.
+        m_student->clickNode("prometheus-2");
         const QPushButton* stop = nullptr;
         QVERIFY(m_student->waitFor(
             [&] { return (stop = m_student->find<QPushButton>(QStringLiteral("verb:Stop"))) != nullptr; }));
         QVERIFY(!stop->isEnabled());
         QCOMPARE(stop->toolTip(), QStringLiteral("Go back to live first"));
         const auto* message = m_lab->window().findChild<WrapLabel*>(QStringLiteral("message"));
-        Q_EMIT m_lab->page().inspector()->commandRequested({.fault = "stop", .node = "prometheus-1", .otherNode = {}});
+        Q_EMIT m_lab->page().run()->nodeActionRequested("prometheus-1", "stop");
         QVERIFY(message->isVisible() && message->text().contains(QStringLiteral("prometheus-1")));
         m_lab->page().topology()->setFocus();
         m_student->key(Qt::Key_Delete);
@@ -97,7 +98,7 @@ private Q_SLOTS:
 
     void sharesSelectionBetweenViews()
     {
-        m_lab->page().history()->showPage(QStringLiteral("events"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("events"));
         auto* table = m_lab->page().events()->table();
         const auto decision = *findEvent(kind::decision, "alertmanager-2");
         const auto rowOf = [&](const Event& event) {
@@ -118,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(m_lab->page().topology()->selectedNode(), QStringLiteral("alertmanager-2"));
 
         // A selection in the sequence view reaches the table.
-        m_lab->page().history()->showPage(QStringLiteral("sequence"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("sequence"));
         auto* lanes = m_lab->page().rewind()->sequence()->view();
         // Scroll to the notification's arrow, which may be just outside the view.
         rewind().playhead().goTo(findEvent(kind::notificationSend, "alertmanager-1")->at);
@@ -131,7 +132,7 @@ private Q_SLOTS:
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
         QCOMPARE(rewind().playhead().selectedEvent(), message);
         QCOMPARE(m_lab->page().inspector()->node(), QStringLiteral("alertmanager-1"));
-        m_lab->page().history()->showPage(QStringLiteral("events"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("events"));
         QVERIFY(m_student->waitFor([&] {
             const auto marked = table->currentIndex().siblingAtColumn(EventModel::Kind).data().toString();
             return marked == QString::fromLatin1(kind::notificationSend);
@@ -149,14 +150,14 @@ private Q_SLOTS:
     {
         QFETCH(QSize, size);
         m_lab->window().resize(size);
-        m_lab->page().history()->showPage(QStringLiteral("sequence"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("sequence"));
         m_student->clickNode(QStringLiteral("alertmanager-2"));
         m_lab->page().inspector()->tabs()->setCurrent(QStringLiteral("groups"));
         m_lab->picture(QStringLiteral("sequence-live-%1").arg(QLatin1String(QTest::currentDataTag())));
         const auto wait = *findEvent(kind::notifyWait, "alertmanager-2");
         rewind().playhead().goTo(wait.at + std::chrono::milliseconds{300});
         m_lab->pictures(QStringLiteral("past-%1").arg(QLatin1String(QTest::currentDataTag())));
-        m_lab->page().history()->showPage(QStringLiteral("events"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("events"));
         m_lab->picture(QStringLiteral("past-events-%1").arg(QLatin1String(QTest::currentDataTag())));
     }
 

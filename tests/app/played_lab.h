@@ -15,9 +15,10 @@
 namespace halab::test {
 
 /// Solves the built-in lab `name`. Calls `onSnapshot` after each simulated second and at each new step, with the events
-/// since the previous call. Stops early if the test fails.
-inline void playLab(
-    const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot)
+/// since the previous call. Calls `onFinished` while the solved lab is still running. Stops early if the test fails.
+inline void playLab(const QString& name,
+    const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot,
+    const std::function<void(lab::Session&)>& onFinished = {})
 {
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
@@ -46,6 +47,8 @@ inline void playLab(
             return;
     }
     QVERIFY2(runner.isFinished(), session.solveError().c_str());
+    if (onFinished)
+        onFinished(session);
 }
 
 } // namespace halab::test

@@ -57,6 +57,7 @@ private Q_SLOTS:
         const auto heights = [&] {
             return std::pair(t.page().table()->rowHeight(0), t.page().table()->verticalHeader()->length());
         };
+        t.lab.window().resize(1000, 900); // too narrow for a series on one line
         t.lab.pictures(QStringLiteral("expression-table")); // and until then the page has found its width
         const auto before = heights();
         QVERIFY(before.first > t.page().table()->verticalHeader()->defaultSectionSize()); // the series takes two lines
@@ -81,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(t.table().columnCount(), 4);
         QCOMPARE(t.page().table()->rowHeight(0), t.page().table()->verticalHeader()->defaultSectionSize());
         QCOMPARE(t.table().headerData(1, Qt::Horizontal, Qt::DisplayRole).toString(), QStringLiteral("instance"));
-        t.student.click(t.student.find(QStringLiteral("inspectorWide")));
+        t.student.click(t.student.find(QStringLiteral("maximizePane")));
         t.lab.pictures(QStringLiteral("expression-table-wide"));
     }
 
@@ -271,7 +272,7 @@ private Q_SLOTS:
             legend->visualRect(legend->model()->index(1, 0)).center());
 
         t.student.click(t.student.find(QStringLiteral("expressionStacked")));
-        t.student.click(t.student.find(QStringLiteral("inspectorWide")));
+        t.student.click(t.student.find(QStringLiteral("maximizePane")));
         t.lab.pictures(QStringLiteral("expression-chart-stacked-wide"));
 
         // Dragging chooses a part of the range.

@@ -8,6 +8,7 @@
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/topology/node_table.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "gui/workspace/recordings/recording_files.h"
@@ -79,7 +80,8 @@ private Q_SLOTS:
         page->panes()->rewind()->playhead().goTo(stopped + std::chrono::milliseconds{400});
         QVERIFY(m_student->waitFor([&] { return nodeRowText(*page, "prometheus-2").contains(u"stopped"); }));
         // The nodes' API responses are recorded too.
-        page->panes()->inspector()->setNode(QStringLiteral("prometheus-1"));
+        page->panes()->selectNode(QStringLiteral("prometheus-1"));
+        page->panes()->panes()->showPage(QStringLiteral("node"));
         page->panes()->inspector()->tabs()->setCurrent(QStringLiteral("alerts"));
         page->panes()->rewind()->goToEvent(firstEventOfKind(*page, kind::alertFiring).id);
         page->panes()->rewind()->playhead().goTo(

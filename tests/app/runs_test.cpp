@@ -7,7 +7,7 @@
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
 #include "gui/views/timeline/time_line.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "gui/workspace/runs/branch_controller.h"
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(m_lab->page().branching()->runs().count(), 1);
         const auto before = stopped - std::chrono::seconds{1};
         movePlayheadTo(before);
-        m_lab->page().history()->showPage(QStringLiteral("runs"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("runs"));
         m_student->key(Qt::Key_G, Qt::ControlModifier);
         QVERIFY(m_student->waitFor([&] { return isRestoredAt(before) || showsInvalidComparison(); }));
         QVERIFY2(!showsInvalidComparison(), qPrintable(comparisonText()));
@@ -72,7 +72,7 @@ private Q_SLOTS:
         m_lab->window().controller().runUntil(lab::RunUntil::Notification);
         QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); }));
         m_student->key(Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(m_lab->page().history()->currentPage(), QStringLiteral("runs"));
+        QCOMPARE(m_lab->page().bottomPane()->currentPage(), QStringLiteral("runs"));
         QVERIFY(m_student->waitFor([&] { return page->differenceTable()->rowCount() > 1; }));
         QCOMPARE(page->runTable()->rowCount(), 2);
         QVERIFY2(comparisonText().contains(QStringLiteral("are the same until")) &&
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
         QCOMPARE(runs.at(0).name, QStringLiteral("Recording"));
         QVERIFY(runs.at(0).end > stopped);
-        m_lab->page().history()->showPage(QStringLiteral("runs"));
+        m_lab->page().bottomPane()->showPage(QStringLiteral("runs"));
         QVERIFY2(comparisonText().contains(QStringLiteral("are the same so far")), qPrintable(comparisonText()));
         m_lab->picture(QStringLiteral("runs-recording-goes-on"));
 

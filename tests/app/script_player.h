@@ -206,9 +206,7 @@ private:
         m_student->rest();
         if (!inspector->isVisible() || !tabs->button(page))
             return reportError(QStringLiteral("there is no such page"));
-        if (!tabs->button(page)->isVisible())
-            press(m_student->find<QAbstractButton>(QStringLiteral("inspectorWide"))); // a wider pane shows all tabs
-        press(tabs->button(page));
+        m_student->clickInspectorTab(page);
     }
 
     void press(QAbstractButton* button)

@@ -100,8 +100,82 @@ private Q_SLOTS:
         QVERIFY(!view.showsState() && !view.showsBands());
         QCOMPARE(view.grab().toImage(), plain.grab().toImage());
         const auto description = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
-        QVERIFY2(
-            description.contains(u"1 notification. <b>%1") && !description.contains(u'\n'), qPrintable(description));
+        QVERIFY2(description.contains(u"1 page, 0 resolved. <b>%1") && !description.contains(u'\n'),
+            qPrintable(description));
+    }
+
+    void phoneCountsPagesOfTheStep_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("counts"); // pages/resolved at the end of each step
+        QTest::newRow("lose-one-prometheus") << "lose-one-prometheus"
+                                             << "0/0 1/0 1/0 0/1";
+        QTest::newRow("page-twice") << "page-twice"
+                                    << "2/0";
+    }
+    void phoneCountsPagesOfTheStep()
+    {
+        QFETCH(const QString, name);
+        StateHistory history;
+        QStringList counts;
+        int step = -1;
+        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            history.add(events);
+            const int finished = std::exchange(step, snapshot.guide.currentStep);
+            if (finished < 0 || finished == step)
+                return;
+            const auto state =
+                history.at(snapshot, {.phone = true}, history.experimentStart(snapshot.guide, snapshot.now, finished));
+            const auto phone = state.findCard("webhook")->phone.value_or(PhoneState{});
+            counts << QStringLiteral("%1/%2").arg(phone.firingCount).arg(phone.resolvedCount);
+        });
+        QTEST(counts.join(u' '), "counts");
+    }
+
+    void marksWrongClockUnlessItIsThePuzzle()
+    {
+        test::playLab(
+            "silence-sync", [](const lab::Snapshot&, const std::vector<Event>&) {},
+            [](lab::Session& session) {
+                for (const auto& [actor, tag] :
+                    {std::pair(lab::Actor::Lab, ""), std::pair(lab::Actor::Student, "clock −10 s")}) {
+                    lab::LabCommand command{
+                        .fault = "skew", .node = session.snapshot().nodes.front().name, .otherNode = {}};
+                    command.duration = std::chrono::seconds{-10};
+                    QVERIFY(session.perform(command, actor).has_value());
+                    QCOMPARE(QString::fromStdString(lab::picture::nodeTagsText(session.snapshot().nodes.front()))
+                                 .simplified(),
+                        tag);
+                }
+            });
+    }
+
+    void cardShowsFlagsInEffect()
+    {
+        test::playLab(
+            "silence-sync", [](const lab::Snapshot&, const std::vector<Event>&) {},
+            [](lab::Session& session) {
+                const auto longestWait = [&] {
+                    return std::ranges::max(session.snapshot().nodes, {}, &lab::NodeView::peerWaitSeconds)
+                        .peerWaitSeconds;
+                };
+                const auto before = longestWait();
+                QVERIFY(before > 0 && before < 40);
+                for (const char* node : {"alertmanager-1", "alertmanager-2"})
+                    QVERIFY(session
+                                .perform({.fault = "args.set",
+                                             .node = node,
+                                             .otherNode = {},
+                                             .flags = {{"cluster.peer-timeout", {"40s"}}}},
+                                    lab::Actor::Student)
+                                .has_value());
+                QCOMPARE(longestWait(), before);
+                QVERIFY(
+                    session
+                        .perform({.fault = "restart", .node = "alertmanager-2", .otherNode = {}}, lab::Actor::Student)
+                        .has_value());
+                QVERIFY(session.world().runUntil([&] { return longestWait() == 40; }, std::chrono::minutes{1}));
+            });
     }
 
     void doesNotRepaintWhenOnlyTimeAdvances()

@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::addColumn<QSize>("size");
         for (const QSize size : {QSize(1440, 900), QSize(1024, 640)})
             for (const bool details : {false, true})
-                QTest::addRow("%s, %d", details ? "details" : "calm", size.width()) << details << size;
+                QTest::addRow("%s, %d", details ? "details" : "simple", size.width()) << details << size;
     }
     void restartIsDisabledUntilFirstStep()
     {

@@ -4,6 +4,7 @@
 // happen with a deadline. Everything goes through mouse and key events.
 
 #include "app/waiting.h"
+#include "gui/kit/widgets/layout_flush.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/step_card.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -146,6 +147,7 @@ public:
     void click(QWidget* widget)
     {
         QVERIFY2(widget && widget->isVisible() && widget->isEnabled(), "the control is not there to be clicked");
+        app::flushLayoutRequests(); // a control that has just appeared could shrink between press and release
         if (!widget->visibleRegion().contains(widget->rect().center()))
             waitForStableLayout(); // what is new scrolls into sight
         ++m_clicks;
@@ -166,6 +168,29 @@ public:
         auto* picture = m_window.labPage()->topology();
         ++m_clicks;
         QTest::mouseClick(picture, Qt::LeftButton, {}, picture->cardRect(node).center().toPoint());
+    }
+
+    /// Opens a page of the selected node, through "More" if its tab does not fit.
+    void clickInspectorTab(const QString& id)
+    {
+        auto* tabs = m_window.labPage()->inspector()->tabs();
+        waitForStableLayout();
+        QVERIFY2(tabs->isVisible() && tabs->button(id), qPrintable(id));
+        if (tabs->button(id)->isVisible())
+            return click(tabs->button(id));
+        m_clicks += 2;
+        for (auto* action : tabs->findChild<QMenu*>()->actions())
+            if (action->text() == tabs->button(id)->text())
+                return action->trigger();
+        QFAIL("the page is not in the menu");
+    }
+
+    /// Opens the pages of the node that is selected in the picture with Enter, and tabs to their tabs.
+    bool tabToInspectorTabs()
+    {
+        if (m_window.labPage()->topology()->hasFocus())
+            key(Qt::Key_Return);
+        return tabTo([&](QWidget* widget) { return widget->parentWidget() == m_window.labPage()->inspector()->tabs(); });
     }
 
     /// Right click on a node, then a click on a line of its menu: two clicks.

@@ -13,7 +13,7 @@
 #include "gui/shell/running_clusters.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "host/vocabulary.h"
@@ -83,9 +83,9 @@ private Q_SLOTS:
         m_clusterProcess.write("stop prometheus-2\n");
         QVERIFY(waitFor([&] { return hasEvent(kind::nodeSilent) && hasEvent(kind::alertFiring); }));
         QVERIFY(waitFor([&] { return hasEvent(kind::notificationReceived); }));
-        page().panes()->history()->showPage(QStringLiteral("sequence"));
+        page().panes()->bottomPane()->showPage(QStringLiteral("sequence"));
         m_lab->pictures(QStringLiteral("watching-incident"));
-        page().panes()->history()->showPage(QStringLiteral("events"));
+        page().panes()->bottomPane()->showPage(QStringLiteral("events"));
         m_lab->picture(QStringLiteral("watching-events"));
     }
 
@@ -96,6 +96,7 @@ private Q_SLOTS:
             [](const auto& node) { return node.kind == lab::NodeKind::Alertmanager && node.alertsFiring > 0; });
         QVERIFY(holder != current->nodes.end());
         page().panes()->selectNode(QString::fromStdString(holder->name));
+        page().panes()->bottomPane()->showPage(QStringLiteral("node"));
         auto* inspector = page().panes()->inspector();
         QVERIFY(!inspector->tabs()->button(QStringLiteral("config")));
         inspector->tabs()->setCurrent(QStringLiteral("alerts"));

@@ -6,8 +6,7 @@
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/shell/window_geometry.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/workspace/panes/edge_tab.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
 
@@ -83,8 +82,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("fold");
         QTest::newRow("large") << QSize(1440, 900) << 1.0 << int(Fold::Nothing);
         QTest::newRow("laptop") << QSize(1366, 768) << 1.0 << int(Fold::Nothing);
-        QTest::newRow("small") << QSize(1024, 640) << 1.0 << int(Fold::Inspector);
-        QTest::newRow("laptop-125") << QSize(1366, 768) << 1.25 << int(Fold::Inspector);
+        QTest::newRow("small") << QSize(1024, 640) << 1.0 << int(Fold::Nothing);
+        QTest::newRow("laptop-125") << QSize(1366, 768) << 1.25 << int(Fold::Nothing);
         QTest::newRow("small-150") << QSize(1024, 640) << 1.5 << int(Fold::AllButGuide);
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0 << int(Fold::AllButGuide);
         // QT_FONT_DPI=200 doubles all sizes, which leaves these logical screen sizes.
@@ -125,7 +124,7 @@ private Q_SLOTS:
         LabWindow lab({1366, 768});
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
-        const auto positionText = student.find<QLabel>(QStringLiteral("place"))->text();
+        const auto positionText = lab.page().header()->findChild<QLabel*>(QStringLiteral("place"))->text();
         QVERIFY2(positionText.startsWith(QStringLiteral("Exercise 1 of ")) &&
                 positionText.endsWith(QStringLiteral(", classroom timing")),
             qPrintable(positionText));
@@ -140,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(QSettings().value(QStringLiteral("textSize")).toInt(), 200);
         QVERIFY(lab.page().panes()->collapseLevel() != Fold::Nothing);
         QVERIFY(field->isVisible() && field->hasFocus());
-        QVERIFY(!lab.window().menuBar()->isVisible() && lab.page().header()->menuButton()->isVisible());
+        QVERIFY(!lab.window().menuBar()->isVisible() && student.find(QStringLiteral("more")));
         student.type(QStringLiteral(" x"));
         QCOMPARE(field->text(), QStringLiteral("cluster x"));
         student.key(Qt::Key_0, Qt::ControlModifier);
@@ -153,28 +152,21 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("text-80"));
     }
 
-    /// A second click on a node opens the collapsed inspector, and Esc closes it.
-    void collapsesInspectorToEdgeTab()
+    /// The pages of a node would hide its actions, so they open only on the second click.
+    void showsNodeActionsBeforePagesInSmallWindow()
     {
-        LabWindow lab({1024, 640});
+        LabWindow lab({800, 600});
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         auto* inspector = lab.page().inspector();
         student.clickNode(QStringLiteral("alertmanager-2"));
-        QVERIFY(!inspector->isVisible());
-        QCOMPARE(lab.page().panes()->edgeTab()->text(), QStringLiteral("alertmanager-2"));
+        QVERIFY(!inspector->isVisible() && student.find(QStringLiteral("verb:Stop")));
         student.clickNode(QStringLiteral("alertmanager-2"));
         QVERIFY(inspector->isVisible());
         student.key(Qt::Key_2, Qt::ControlModifier);
-        QVERIFY(inspector->isAncestorOf(QApplication::focusWidget()));
+        QVERIFY(inspector->tabs()->isAncestorOf(QApplication::focusWidget()));
         student.key(Qt::Key_Escape);
-        QVERIFY(!inspector->isVisible());
-        student.click(lab.page().panes()->edgeTab());
-        QVERIFY(inspector->isVisible());
-        lab.window().resize(1440, 900); // the inspector fits again
-        QVERIFY(inspector->isVisible() && !lab.page().panes()->edgeTab()->isVisible());
-        lab.window().resize(1024, 640);
-        QVERIFY(lab.page().panes()->edgeTab()->isVisible());
+        QVERIFY(!inspector->isVisible() && lab.page().topology()->hasFocus());
     }
 
     /// F6 cycles through the guide, the tabs and the page. Ctrl+digit opens a page directly.
@@ -191,10 +183,13 @@ private Q_SLOTS:
         QVERIFY(page.guide()->isAncestorOf(QApplication::focusWidget()));
         student.key(Qt::Key_F6);
         QVERIFY(page.panes()->tabs()->isAncestorOf(QApplication::focusWidget()));
-        student.key(Qt::Key_Right);
+        for (const char* tab : {"evidence", "story", "node"}) {
+            student.key(Qt::Key_Right);
+            QCOMPARE(page.panes()->tabs()->current(), tab);
+        }
         QVERIFY(page.inspector()->isVisible() && !page.topology()->isVisible());
         student.key(Qt::Key_4, Qt::ControlModifier);
-        QVERIFY(page.events()->isVisible() && page.history()->isAncestorOf(QApplication::focusWidget()));
+        QVERIFY(page.events()->isVisible() && page.bottomPane()->isAncestorOf(QApplication::focusWidget()));
         student.key(Qt::Key_F10);
         QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("small-menu"));
@@ -208,8 +203,6 @@ private:
             {QStringLiteral("node"), page.inspector()}, {QStringLiteral("events"), page.events()}};
         if (page.panes()->collapseLevel() == Fold::Everything)
             panes.append({QStringLiteral("guide"), page.guide()});
-        if (page.panes()->collapseLevel() == Fold::Nothing)
-            panes.resize(1);
         return panes;
     }
 };

@@ -5,6 +5,7 @@
 #include "gui/workspace/runs/worlds.h"
 #include "host/program.h"
 #include "host/world.h"
+#include "support/real_time.h"
 
 #include <QAction>
 #include <QMenu>
@@ -15,6 +16,7 @@
 #include <QTest>
 #include <QToolButton>
 
+using namespace halab;
 using namespace halab::app;
 using halab::test::LabWindow;
 using halab::test::Student;
@@ -97,5 +99,4 @@ private Q_SLOTS:
 };
 
 HALAB_REAL_TIME_TEST(WorldsTest, "worlds")
-#include "support/real_time.h"
 #include "worlds_test.moc"

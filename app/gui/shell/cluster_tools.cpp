@@ -10,6 +10,7 @@
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
@@ -29,9 +30,14 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     , m_controller(controller)
     , m_panes(panes)
     , m_panel(new ClusterPanel(controller, left))
-    , m_firePanel(new FirePanel(controller, panes.rightStack()))
+    , m_firePanel(new FirePanel(controller, panes.bottomPane()))
 {
-    panes.rightStack()->addWidget(m_firePanel);
+    constexpr double formHeightEm = 18;
+    panes.bottomPane()->addPage({.id = QStringLiteral("fire"),
+        .title = tr("Fire an alert"),
+        .page = m_firePanel,
+        .visibility = BottomPane::Visibility::Hidden,
+        .heightEm = formHeightEm});
     connect(m_panel, &ClusterPanel::addNodeRequested, this, &ClusterTools::addNode);
     connect(m_panel, &ClusterPanel::redesignRequested, this, &ClusterTools::redesign);
     connect(panes.topology(), &TopologyView::nodeDropped, this, [this](const QString& node, const QString& place) {
@@ -44,7 +50,8 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
             m_panes.topology()->setMarks(nodes);
             m_panes.topology()->setMissingLinks(missing);
         });
-    connect(&panes, &RunPanes::nodeSelected, this, [this] { setFirePanelVisible(false); });
+    connect(panes.bottomPane()->tabs(), &TabStrip::currentChanged, this,
+        [this](const QString& page) { Q_EMIT firePanelVisibilityChanged(page == u"fire"); });
     connect(&controller, &LabController::labModified, this, [this] {
         m_isChanged = m_isUnsaved = true;
         m_isDiscardConfirmed = false;
@@ -57,7 +64,7 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     connect(m_firePanel, &FirePanel::closeRequested, this, [this] {
         setFirePanelVisible(false);
         // Don't focus the topology view: if the user keeps typing after Esc, a key could stop a node there.
-        const auto* tabs = m_panes.inspector()->tabs();
+        const auto* tabs = m_panes.panes()->isTabbed() ? m_panes.panes()->tabs() : m_panes.bottomPane()->tabs();
         if (auto* tab = tabs->button(tabs->current()))
             tab->setFocus(Qt::OtherFocusReason);
     });
@@ -135,14 +142,13 @@ void ClusterTools::setFirePanelVisible(bool on)
 {
     const bool isShown = on && m_isCluster;
     Q_EMIT firePanelVisibilityChanged(isShown);
-    auto* right = m_panes.rightStack();
-    if ((right->currentWidget() == m_firePanel) == isShown)
-        return;
-    right->setCurrentWidget(isShown ? static_cast<QWidget*>(m_firePanel) : m_panes.inspector());
-    if (!isShown)
-        return;
-    m_panes.panes()->showPage(QStringLiteral("node"));
-    m_firePanel->activate();
+    using enum BottomPane::Visibility;
+    const auto page = QStringLiteral("fire");
+    if (!isShown && m_panes.bottomPane()->currentPage() == page)
+        m_panes.showOverview();
+    m_panes.bottomPane()->setPageVisibility(page, isShown ? Always : Hidden);
+    if (m_panes.panes()->showPage(page))
+        m_firePanel->activate();
 }
 
 void ClusterTools::fillMenu(QMenu* menu, const QString& node)

@@ -1,7 +1,7 @@
 #pragma once
 
 // The lab page's tools for a user's own cluster, which has no steps. The guide is replaced by a panel for adding nodes
-// and viewing findings. The inspector can be replaced by "Fire an alert". This class also tracks unsaved work, for
+// and viewing findings. The bottom pane gets the tab "Fire an alert". This class also tracks unsaved work, for
 // exercises as well as clusters.
 
 #include "exercise/site_edit.h"
@@ -49,7 +49,7 @@ public:
     void confirmDiscard() { m_isDiscardConfirmed = true; }
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    /// Shows the "Fire an alert" panel instead of the inspector, or switches back.
+    /// Opens or closes the "Fire an alert" tab of the bottom pane.
     void setFirePanelVisible(bool on);
     /// Adds the move and remove actions to a node's context menu. Does nothing in an exercise.
     void fillMenu(QMenu* menu, const QString& node);

@@ -65,7 +65,6 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     : RunHeaderBar(page)
     , m_controller(controller)
     , m_rewind(rewind)
-    , m_menu(addButton("menu", Symbol::Menu, tr("Menus"), QStringLiteral("F10")))
     , m_back(addButton("back", Symbol::Back, tr("All exercises"), QStringLiteral("Alt+Left")))
     , m_positionLabel(new QLabel(this))
     , m_reset(addButton("reset", Symbol::Reset, tr("Start over"), QStringLiteral("Ctrl+R")))
@@ -73,12 +72,10 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     , m_time(new TimeButtons(controller, this))
     , m_liveIndicator(new QLabel(this))
     , m_speed(new ComboBox(this))
-    , m_spacer(new QWidget(this))
     , m_details(new QToolButton(this))
     , m_worldBadge(new QToolButton(this))
     , m_worlds(new Worlds(controller, m_worldBadge))
     , m_export(addButton("export", Symbol::Folder, tr("Export for real servers"), QStringLiteral("Ctrl+Shift+S")))
-    , m_theme(addButton("theme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T")))
     , m_more(addButton("more", Symbol::More, tr("More: start over, table, light or dark"), {}))
 {
     m_positionLabel->setObjectName(QStringLiteral("place"));
@@ -90,16 +87,16 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     makeSpeedBox();
     setUpDetailsButton();
     attachPopupMenu(*m_more, new QMenu(m_more));
-    for (auto* button : {m_menu, m_more})
-        button->hide();
     buildLayout();
     connect(m_back, &QToolButton::clicked, this, &LabHeader::backRequested);
     connect(m_reset, &QToolButton::clicked, this, &LabHeader::resetRequested);
     connect(m_pause, &QToolButton::clicked, this, &LabHeader::onPauseClicked);
     connect(m_export, &QToolButton::clicked, this, &LabHeader::exportRequested);
-    connect(m_theme, &QToolButton::clicked, this, &LabHeader::themeToggleRequested);
     connect(m_more->menu(), &QMenu::aboutToShow, this, &LabHeader::fillMoreMenu);
-    connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, this, &LabHeader::showMenus);
+    connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, m_more, [this] {
+        if (m_more->isVisible())
+            m_more->click();
+    });
     // Return to the live view, so that the effect of a time command is visible.
     connect(timeMenu(), &QMenu::triggered, &rewind.playhead(), &Playhead::goLive);
     connect(m_time, &TimeButtons::nextEventRequested, &rewind.playhead(), &Playhead::goLive);
@@ -120,9 +117,8 @@ void LabHeader::makeSpeedBox()
     m_speed->setToolTip(
         tr("How fast lab time runs. This changes how long the nodes wait, but not how long packets travel."));
     for (const double factor : {0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0})
-        m_speed->addItem(tr("Speed ×%1").arg(factor), factor);
+        m_speed->addItem(tr("×%1").arg(factor), factor);
     m_speed->setCurrentIndex(3);
-    m_speed->setSizeAdjustPolicy(QComboBox::AdjustToContents); // the texts are shorter in a small header
     connect(m_speed, &QComboBox::currentIndexChanged, this,
         [this] { m_controller.setSpeed(m_speed->currentData().toDouble()); });
 }
@@ -144,56 +140,34 @@ void LabHeader::setSteps(StepBar* steps)
     updateVisibility();
 }
 
-void LabHeader::setHasDetails(bool hasDetails, bool canChange)
+void LabHeader::setHasDetails(bool hasDetails, bool isExercise)
 {
     m_details->setChecked(hasDetails);
-    m_allowsCalmView = canChange;
+    m_isExercise = isExercise;
     updateVisibility();
 }
 
-/// Switches to or from the calm (simplified) view. That view puts the live indicator before the buttons, so that they
-/// do not move under the mouse when the indicator appears.
-void LabHeader::setCalm(bool isCalm)
-{
-    if (std::exchange(m_isCalmView, isCalm) == isCalm)
-        return;
-    row()->removeWidget(m_liveIndicator);
-    row()->insertWidget(isCalm ? row()->indexOf(m_reset) : row()->indexOf(m_speed), m_liveIndicator);
-}
-
-void LabHeader::showMenus()
-{
-    auto* button = m_isCalmView ? m_more : m_menu;
-    if (button->isVisible())
-        button->click();
-}
-
-/// Pauses or resumes the lab. If the calm (simplified) view is showing the past, returns to the live state instead,
-/// because that view has no timeline.
+/// Pauses or resumes the lab. While the past is shown, returns to the live state instead.
 void LabHeader::onPauseClicked()
 {
-    if (m_isCalmView && !m_rewind.isLive())
+    if (!m_rewind.isLive())
         return m_rewind.playhead().goLive();
     m_controller.setPaused(!m_controller.isPaused());
 }
 
 void LabHeader::buildLayout()
 {
-    row()->addWidget(m_menu);
     row()->addWidget(m_back);
     row()->addSpacing(4);
     row()->addWidget(title());
     row()->addWidget(m_positionLabel);
     row()->addStretch(1);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_reset, m_pause, m_time, clock(), m_liveIndicator, m_speed})
+    for (QWidget* widget : std::initializer_list<QWidget*>{
+             m_liveIndicator, clock(), m_export, m_reset, m_time, m_pause, m_speed, m_details})
         row()->addWidget(widget);
-    m_spacer->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
-    row()->addWidget(m_spacer, 1);
-    row()->addWidget(m_details);
     row()->addWidget(m_worldBadge, 0, Qt::AlignVCenter);
     row()->addSpacing(4);
-    for (auto* button : {m_export, m_theme, m_more})
-        row()->addWidget(button);
+    row()->addWidget(m_more);
 }
 
 QMenu* LabHeader::timeMenu() const { return m_time->menu(); }
@@ -210,13 +184,13 @@ void LabHeader::fillMoreMenu()
         ->setIcon(symbolIcon(Symbol::Folder, color));
     menu->addAction(tr("Light or dark"), this, &LabHeader::themeToggleRequested)
         ->setIcon(symbolIcon(Symbol::Theme, color));
-    if (m_allowsCalmView && m_details->isHidden()) {
+    if (m_isExercise && m_details->isHidden()) {
         auto* details = menu->addAction(tr("Details"), this, &LabHeader::detailsRequested);
         details->setCheckable(true);
-        details->setChecked(!m_isCalmView);
+        details->setChecked(m_details->isChecked());
     }
     menu->addSeparator();
-    for (auto* chip : m_isCalmView ? QList<QToolButton*>() : m_layerToggles) {
+    for (auto* chip : m_details->isChecked() ? m_layerToggles : QList<QToolButton*>()) {
         auto* action = menu->addAction(sanitizeLabel(chip->accessibleName()));
         action->setIcon(chip->icon());
         action->setCheckable(true);
@@ -226,10 +200,8 @@ void LabHeader::fillMoreMenu()
     menu->addSeparator();
     menu->addAction(sanitizeLabel(m_positionLabel->text()))->setEnabled(false);
     menu->addActions({m_worlds->menu()->menuAction()});
-    if (!m_isCalmView)
-        return;
     menu->addSeparator();
-    menu->addActions(m_menu->menu()->actions());
+    menu->addActions(m_windowMenu->actions());
 }
 
 void LabHeader::begin(const QString& name, const CoursePosition& position)
@@ -241,7 +213,7 @@ void LabHeader::begin(const QString& name, const CoursePosition& position)
     const int speedIndex = m_speed->findData(speed);
     const QSignalBlocker blocker(m_speed);
     if (speedIndex < 0) // a custom speed from the command line
-        m_speed->addItem(tr("Speed ×%1").arg(speed), speed);
+        m_speed->addItem(tr("×%1").arg(speed), speed);
     m_speed->setCurrentIndex(speedIndex < 0 ? m_speed->count() - 1 : speedIndex);
 }
 
@@ -283,7 +255,7 @@ void LabHeader::showEnded()
     updateTimeControls();
 }
 
-/// Shows the course position and the timing. A small window has this text in the "More" menu.
+/// Updates the text with the course position and the timing. An exercise shows it in the "More" menu.
 void LabHeader::updatePositionLabel()
 {
     constexpr double fullTextWidthMin = 96; // in characters
@@ -316,35 +288,27 @@ void LabHeader::placeTitle()
     auto* titleRow = isNarrow(*parentWidget()) ? upperRow() : row();
     if (titleRow->indexOf(title()) >= 0)
         return;
-    titleRow->insertWidget(0, m_menu);
-    titleRow->insertWidget(1, m_back);
-    titleRow->insertWidget(titleRow == row() ? 3 : 2, title(), titleRow == row() ? 0 : 1);
+    titleRow->insertWidget(0, m_back);
+    titleRow->insertWidget(titleRow == row() ? 2 : 1, title(), titleRow == row() ? 0 : 1);
 }
 
-/// Hides the step text, the clock or the course position if the title needs the space. The timeline also has a clock,
-/// and the title's tooltip also has the course position.
+/// Hides the step text or the summary of a cluster if the title needs the space.
 void LabHeader::fitTitle()
 {
-    auto* optionalLabel = m_isCalmView && m_steps ? m_steps->text() : m_isSmall ? clock() : m_positionLabel;
+    auto* optionalLabel = m_isExercise && m_steps ? m_steps->text() : m_positionLabel;
     const int hiddenWidth = optionalLabel->isHidden() ? optionalLabel->sizeHint().width() + row()->spacing() : 0;
     const auto margins = layout()->contentsMargins();
     optionalLabel->setVisible(
         margins.left() + row()->sizeHint().width() + hiddenWidth + margins.right() <= parentWidget()->width());
 }
 
-/// Adapts the header to the window size. In a small window, or with large text, the menus and rarely used controls move
-/// behind two buttons.
 void LabHeader::updateLayout()
 {
-    constexpr double fullWidthMin = 74, fullHeightMin = 40, speedLabelWidthMin = 96; // in characters
+    constexpr double fullWidthMin = 74, fullHeightMin = 40; // in characters
     const double charWidth = Theme::letter();
     m_isSmall = parentWidget()->width() / charWidth < fullWidthMin || window()->height() / charWidth < fullHeightMin;
     placeTitle();
     updateVisibility();
-    // leaves space for longer translations
-    const bool isBrief = replacesMenuBar() || parentWidget()->width() / charWidth < speedLabelWidthMin;
-    for (int i = 0; i < m_speed->count(); ++i)
-        m_speed->setItemText(i, (isBrief ? tr("×%1") : tr("Speed ×%1")).arg(m_speed->itemData(i).toDouble()));
     clock()->setMinimumWidth(QFontMetrics(clock()->font()).horizontalAdvance(QStringLiteral("00:00.0")) + 6);
     updateTimeControls();
     updatePositionLabel();
@@ -352,27 +316,25 @@ void LabHeader::updateLayout()
 
 void LabHeader::updateVisibility()
 {
-    const bool isFull = !m_isSmall && !m_isCalmView;
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_reset, m_time, m_export, m_theme})
-        widget->setVisible(isFull);
+    // Page widths in em from which the additional controls fit. The menus have the same commands.
+    constexpr int timeControlsWidthMin = 92, allControlsWidthMin = 104, stepsWidth = 18;
+    const int width = parentWidget()->width() / Theme::letter() + (m_isExercise ? 0 : stepsWidth);
+    for (auto* widget : std::initializer_list<QWidget*>{clock(), m_time})
+        widget->setVisible(m_details->isChecked() && width >= timeControlsWidthMin);
+    for (auto* button : {m_export, m_reset})
+        button->setVisible(m_details->isChecked() && width >= allControlsWidthMin);
     m_worldBadge->setVisible(!m_isSmall);
-    m_menu->setVisible(m_isSmall && !m_isCalmView);
-    m_more->setVisible(!isFull);
-    m_details->setVisible(m_allowsCalmView && (isFull || m_isCalmView) && !isNarrow(*parentWidget()));
-    m_spacer->setVisible(!m_isCalmView);
+    m_details->setVisible(m_isExercise && !isNarrow(*parentWidget()));
     if (m_steps)
-        m_steps->setVisible(m_isCalmView);
-    if (!isFull)
+        m_steps->setVisible(m_isExercise);
+    if (m_isExercise)
         m_positionLabel->hide();
-    clock()->setVisible(!m_isCalmView && (isFull || !clock()->isHidden()));
 }
 
-/// Updates the pause button's text, which only the calm (simplified) view shows. While the past is shown, the text is
-/// "Back to live".
 void LabHeader::updatePauseButtonText()
 {
     const auto text = !m_rewind.isLive() ? tr("Back to live") : m_controller.isPaused() ? tr("Continue") : tr("Pause");
-    const bool hasText = m_isCalmView && !isNarrow(*parentWidget());
+    const bool hasText = !isNarrow(*parentWidget());
     m_pause->setText(hasText ? text : QString());
     m_pause->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     // Reserve the width of the longer text, so that toggling does not move the neighbouring widgets.
@@ -385,16 +347,13 @@ void LabHeader::updatePauseButtonText()
 /// Updates the clock, the pause button and the indicator for live, paused or past.
 void LabHeader::updateTimeControls()
 {
-    const double fullTextWidthMin = m_isCalmView ? 70 : 50; // in characters; in the calm view the button has text too
+    constexpr double fullTextWidthMin = 70; // in characters
     const auto& colors = Theme::instance().colors();
     const bool isPaused = m_controller.isPaused();
     const bool isLive = m_rewind.isLive();
-    m_pause->setIcon(symbolIcon(m_isCalmView && !isLive ? Symbol::Live
-            : isPaused                                  ? Symbol::Play
-                                                        : Symbol::Pause,
-        colors.text));
+    m_pause->setIcon(symbolIcon(!isLive ? Symbol::Live : isPaused ? Symbol::Play : Symbol::Pause, colors.text));
     updatePauseButtonText();
-    m_liveIndicator->setVisible(!m_isCalmView || m_hasEnded || isPaused || !isLive);
+    m_liveIndicator->setVisible(!clock()->isHidden() || m_hasEnded || isPaused || !isLive);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_pause, m_speed, m_time})
         widget->setEnabled((!m_hasEnded || widget == m_time) && m_controller.canControlTime());
     if (m_hasBegun && !m_hasEnded)

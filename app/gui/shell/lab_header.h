@@ -1,8 +1,7 @@
 #pragma once
 
-// The header bar of a running lab: its title, time controls, speed and runtime. In an exercise's calm view (details
-// hidden), the header shows the steps and little else. In the calm view and in small windows, the header also replaces
-// the menu bar. Rarely used controls then move into the "More" menu.
+// The header bar of a running lab: its title, steps, time controls, speed and runtime. Its "More" button replaces the
+// menu bar. The details add controls in the free space in the middle, so that no other button moves.
 
 #include "exercise/snapshot.h"
 #include "gui/workspace/panes/run_header_bar.h"
@@ -45,21 +44,15 @@ public:
     /// Adapts the layout to the size of the page.
     void updateLayout();
     bool isSmall() const { return m_isSmall; }
-    /// Switches to or from the calm view, the simplified layout that hides an exercise's details.
-    void setCalm(bool isCalm);
-    /// Sets the state of the Details button. `canChange` is false for a user's own cluster, which always shows the
-    /// details.
-    void setHasDetails(bool hasDetails, bool canChange);
-    /// Returns true if the header offers the window's menus behind one of its buttons.
-    bool replacesMenuBar() const { return m_isSmall || m_isCalmView; }
-    /// Adds the step bar, which is shown while the details are hidden.
+    /// Sets the state of the Details button. Only an exercise has the button; a cluster always shows the details.
+    void setHasDetails(bool hasDetails, bool isExercise);
     void setSteps(StepBar* steps);
-    /// Sets the layer toggles that the "More" menu offers when there is no space for the layer bar.
+    /// Sets the layer toggles that the "More" menu offers with the details.
     void setLayers(const QList<QToolButton*>& chips) { m_layerToggles = chips; }
 
     QMenu* timeMenu() const;
-    /// Returns the button that replaces the menu bar in a small window.
-    QToolButton* menuButton() const { return m_menu; }
+    /// Sets the menu whose entries "More" offers in place of the menu bar.
+    void setWindowMenu(QMenu* menu) { m_windowMenu = menu; }
     Worlds* worlds() const { return m_worlds; }
 
 Q_SIGNALS:
@@ -77,12 +70,10 @@ private:
     void buildLayout();
     void updateVisibility();
     void onPauseClicked();
-    void showMenus();
     void updatePauseButtonText();
     void fillMoreMenu();
     void updatePositionLabel();
-    /// On phone-sized screens, moves the title, the menu button and the back button to a separate row. On larger
-    /// screens, moves them to the main row.
+    /// Gives the title and the back button a row of their own on phone-sized screens.
     void placeTitle();
     /// Hides a less important label if the title would otherwise be elided.
     void fitTitle();
@@ -96,10 +87,10 @@ private:
     /// cluster is open.
     QString m_timing, m_summary;
     Time m_clockToolTipTime = zeroTime; ///< Lab time for which the clock's tooltip was last updated.
-    bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isCalmView = false, m_allowsCalmView = true;
+    bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isExercise = true;
     QList<QToolButton*> m_layerToggles;
 
-    QToolButton* m_menu;
+    QMenu* m_windowMenu = nullptr;
     QToolButton* m_back;
     QLabel* m_positionLabel;
     StepBar* m_steps = nullptr;
@@ -108,13 +99,10 @@ private:
     TimeButtons* m_time;
     QLabel* m_liveIndicator;
     QComboBox* m_speed;
-    /// A stretching spacer. The calm (simplified) view hides it, so that all controls align to the right.
-    QWidget* m_spacer;
     QToolButton* m_details;
     QToolButton* m_worldBadge;
     Worlds* m_worlds; ///< Provides the menu of m_worldBadge.
     QToolButton* m_export;
-    QToolButton* m_theme;
     QToolButton* m_more; ///< Opens a menu with the controls that do not fit.
 };
 

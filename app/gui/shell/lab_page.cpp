@@ -26,8 +26,9 @@
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/step_story_panel.h"
 #include "gui/views/topology/sentence_banner.h"
+#include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/runs/branch_controller.h"
@@ -60,7 +61,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_left(new QStackedWidget(this))
     , m_guide(new GuidePanel(m_left))
     , m_run(new RunPanes(controller, m_left, this))
-    , m_branching(new BranchController(controller, *rewind(), history()))
+    , m_branching(new BranchController(controller, *rewind(), bottomPane()))
     , m_variations(new Variations(controller, *m_guide, *panes()))
     , m_header(new LabHeader(controller, *rewind(), this))
     , m_cluster(new ClusterTools(controller, *m_run, m_left))
@@ -74,7 +75,12 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
 {
     m_left->addWidget(m_guide);
     m_left->addWidget(m_cluster->panel());
-    history()->addPage(QStringLiteral("runs"), tr("Runs"), m_branching->page(), m_branching->page()->tools());
+    constexpr double runsHeightEm = 16;
+    bottomPane()->addPage({.id = QStringLiteral("runs"),
+        .title = tr("Runs"),
+        .page = m_branching->page(),
+        .tools = m_branching->page()->tools(),
+        .heightEm = runsHeightEm});
     m_header->setLayers(m_layers->layerToggles());
     m_header->setSteps(m_guide->stepBar());
     buildLayout();
@@ -82,7 +88,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     connectGuide();
     connectParts();
     connectStory();
-    controller.setWaitsForReader(!m_hasDetails);
+    controller.setWaitsForReader(true);
     connect(&Theme::instance(), &Theme::changed, this, &LabPage::updateLayout);
     updateLayout();
 }
@@ -104,7 +110,7 @@ void LabPage::buildLayout()
     column->addWidget(m_header);
     column->addWidget(panes(), 1);
     column->addWidget(new PauseBar(m_controller, *m_run, this));
-    column->addWidget(m_status);
+    bottomPane()->setStatusBar(m_status);
     connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // keep error messages visible on every tab
         auto* targetLayout = panes()->showsTopology() ? canvas : column;
         if (targetLayout->indexOf(m_message) >= 0)
@@ -193,6 +199,7 @@ void LabPage::connectParts()
         m_left->setCurrentWidget(isCluster ? static_cast<QWidget*>(m_cluster->panel()) : m_guide);
         m_layers->setCluster(isCluster);
         updateLayout();
+        m_run->showOverview();
         Q_EMIT modeChanged();
     });
     connect(m_cluster, &ClusterTools::openFilesRequested, this, &LabPage::openFilesRequested);
@@ -213,15 +220,13 @@ void LabPage::connectParts()
 /// event in it jumps to that event's time and node.
 void LabPage::connectStory()
 {
-    panes()->setStory(m_story);
+    bottomPane()->addPage(
+        {.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story, .tools = m_story->tools()}, 1);
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
     connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
     connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
-    connect(m_story, &StepStoryPanel::nodeSelected, this, [this](const QString& node) {
-        select(node);
-        panes()->showPage(QStringLiteral("node"));
-    });
+    connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
 }
 
 void LabPage::begin(const LabInfo& lab, int count)
@@ -374,10 +379,18 @@ void LabPage::showFailure(const QString& message)
 
 void LabPage::showPage(const QString& id)
 {
-    if (panes()->showPage(id))
-        m_keys->focusPane(id == u"picture" ? m_run->canvas()->parentWidget()
-                : id == u"node"            ? static_cast<QWidget*>(m_run->rightStack())
-                                           : history());
+    if (!panes()->showPage(id))
+        return;
+    if (id == u"picture")
+        m_keys->focusPane(m_run->canvas()->parentWidget());
+    else if (id != u"node" || !m_keys->focusPane(inspector()->tabs()))
+        m_keys->focusPane(bottomPane());
+}
+
+void LabPage::select(const QString& node)
+{
+    m_run->selectNode(node);
+    panes()->showPage(QStringLiteral("node"));
 }
 
 void LabPage::showExpression()
@@ -393,7 +406,6 @@ void LabPage::showExpression()
     if (prometheus.isEmpty())
         return;
     select(prometheus);
-    panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("expression"));
     m_keys->focusPane(inspector()->queryPage());
 }
@@ -402,7 +414,6 @@ void LabPage::showLine(const QString& node, const QString& file, int line)
 {
     inspector()->configurationPage()->navigateTo({.node = node, .file = file, .line = line});
     select(node);
-    panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("config"));
 }
 
@@ -410,7 +421,6 @@ void LabPage::showChart(const QString& node, const QString& expression)
 {
     const auto text = [](Duration duration) { return QString::fromStdString(formatDuration(duration)); };
     select(node);
-    panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("expression"));
     if (auto* page = inspector()->queryPage(); page->node() == node) // false while the past is shown
         page->draw(expression,
@@ -429,10 +439,7 @@ void LabPage::showDetails(bool on)
 {
     if (std::exchange(m_hasDetails, on) == on)
         return;
-    m_variations->close();
-    m_controller.setWaitsForReader(!on);
     updateLayout();
-    Q_EMIT modeChanged();
     if (const auto* focus = focusWidget(); !focus || !focus->isVisible())
         m_run->focusCanvas();
 }
@@ -455,19 +462,14 @@ void LabPage::resizeEvent(QResizeEvent* event)
 
 void LabPage::updateLayout()
 {
-    const bool wasSmall = m_header->isSmall(), isCalm = !hasDetails();
-    m_header->setCalm(isCalm);
-    m_header->setHasDetails(!isCalm, !m_cluster->isCluster());
+    using enum BottomPane::Visibility;
+    const bool isCluster = m_cluster->isCluster();
+    m_header->setHasDetails(hasDetails(), !isCluster);
     m_header->updateLayout();
-    const bool isSmall = m_header->isSmall();
-    m_layers->setVisible(!isSmall && !isCalm);
-    m_status->setSmall(isSmall && !isCalm);
-    m_status->setVisible(!isSmall && !isCalm);
-    m_guide->setCompact(isSmall);
-    m_guide->setCalm(isCalm);
-    m_run->setCalm(isCalm);
-    if (isSmall != wasSmall)
-        Q_EMIT modeChanged();
+    m_layers->setVisible(isCluster && !m_header->isSmall());
+    m_run->legend()->setVisibleIfFits(!isCluster);
+    bottomPane()->setPageVisibility(QStringLiteral("story"), isCluster ? Hidden : Always);
+    bottomPane()->setHasDetails(hasDetails());
 }
 
 } // namespace halab::app

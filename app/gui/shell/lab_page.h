@@ -49,9 +49,9 @@ public:
     /// Reopens the lab at the current step with another runtime, such as "loopback" or "simulated".
     void changeWorld(const std::string& runtime);
 
-    /// Selects a node. An empty name clears the selection, so that the inspector shows the whole cluster.
-    void select(const QString& node) { m_run->selectNode(node); }
-    /// Shows and focuses a pane. `id` is "picture", "node" or the ID of a history page.
+    /// Selects a node and opens its pages. An empty name opens those of the whole cluster.
+    void select(const QString& node);
+    /// Shows and focuses a pane. `id` is "picture", "node" or the ID of a page of the bottom pane.
     void showPage(const QString& id);
     /// Opens the expression page of the selected Prometheus. Falls back to the lab's first Prometheus, and does nothing
     /// if the lab has no Prometheus.
@@ -59,8 +59,8 @@ public:
     void showChart(const QString& node, const QString& expression);
     /// Shows a line of a node's file in the inspector, or the node's flags if `file` is empty.
     void showLine(const QString& node, const QString& file, int line);
-    /// Switches an exercise between the detailed view and the simplified "calm" view, and saves the choice. A user's
-    /// own cluster always uses the detailed view.
+    /// Shows or hides the additional tabs and time controls, and saves the choice. A user's own cluster always has
+    /// them.
     void setDetails(bool on);
     bool hasDetails() const;
     /// Moves the focus to the next (1) or previous (-1) pane, as F6 does.
@@ -76,7 +76,7 @@ public:
     NodeTable* table() const { return m_run->table(); }
     InspectorPanel* inspector() const { return m_run->inspector(); }
     EventsPanel* events() const { return m_run->events(); }
-    HistoryPanel* history() const { return m_run->history(); }
+    BottomPane* bottomPane() const { return m_run->bottomPane(); }
     RewindController* rewind() const { return m_run->rewind(); }
     GuidePanel* guide() const { return m_guide; }
     ClusterTools* cluster() const { return m_cluster; }
@@ -93,11 +93,7 @@ Q_SIGNALS:
     void exportRequested();
     void drillRequested();
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
-    /// Emitted when the page switches in any of these ways:
-    /// - between a user's own cluster and an exercise
-    /// - between the calm (one step at a time) view and the detailed view
-    /// - between the small and the full header
-    void modeChanged();
+    void modeChanged(); ///< Emitted on a switch between a user's own cluster and an exercise.
 
 protected:
     bool focusNextPrevChild(bool next) override;

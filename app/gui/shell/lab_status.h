@@ -20,7 +20,6 @@ public:
     void begin();
     /// Shows `text` instead of the node counts while those are unavailable.
     void showMessage(const QString& text);
-    void setSmall(bool isSmall) { setVisible(!isSmall); }
 
 private:
     ElidedLabel *m_countsLabel, *m_standInsLabel;

@@ -55,10 +55,10 @@ MainMenu::MainMenu(MainWindow& window)
     fillViewMenu(*m_bar.addMenu(tr("&View")));
     fillClassMenu(*m_bar.addMenu(tr("C&lass")));
     fillHelpMenu(*m_bar.addMenu(tr("&Help")));
-    auto* combinedMenu = new QMenu(&window); // all menus behind one button, for small windows
+    auto* combinedMenu = new QMenu(&window); // all menus behind one button, because a lab has no menu bar
     combinedMenu->addAction(tr("Copy a link…"), &window.links(), &LinkController::copy);
     combinedMenu->addActions(m_bar.actions());
-    attachPopupMenu(*m_pages.lab()->header()->menuButton(), combinedMenu);
+    m_pages.lab()->header()->setWindowMenu(combinedMenu);
     for (const auto* menu : m_bar.actions())
         window.addActions(menu->menu()->actions()); // keeps the shortcuts working while the menu bar is hidden
     connect(&m_pages, &QStackedWidget::currentChanged, this, &MainMenu::updateForCurrentPage);
@@ -227,7 +227,7 @@ void MainMenu::updateForCurrentPage()
 {
     const bool isInLab = m_pages.isInLab();
     const bool isCluster = isInLab && m_pages.lab()->cluster()->isCluster();
-    m_bar.setVisible(!isInLab || !m_pages.lab()->header()->replacesMenuBar());
+    m_bar.setVisible(!isInLab);
     m_labMenu->setTitle(isCluster ? tr("&Cluster") : tr("&Exercise"));
     for (auto* action : m_exerciseActions) {
         action->setVisible(!isCluster);

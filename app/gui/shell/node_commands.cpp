@@ -23,8 +23,10 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     const auto stop = [this](const QString& node) {
         perform({.fault = "stop", .node = node.toStdString(), .otherNode = {}});
     };
-    connect(panes.inspector(), &InspectorPanel::commandRequested, this, &NodeCommands::perform);
-    connect(panes.inspector(), &InspectorPanel::menuRequested, this, &NodeCommands::showMenu);
+    connect(&panes, &RunPanes::nodeActionRequested, this, [this](const QString& node, const std::string& fault) {
+        perform({.fault = fault, .node = node.toStdString(), .otherNode = {}});
+    });
+    connect(&panes, &RunPanes::nodeMenuRequested, this, &NodeCommands::showMenu);
     connect(panes.topology(), &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
     connect(panes.topology(), &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);
     connect(panes.topology(), &TopologyView::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
@@ -63,6 +65,9 @@ void NodeCommands::showLinkMenu(const QString& nodeA, const QString& nodeB, cons
     auto* menu =
         makeLinkMenu(*snapshot, nodeA, nodeB, m_page, [this](const lab::LabCommand& command) { perform(command); });
     disableIfViewingPast(*menu);
+    auto* title = new QAction(sanitizeLabel(QStringLiteral("%1 – %2").arg(nodeA, nodeB)), menu); // links may cross
+    title->setEnabled(false);
+    menu->insertAction(menu->actions().value(0), title);
     menu->popup(globalPosition);
 }
 

@@ -3,8 +3,7 @@
 #include "gui/kit/widgets/focus_order.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/guide_panel.h"
-#include "gui/workspace/panes/edge_tab.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
 
@@ -22,7 +21,7 @@ PaneNavigator::PaneNavigator(RunPanes& run, QWidget& header, QStackedWidget& lef
 {
 }
 
-/// Sets the tab order: header, guide, topology view, inspector, step story, history.
+/// Sets the tab order: header, guide, topology view, node actions, bottom pane.
 void PaneNavigator::updateTabOrder() const
 {
     QWidget* last = nullptr;
@@ -30,8 +29,8 @@ void PaneNavigator::updateTabOrder() const
     QWidget* guide = &m_left;
     if (m_run.panes()->collapseLevel() == LabPanes::CollapseLevel::Everything)
         std::swap(tabs, guide); // when fully collapsed, the guide is one of the tabs
-    for (QWidget* pane : std::initializer_list<QWidget*>{&m_header, guide, tabs, m_run.canvas()->parentWidget(),
-             m_run.panes()->edgeTab(), m_run.rightStack(), m_run.panes()->story(), m_run.history()}) {
+    for (QWidget* pane :
+        std::initializer_list<QWidget*>{&m_header, guide, tabs, m_run.canvas()->parentWidget(), m_run.bottomPane()}) {
         for (auto* widget : focusOrder(pane)) {
             if (last)
                 QWidget::setTabOrder(last, widget);

@@ -202,6 +202,7 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     const auto because = slot.host->trace().because(slot.startedEvent);
     slot.hasData = true;
     slot.isReplayingWal = false;
+    slot.startArguments = slot.spec->arguments;
     auto made = createNode(slot);
     auto status = made ? Status{} : Status{tl::unexpected(made.error())};
     if (made) {

@@ -120,6 +120,7 @@ public:
         NodeState stateBeforePause = NodeState::Running;
         Time stateSince = zeroTime;
         EventId startedEvent = 0;
+        std::vector<std::string> startArguments; ///< The flags in effect. `spec` has those for the next start.
         std::string changedBy; ///< the name of the actor that caused the current state
         std::string error; ///< the reason for the state Failed
         AfterStopActions afterStop;

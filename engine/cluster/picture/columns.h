@@ -10,7 +10,9 @@ namespace halab::lab {
 
 struct Snapshot;
 
-inline constexpr std::size_t columnCount = 5;
+inline constexpr std::size_t columnCount = 6;
+/// The column of the middle one of three Alertmanagers. It is right of the other two, so that they form a triangle.
+inline constexpr std::size_t triangleApexColumn = 4;
 
 constexpr std::size_t columnOf(NodeKind kind)
 {
@@ -28,7 +30,7 @@ constexpr std::size_t columnOf(NodeKind kind)
     case NodeKind::Receiver:
         break;
     }
-    return 4;
+    return 5;
 }
 
 /// Returns true for a receiver that is scraped but never notified. It acts as an application and is drawn with the

@@ -3,6 +3,7 @@
 #include "cluster/picture/figures.h"
 
 #include "base/display_escape.h"
+#include "base/human_duration.h"
 #include "base/i18n.h"
 
 #include <algorithm>
@@ -118,6 +119,9 @@ std::string nodeTagsText(const NodeView& node)
         add(I18n::tr("no volume"));
     if (node.mayShareMachine)
         add(I18n::tr("may share a machine"));
+    if (node.clockSkew != Duration::zero())
+        add(formatText(I18n::tr("clock %1"),
+            {(node.clockSkew > Duration::zero() ? "+" : "−") + formatHumanDuration(std::chrono::abs(node.clockSkew))}));
     return out;
 }
 

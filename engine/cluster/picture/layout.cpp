@@ -10,12 +10,14 @@ namespace halab::lab::picture {
 namespace {
 
 constexpr double sideMargin = 14, topMargin = 12, roundTargetGap = 4;
-/// Upper limits for widening the space between columns, rows and frames. Nodes that are further apart are hard to take
-/// in at a glance.
-constexpr double columnGapMax = 260, rowGapMax = 110, frameGapMax = 36;
+/// Upper limits for widening the space between rows and frames. Nodes that are further apart are hard to take in at a
+/// glance.
+constexpr double rowGapMax = 110, frameGapMax = 36;
+/// The share of the spare width that lengthens the links. The rest is added to the side margins.
+constexpr double linkWidthShare = 0.88;
 /// The share of the spare width that goes before each column. Alert links fan out and need the most room, while
 /// notification links converge and need less.
-constexpr std::array<double, columnCount> columnGapWeights{0, 1.2, 1.0, 1.6, 1.0};
+constexpr std::array<double, columnCount> columnGapWeights{0, 1.2, 1.0, 1.6, 0.6, 1.0};
 // All in em.
 constexpr double machinePadding = 0.55, zonePadding = 0.65, titleHeight = 1.3, frameGap = 0.6, emptyFrameHeight = 1.6;
 constexpr double machineHeaderHeight = 2, zoneHeaderHeight = 2;
@@ -140,10 +142,15 @@ private:
             (parent == frames.end() ? m_blocks : parent->second.children).push_back(std::move(block));
         };
         for (const auto& node : m_plan.nodes) {
-            const auto column = columnOf(node.kind);
+            const auto column = m_plan.columnOf(node);
             const auto size = m_metrics.cards.at(node.name).size;
             m_columnWidths[column] = std::max(m_columnWidths[column], size.width);
-            double gap = node.kind == NodeKind::Alertmanager ? m_metrics.alertmanagerGap : m_metrics.rowGap;
+            const bool scrapesItsPeer =
+                m_plan.bundles.empty() && std::ranges::any_of(m_plan.links, [&](const LinkView& link) {
+                    return link.from == node.name && m_plan.cardOf(link.to)->kind == node.kind;
+                });
+            double gap =
+                node.kind == NodeKind::Alertmanager || scrapesItsPeer ? m_metrics.alertmanagerGap : m_metrics.rowGap;
             if (node.kind == NodeKind::Target && m_metrics.cards.at(node.name).anchorSize > 0)
                 gap = roundTargetGap;
             const auto* job = m_plan.jobOf(node.name);
@@ -190,6 +197,9 @@ private:
         frame.height = headerHeightOf(frame) + contentHeight +
             (m_plan.frames[frame.frameIndex].isZone ? zonePadding : machinePadding) * em;
         frame.gap = frameGap * em;
+        for (const auto& child :
+            frame.children) // the frame's own header and padding count towards the gap of its cards
+            frame.gap = std::max(frame.gap, child.gap - (frame.height - contentHeight));
         m_columnWidths[frame.firstColumn] =
             std::max(m_columnWidths[frame.firstColumn], m_metrics.titleWidths[frame.frameIndex]);
         return frame;
@@ -217,12 +227,11 @@ private:
 
     void placeColumns()
     {
-        double totalWeight = 0, growthMax = 0;
-        for (std::size_t i = 1; i < m_usedColumns.size(); ++i) {
+        double totalWeight = 0;
+        for (std::size_t i = 1; i < m_usedColumns.size(); ++i)
             totalWeight += columnGapWeights[m_usedColumns[i]];
-            growthMax += std::max(0.0, columnGapMax - m_layout.columns[m_usedColumns[i - 1]].gapAfter);
-        }
-        const double free = m_layout.size.width - m_layout.minimumSize.width, forGaps = std::min(free, growthMax);
+        const double free = m_layout.size.width - m_layout.minimumSize.width,
+                     forGaps = totalWeight > 0 ? free * linkWidthShare : 0;
         double x = sideMargin + m_layout.frameOverhang + (free - forGaps) / 2;
         for (const auto used : m_usedColumns) {
             auto& column = m_layout.columns[used];

@@ -78,7 +78,8 @@ Polyline crossInnerColumns(
         if (column.left == column.right)
             continue;
         const double fraction = ((column.left + column.right) / 2 - start.x) / (end.x - start.x);
-        const Point entry{column.left, nearestFreeY(layout, i, start.y + (end.y - start.y) * fraction / 2)};
+        const double preferredY = to == triangleApexColumn ? end.y : start.y + (end.y - start.y) * fraction / 2;
+        const Point entry{column.left, nearestFreeY(layout, i, preferredY)};
         if (path.empty())
             path.push_back(entry);
         else
@@ -129,6 +130,18 @@ Polyline routeWithinColumn(const DiagramLayout& layout, const CardGeometry& from
     const double controlX = column.right + bulge / curveExtent;
     curveTo(path, {controlX, path.back().y}, {controlX, end.back().y}, end.back());
     path.push_back(end.front());
+    return path;
+}
+
+/// Returns a straight gossip link between the apex of a triangle and a peer. It ends above or below the middle of each
+/// card, where the other links attach.
+Polyline routeTriangleSide(const CardGeometry& from, const CardGeometry& to)
+{
+    const bool isRight = to.column > from.column;
+    const double direction = to.anchor.center().y > from.anchor.center().y ? 1 : -1;
+    auto path = exitStub(from, isRight, direction * 2 * layerOffset);
+    const auto end = exitStub(to, !isRight, -direction * 2 * layerOffset);
+    path.insert(path.end(), end.rbegin(), end.rend());
     return path;
 }
 
@@ -266,6 +279,8 @@ Polyline routeLink(const DiagramLayout& layout, const LinkView& link)
     const auto from = layout.cards.find(link.from), to = layout.cards.find(link.to);
     if (from == layout.cards.end() || to == layout.cards.end() || from == to)
         return {};
+    if (link.layer == LinkLayer::Gossip && from->second.column != to->second.column)
+        return routeTriangleSide(from->second, to->second);
     double offset = link.layer == LinkLayer::Scrape ? layerOffset : -layerOffset;
     if (link.layer == LinkLayer::Gossip) // both directions share one line
         offset = 0;

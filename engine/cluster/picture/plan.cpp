@@ -289,6 +289,11 @@ const NodeView* DiagramPlan::cardOf(const std::string& node) const
     return found == cardIndexByName.end() ? nullptr : &nodes[found->second];
 }
 
+std::size_t DiagramPlan::columnOf(const NodeView& card) const
+{
+    return card.name == triangleApex ? triangleApexColumn : lab::columnOf(card.kind);
+}
+
 const JobCard* DiagramPlan::jobOf(const std::string& card) const
 {
     const auto found = jobs.find(card);
@@ -321,8 +326,8 @@ const DiagramFrame* DiagramPlan::cutOffFrameOf(const std::string& card) const
 bool DiagramPlan::hasSameLayoutAs(const DiagramPlan& other) const
 {
     const auto card = [](const NodeView& entry) {
-        return std::tie(
-            entry.name, entry.kind, entry.machine, entry.standsInFor, entry.hasVolume, entry.mayShareMachine);
+        return std::tie(entry.name, entry.kind, entry.machine, entry.standsInFor, entry.hasVolume,
+            entry.mayShareMachine, entry.clockSkew);
     };
     const auto job = [](const auto& entry) {
         return std::make_tuple(entry.first, entry.second.title, entry.second.zone, entry.second.dots.size());
@@ -339,6 +344,12 @@ DiagramPlan planDiagram(const Snapshot& snapshot)
     planCards(snapshot, plan);
     planLinks(snapshot, plan);
     bundleLinks(plan);
+    std::vector<std::string> peers;
+    for (const auto& node : plan.nodes)
+        if (node.kind == NodeKind::Alertmanager)
+            peers.push_back(node.name);
+    if (peers.size() == 3 && plan.frames.empty() && plan.bundles.empty()) // frames and bundles need whole columns
+        plan.triangleApex = peers[1];
     return plan;
 }
 

@@ -365,6 +365,11 @@ NodeView SessionView::nodeView(const Fleet::NodeSlot& slot)
     out.hasVolume = slot.spec->hasVolume;
     out.mayShareMachine = slot.spec->mayShareMachine;
     out.receiverFault = responseFaultText(slot);
+    // A clock that the exercise itself has set is for the student to find.
+    const auto* skew = m_events.last(kind::nodeSkewed, [&](const Event& e) { return e.node == out.name; });
+    if (skew &&
+        (skew->fieldText("by") == actorName(Actor::Student) || skew->fieldText("by") == actorName(Actor::Solve)))
+        out.clockSkew = std::chrono::round<Duration>(std::chrono::duration<double>(skew->fieldNumber("by_seconds")));
     fillAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
     countNotifications(m_events, out);
@@ -409,7 +414,7 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
         }
         if (out.position >= 0)
             out.peerWaitSeconds = out.position *
-                seconds(flagOf(*slot.spec, "cluster.peer-timeout").value_or(alertmanager::defaultPeerTimeout));
+                seconds(flagOf(slot.startArguments, "cluster.peer-timeout").value_or(alertmanager::defaultPeerTimeout));
     }
     if (!out.clusterReady)
         out.state = NodeState::Settling;

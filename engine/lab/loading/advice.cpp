@@ -45,10 +45,10 @@ TimingSettings timingSettingsOf(const Exercise& exercise)
     for (const auto& node : exercise.nodes) {
         if (node.kind == NodeKind::Alertmanager) {
             out.alertmanagerCount += node.start ? 1 : 0;
-            out.probeInterval = flagOf(node, "cluster.probe-interval").value_or(out.probeInterval);
+            out.probeInterval = flagOf(node.arguments, "cluster.probe-interval").value_or(out.probeInterval);
         } else if (node.kind == NodeKind::Prometheus) {
             out.prometheusCount += node.start ? 1 : 0;
-            const auto nodeDelay = flagOf(node, "rules.alert.resend-delay").value_or(minutes{1});
+            const auto nodeDelay = flagOf(node.arguments, "rules.alert.resend-delay").value_or(minutes{1});
             resend = std::min(resend.value_or(nodeDelay), nodeDelay);
         }
         for (const auto& [path, text] : node.files) {

@@ -76,7 +76,7 @@ std::optional<Duration> configuredSliderValue(const NodeSpec& node, const Slider
     if (!slider.flag.empty()) {
         const auto knownFlags = kindOf(node.kind).flags();
         const auto flagInfo = std::ranges::find(knownFlags, slider.flag, &FlagInfo::name);
-        const auto given = flagOf(node, slider.flag);
+        const auto given = flagOf(node.arguments, slider.flag);
         return given || flagInfo == knownFlags.end() ? given : durationOf(flagInfo->defaultValue);
     }
     const auto root = yaml::load(node.files.at(slider.file), slider.file);

@@ -170,6 +170,10 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     challenge(fields, out, reading);
     fields.string("production", out.production);
     out.picture = picture(fields, reading);
+    std::string evidence;
+    fields.choice("evidence", evidence, {"story", "samples", "pods"});
+    if (!evidence.empty())
+        out.evidence = evidence == "samples" ? StepEvidence::Samples : evidence == "pods" ? StepEvidence::Pods : StepEvidence::Story;
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");

@@ -40,7 +40,7 @@ AlertingIntervals intervalsOf(const Exercise& exercise)
 {
     AlertingIntervals out;
     for (const auto& node : exercise.nodes) {
-        out.peerTimeout = flagOf(node, "cluster.peer-timeout").value_or(out.peerTimeout);
+        out.peerTimeout = flagOf(node.arguments, "cluster.peer-timeout").value_or(out.peerTimeout);
         for (const auto& [path, text] : node.files) {
             const auto document = yaml::load(text, path, yaml::Dialect::GoV2);
             if (!document)
@@ -60,10 +60,10 @@ bool changeTheory(const std::vector<Action>& actions)
     return std::ranges::any_of(actions, [](const Action& action) { return changesConfiguration(action.command); });
 }
 
-std::optional<Duration> flagOf(const NodeSpec& node, std::string_view name)
+std::optional<Duration> flagOf(const std::vector<std::string>& arguments, std::string_view name)
 {
     const auto start = "--" + std::string(name) + "=";
-    for (const auto& argument : node.arguments) {
+    for (const auto& argument : arguments) {
         if (argument.starts_with(start)) {
             if (const auto value = parseDuration(std::string_view(argument).substr(start.size())))
                 return *value;

@@ -17,7 +17,7 @@ AlertingIntervals intervalsOf(const Exercise& exercise);
 bool changeTheory(const std::vector<Action>& actions);
 
 /// A duration among a node's flags.
-std::optional<Duration> flagOf(const NodeSpec& node, std::string_view name);
+std::optional<Duration> flagOf(const std::vector<std::string>& arguments, std::string_view name);
 
 /// When what the check asks for comes true after its step's anchor (the stop or the start of a
 /// Prometheus); nothing where the theory does not know.

@@ -49,6 +49,12 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.flag("no_volume", !node.hasVolume);
     fields.flag("may_share_machine", node.mayShareMachine);
     fields.text("trouble", node.receiverFault);
+    if (node.pod) {
+        fields.text("statefulset", node.pod->statefulSet);
+        fields.text("pod_status", node.pod->status);
+        fields.flag("pod_ready", node.pod->isReady);
+        fields.integer("restarts", node.pod->restarts);
+    }
     out.endObject();
 }
 
@@ -93,6 +99,11 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.hasVolume = !in.flag("no_volume");
     out.mayShareMachine = in.flag("may_share_machine");
     out.receiverFault = in.text("trouble");
+    if (in.has("pod_status"))
+        out.pod = PodView{.statefulSet = in.text("statefulset"),
+            .status = in.text("pod_status"),
+            .isReady = in.flag("pod_ready"),
+            .restarts = in.smallInteger("restarts")};
     if (!in.isValid())
         line.invalidate();
     return out;

@@ -17,6 +17,16 @@ namespace halab::lab {
 
 namespace runner_view_detail {
 
+/// Returns the evidence of a step that names none. A step about notifications or gossip gets the story.
+StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOptions& picture)
+{
+    if (picture.phone || picture.notificationLog || picture.silences)
+        return StepEvidence::Story;
+    if (std::ranges::count(exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind) > 0)
+        return StepEvidence::Pods;
+    return picture.samples ? StepEvidence::Samples : StepEvidence::Story;
+}
+
 /// The lab's seed orders them: a right answer is not known by its place.
 std::vector<std::string> shuffled(std::vector<std::string> choices, const std::string& question, std::uint64_t seed)
 {
@@ -152,6 +162,8 @@ StepView Runner::stepView(std::size_t index) const
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
     out.kind = progress.step->kind;
     out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
+    out.topologyOptions.evidence =
+        progress.step->evidence.value_or(runner_view_detail::defaultEvidence(m_exercise, out.topologyOptions));
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))

@@ -13,6 +13,16 @@ namespace halab::prometheus {
 
 namespace {
 
+/// Adds the timestamps of the oldest and newest sample, from which views can tell which scrapes a request carried.
+Fields withSampleTimeRange(Fields fields, const WriteRequest& message)
+{
+    if (!message.samples.empty()) {
+        const auto [oldest, newest] = std::ranges::minmax(message.samples, {}, &RemoteSample::t);
+        fields.insert(fields.end(), {{"oldest_ms", oldest.t}, {"newest_ms", newest.t}});
+    }
+    return fields;
+}
+
 /// What a request may grow to when it is uncompressed: some two million samples.
 constexpr std::size_t writeBytesMax = 256 * 1024 * 1024;
 /// Since 2.54 samples may not be further ahead.
@@ -132,7 +142,7 @@ http::Response WriteReceiver::handle(const http::Request& request)
     auto outcome = elect(request, *message);
     if (!outcome) {
         outcome = isFirst ? append(*message) : appendPartly(*message);
-        record(request, *protocol, *outcome);
+        record(request, *protocol, *message, *outcome);
     }
     if (outcome->status == 500)
         trace.log("error", "web", "Error appending remote write", {{"err", outcome->text}});
@@ -177,15 +187,16 @@ std::optional<WriteReceiver::Outcome> WriteReceiver::elect(const http::Request& 
         return std::nullopt;
     }
     const auto samples = static_cast<std::int64_t>(message.samples.size());
-    host.trace().record(kind::remoteWriteSkipped,
+    host.trace().record(kind::remoteWriteSkipped, withSampleTimeRange(
         {{"from", host.network().nameOf(request.peer)}, {"samples", samples}, {"cluster", cluster}, {"replica", replica},
-            {"elected", verdict.electedReplica}});
+            {"elected", verdict.electedReplica}}, message));
     return Outcome{202,
         "replicas did not match, rejecting sample: replica=" + replica + ", elected=" + verdict.electedReplica,
         {samples, static_cast<std::int64_t>(message.exemplars.size())}};
 }
 
-void WriteReceiver::record(const http::Request& request, WriteProtocol protocol, const Outcome& outcome) const
+void WriteReceiver::record(const http::Request& request, WriteProtocol protocol, const WriteRequest& message,
+    const Outcome& outcome) const
 {
     auto& host = m_services.host;
     Fields fields{{"from", host.network().nameOf(request.peer)}, {"samples", outcome.written.samples},
@@ -193,7 +204,8 @@ void WriteReceiver::record(const http::Request& request, WriteProtocol protocol,
         {"protocol", std::string(protocol == WriteProtocol::V1 ? "1.0" : "2.0")}};
     if (outcome.status != 204)
         fields.emplace_back("error", outcome.text.substr(0, outcome.text.find('\n')));
-    host.trace().record(outcome.status == 204 ? kind::remoteWriteReceived : kind::remoteWriteRefused, std::move(fields));
+    host.trace().record(outcome.status == 204 ? kind::remoteWriteReceived : kind::remoteWriteRefused,
+        withSampleTimeRange(std::move(fields), message));
 }
 
 void WriteReceiver::logExemplars(std::size_t outOfOrder) const

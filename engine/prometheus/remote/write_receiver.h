@@ -50,7 +50,8 @@ private:
     void logExemplars(std::size_t outOfOrder) const;
     void declareMetrics();
     void countInvalid() const;
-    void record(const http::Request& request, WriteProtocol protocol, const Outcome& outcome) const;
+    void record(const http::Request& request, WriteProtocol protocol, const WriteRequest& message,
+        const Outcome& outcome) const;
 
     Services& m_services;
     AppendMetrics m_metrics;

@@ -228,6 +228,8 @@ void ScrapeLoop::tell(const Status& outcome, const IngestCounts& counts)
             fields.emplace_back("why", std::string(words));
         scraped = fields;
     }
+    scraped.emplace_back("timestamp_ms",
+        std::int64_t{std::chrono::floor<std::chrono::milliseconds>(m_target->lastScrape.time_since_epoch()).count()});
     const EventId event = trace.record(outcome ? kind::scrapeOk : kind::scrapeFailed, std::move(scraped));
     m_services.causes.scraped(event);
 

@@ -133,7 +133,7 @@ CardRow peerWaitRow(const FlushContext& context)
 {
     const auto& wait = context.delivery->wait;
     if (!wait)
-        return {StageMark::Done, GroupText::tr("Position 0: does not wait"), {}};
+        return {StageMark::Done, GroupText::tr("Does not wait for its peers"), {}};
     const double duration = wait->fieldNumber("wait"), remaining = duration - seconds(context.now - wait->at);
     const bool isRunning = !context.decision() && context.delivery->attempts.empty() && remaining > 0;
     return waitRow(GroupText::tr("Position %1: waits %2").arg(eventField(*wait, "position"), spanText(duration)),

@@ -13,7 +13,7 @@ SilencesPage::SilencesPage(LabAccess& controller, QWidget* parent)
     : ApiCardPage(controller, "/api/v2/silences", silenceCards, tr("%1 has no silences."), parent)
     , m_tools(new SilenceTools(controller, this))
 {
-    m_tools->setContentsMargins(16, 10, 16, 0);
+    m_tools->setContentsMargins(16, 4, 16, 0);
     column()->insertWidget(0, m_tools);
     connect(m_tools, &SilenceTools::silencesChanged, this, &SilencesPage::changed);
 }

@@ -28,9 +28,8 @@ namespace {
 constexpr int refreshIntervalMs = 800;
 /// The refresh delay after an event of the inspected node. It is short, so that a new silence appears at once.
 constexpr int refreshSoonMs = 120;
-/// The pane height needed for the full header while an editor page is open, in multiples of the font size. In a shorter
-/// pane, the header hides the node's state and actions. The editor page has its own Restart button.
-constexpr int fullHeaderHeightMin = 40;
+/// The width from which the header is a sidebar, in multiples of the font size. It leaves 80 columns for the editor.
+constexpr int sidebarFromWidthEm = 70;
 
 /// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
 QWidget* wrapInScrollArea(QWidget* page, QWidget* parent)
@@ -49,6 +48,7 @@ QWidget* wrapInScrollArea(QWidget* page, QWidget* parent)
 InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
+    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
     , m_header(new InspectorHeader(this))
     , m_tabs(new TabStrip(this))
     , m_stack(new QStackedWidget(this))
@@ -56,20 +56,9 @@ InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
 {
     setObjectName(QStringLiteral("inspectorPanel"));
     setAccessibleName(tr("Inspector"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    m_header->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // In a short window, only the page shrinks.
-    column->addWidget(m_header);
-    auto* tabRow = new QHBoxLayout;
-    tabRow->setContentsMargins(16, 0, 16, 0);
-    tabRow->addWidget(m_tabs);
-    column->addLayout(tabRow);
-    auto* line = new QFrame(this);
-    line->setFixedHeight(1);
-    line->setObjectName(QStringLiteral("hairline"));
-    column->addWidget(line);
-    column->addWidget(m_header->notes());
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(0);
+    m_layout->addWidget(m_header);
     m_messageLabel->setProperty("role", "muted");
     m_messageLabel->setAlignment(Qt::AlignCenter);
     m_messageLabel->setWordWrap(true);
@@ -77,14 +66,10 @@ InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     m_messageLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_stack->addWidget(m_messageLabel);
     makePages();
-    column->addWidget(m_stack, 1);
+    m_layout->addWidget(m_stack, 1);
     connect(m_header, &InspectorHeader::menuRequested, this,
         [this](const QPoint& at) { Q_EMIT menuRequested(m_node, at); });
-    connect(m_header, &InspectorHeader::wideRequested, this, &InspectorPanel::wideRequested);
     connect(m_header, &InspectorHeader::closeRequested, this, &InspectorPanel::closeRequested);
-    connect(m_header, &InspectorHeader::actionTriggered, this, [this](const std::string& fault) {
-        Q_EMIT commandRequested({.fault = fault, .node = m_node.toStdString(), .otherNode = {}});
-    });
     connect(m_tabs, &TabStrip::currentChanged, this, &InspectorPanel::showPage);
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &InspectorPanel::refresh);
@@ -95,7 +80,7 @@ void InspectorPanel::makePages()
 {
     for (const auto& entry : inspectorPages()) {
         auto* view = entry.factory(m_controller, m_stack);
-        auto* container = entry.isScrollable ? wrapInScrollArea(view, m_stack) : view;
+        auto* container = entry.heightEm > 0 ? wrapInScrollArea(view, m_stack) : view;
         // Keep the largest page from dictating the panel's size.
         container->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         m_stack->addWidget(container);
@@ -109,10 +94,6 @@ void InspectorPanel::makePages()
         });
     }
 }
-
-void InspectorPanel::setOnlyPane(bool isOnlyPane) { m_header->setOnlyPane(isOnlyPane); }
-
-void InspectorPanel::setClosable(bool isClosable) { m_header->setClosable(isClosable); }
 
 /// Refreshes the panel and reports its current page to the lab as opened. Neither happens while the panel is hidden.
 void InspectorPanel::showEvent(QShowEvent* event)
@@ -229,11 +210,10 @@ void InspectorPanel::showSubject()
         if (const auto last = m_lastPage.value(subject()); m_tabs->button(last))
             m_tabs->setCurrent(last);
     }
-    m_tabs->setVisible(!tabs.isEmpty());
     showHeader();
     if (!tabs.isEmpty())
         return showPage(m_tabs->current());
-    Q_EMIT fullHeightRequested(false);
+    Q_EMIT pageChanged(0, false);
     showMessage(isGuest && isWatched ? tr("HA Lab does not ask this server. It only knows it from the other servers.")
             : isGuest ? tr("This Alertmanager is not part of the lab. It joined by gossip and shares silences and the "
                            "notification log with its peers. Stop it where you started it.")
@@ -243,8 +223,9 @@ void InspectorPanel::showSubject()
 void InspectorPanel::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    if (m_currentPage && m_currentPage->entry->isEditor)
-        showHeader();
+    const bool hasSidebar = width() >= sidebarFromWidthEm * Theme::letter();
+    m_layout->setDirection(hasSidebar ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_header->setSidebar(hasSidebar);
 }
 
 void InspectorPanel::showHeader()
@@ -257,12 +238,7 @@ void InspectorPanel::showHeader()
     const auto* node = nodeView();
     if (!node)
         return; // A guest node that has left.
-    auto shown = *node;
-    const bool isEditor = m_currentPage && m_currentPage->entry->isEditor;
-    if (isEditor)
-        shown.addressNote.clear(); // Hide the note to give the editor more height.
-    m_header->showNode(
-        shown, *subject(), m_past != nullptr, isEditor && height() < fullHeaderHeightMin * Theme::letter());
+    m_header->showNode(*node, *subject());
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)
@@ -286,7 +262,7 @@ void InspectorPanel::showPage(const QString& id)
         return;
     m_currentPage = &*found;
     m_lastPage[subject()] = id;
-    Q_EMIT fullHeightRequested(m_currentPage->entry->isEditor);
+    Q_EMIT pageChanged(m_currentPage->entry->heightEm, !m_currentPage->entry->liveOnlyMessage.isEmpty());
     reportPageOpened();
     showHeader();
     m_currentPage->view->open(inspected());

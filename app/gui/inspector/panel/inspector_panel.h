@@ -13,6 +13,7 @@
 
 #include <vector>
 
+class QBoxLayout;
 class QLabel;
 class QStackedWidget;
 
@@ -44,12 +45,9 @@ public:
     void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.
     void setTablesOnly(bool tablesOnly);
-    /// Hides the widen button if the panel fills the window.
-    void setOnlyPane(bool isOnlyPane);
-    /// Shows a close button, for layouts in which the panel opens on demand.
-    void setClosable(bool isClosable);
     /// Hides the node actions, for a run that has ended.
     void setReadOnly();
+    /// Returns the tabs of the pages. The owner places them in a layout.
     TabStrip* tabs() const { return m_tabs; }
     CardList* cards() const; ///< Returns the current page's card list, or nullptr if it has none.
     QueryPage* queryPage() const;
@@ -57,14 +55,13 @@ public:
 
 Q_SIGNALS:
     void menuRequested(const QString& node, const QPoint& globalPosition);
-    /// Emitted when a node action, such as Stop, is clicked.
-    void commandRequested(const halab::lab::LabCommand& command);
     /// Asks all views to jump to a past moment.
     void seekRequested(Time at, EventId event);
     /// Asks the topology view to show these labels on its nodes.
     void nodeMarksRequested(const halab::app::NodeMarks& marks);
-    void wideRequested(bool wide); ///< Asks for more width, at the expense of the neighbouring panes.
-    void fullHeightRequested(bool tall); ///< Asks for the full window height while an editor page is open.
+    /// Emitted when another page opens. `heightEm` is InspectorPageEntry::heightEm. `isLiveOnly` is true if the page
+    /// cannot show the past.
+    void pageChanged(double heightEm, bool isLiveOnly);
     void closeRequested();
 
 protected:
@@ -106,6 +103,7 @@ private:
     explain::DeliveryTracker m_deliveries;
     QTimer m_refreshTimer;
 
+    QBoxLayout* m_layout;
     InspectorHeader* m_header;
     TabStrip* m_tabs;
     QStackedWidget* m_stack;

@@ -14,6 +14,8 @@
 
 namespace halab::app {
 
+static constexpr int actionButtonGap = 4;
+
 Symbol faultSymbol(std::string_view fault)
 {
     using Look = lab::FaultDefinition::Icon;
@@ -46,14 +48,17 @@ Symbol faultSymbol(std::string_view fault)
 
 NodeActionBar::NodeActionBar(QWidget* parent)
     : QWidget(parent)
+    , m_inspectButton(new QPushButton(tr("Inspect"), this))
 {
-    constexpr int gap = 6;
-    new FlowLayout(this, gap, gap); // Wraps if the labels are long.
+    new FlowLayout(this, actionButtonGap, actionButtonGap); // Wraps if the labels are long.
     addSlot("stop", "start");
     addSlot("kill", {});
     addSlot("pause", "resume");
     addSlot("restart", {});
-    m_menuButton = makeIconButton(this, "nodeMenu", tr("All actions for this node"), QStringLiteral("M"));
+    m_inspectButton->setObjectName(QStringLiteral("inspect"));
+    layout()->addWidget(m_inspectButton);
+    connect(m_inspectButton, &QPushButton::clicked, this, &NodeActionBar::inspectRequested);
+    m_menuButton = makeIconButton(this, "moreActions", tr("All actions for this node"), QStringLiteral("M"));
     layout()->addWidget(m_menuButton);
     connect(m_menuButton, &QToolButton::clicked, this,
         [this] { Q_EMIT menuRequested(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height()))); });
@@ -90,6 +95,17 @@ void NodeActionBar::showNode(const QString& node, lab::NodeState state)
     m_node = node;
     m_state = state;
     updateButtons();
+}
+
+void NodeActionBar::setInspectVisible(bool isVisible) { m_inspectButton->setVisible(isVisible); }
+
+int NodeActionBar::singleRowWidth() const
+{
+    int width = 1 - actionButtonGap;
+    for (int i = 0; i < layout()->count(); ++i)
+        if (const auto* item = layout()->itemAt(i); !item->isEmpty())
+            width += item->sizeHint().width() + actionButtonGap;
+    return width;
 }
 
 void NodeActionBar::setPast(bool isPast)

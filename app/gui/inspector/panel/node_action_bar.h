@@ -1,6 +1,6 @@
 #pragma once
 
-// The inspector's buttons for common node actions. The node's menu has the same actions and more.
+// The buttons for common node actions, shown beside a node's card. The node's menu has the same actions and more.
 
 #include "cluster/nodes/faults.h"
 #include "gui/kit/theme/shapes.h"
@@ -28,8 +28,12 @@ public:
     void showNode(const QString& node, lab::NodeState state);
     /// Disables the buttons, with an explanatory tooltip, while a past moment is shown.
     void setPast(bool isPast);
+    /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.
+    void setInspectVisible(bool isVisible);
+    int singleRowWidth() const;
 
 Q_SIGNALS:
+    void inspectRequested();
     void actionTriggered(const std::string& fault);
     void menuRequested(const QPoint& globalPosition);
 
@@ -51,6 +55,7 @@ private:
     void applyTheme();
 
     QList<ActionSlot> m_slots;
+    QPushButton* m_inspectButton;
     QToolButton* m_menuButton;
     QString m_node;
     lab::NodeState m_state = lab::NodeState::Stopped;

@@ -142,7 +142,7 @@ std::vector<InspectorPageEntry> buildPageTable()
             .subjects = toSubjects(lab::queryableKinds()),
             .eventPrefixes = {},
             .factory = makePage<QueryPage>,
-            .isScrollable = true,
+            .heightEm = 27,
             .liveOnlyMessage = PageText::tr("Only the running server can answer queries. Go back to live first.")},
         {.id = QStringLiteral("config"),
             .title = PageText::tr("Configuration"),
@@ -150,7 +150,7 @@ std::vector<InspectorPageEntry> buildPageTable()
             .subjects = toSubjects(lab::allNodeKinds()),
             .eventPrefixes = {"config.", kind::flagsChanged},
             .factory = makePage<ConfigurationPage>,
-            .isScrollable = true,
+            .heightEm = 37,
             .isEditor = true,
             .liveOnlyMessage = PageText::tr("This page shows only the current files. Go back to live first."),
             .availability = InspectorPageEntry::Availability::LabOnly},
@@ -173,7 +173,7 @@ std::vector<InspectorPageEntry> buildPageTable()
             .subjects = {clusterSubject},
             .eventPrefixes = {},
             .factory = makePage<FiguresPage>,
-            .isScrollable = true,
+            .heightEm = 28,
             .availability = InspectorPageEntry::Availability::LabOnly},
         {.id = QStringLiteral("compare"),
             .title = PageText::tr("Compare"),
@@ -181,7 +181,7 @@ std::vector<InspectorPageEntry> buildPageTable()
             .subjects = {clusterSubject},
             .eventPrefixes = {},
             .factory = [](LabAccess&, QWidget* parent) -> InspectorPage* { return new ComparePage(parent); },
-            .isScrollable = true},
+            .heightEm = 21},
     };
 }
 

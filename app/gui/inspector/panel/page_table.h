@@ -40,9 +40,11 @@ struct InspectorPageEntry {
     /// Optional. Returns a count to show after the tab's title, such as the number of silences. A count of 0 is not
     /// shown.
     int (*badgeCount)(const lab::NodeView&) = nullptr;
-    bool isScrollable = false; ///< If true, the page is wrapped in a scroll area. Used for charts and editors.
-    /// The page edits files and flags, and gets the full window height. It is hidden for apps (receivers that are only
-    /// scraped), whose flags would have no effect.
+    /// The height that a chart or editor needs, in multiples of the font size. The pane grows to it, and the page
+    /// scrolls if there is less. 0 for a list, which accepts any height.
+    double heightEm = 0;
+    /// The page edits files and flags. It is hidden for apps (receivers that are only scraped), whose flags have no
+    /// effect.
     bool isEditor = false;
     QString liveOnlyMessage = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
     enum class Availability {

@@ -41,7 +41,7 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    static constexpr int rowsShown = 8; ///< more are scrolled to
+    static constexpr int rowsShown = 5; ///< more are scrolled to
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -5,6 +5,7 @@
 #include "gui/inspector/expression/series_names.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/engine_thread.h"
+#include "gui/kit/widgets/responsive_layout.h"
 #include "prometheus/services.h"
 #include "gui/inspector/query/answer_table.h"
 #include "gui/inspector/query/answer_texts.h"
@@ -44,14 +45,17 @@ QueryPage::QueryPage(LabAccess& controller, QWidget* parent)
 {
     setObjectName(QStringLiteral("expressionPage"));
     m_names = new SeriesNames(controller, this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 12, 16, 8);
-    column->setSpacing(6);
+    constexpr int wideFromEm = 52;
+    auto* sections = new ResponsiveLayout(this, wideFromEm);
+    sections->setContentsMargins(16, 8, 16, 8);
+    sections->setSpacing(10);
+    auto* column = sections->addSection(2, 0);
     makeEditor(column);
     makeCommands(column);
     makeTimeRow(column);
     makeStatus(column);
-    makeAnswer(column);
+    column->addStretch();
+    makeAnswer(sections->addSection(3, 1));
 
     m_runningTick.setInterval(runningTickMs);
     connect(&m_runningTick, &QTimer::timeout, this, &QueryPage::showRunning);

@@ -236,10 +236,10 @@ void drawSymbol(QPainter& painter, const QRectF& box, Symbol symbol, const QColo
         painter.setBrush(color);
         painter.drawPolygon(QPolygonF{{8, 9}, {11, 13}, {5, 13}});
         break;
-    case Symbol::Widen:
-        painter.drawLine(QPointF(2.5, 8), QPointF(13.5, 8));
-        painter.drawPolyline(QPolygonF{{5.5, 5}, {2.5, 8}, {5.5, 11}});
-        painter.drawPolyline(QPolygonF{{10.5, 5}, {13.5, 8}, {10.5, 11}});
+    case Symbol::Heighten:
+        painter.drawLine(QPointF(8, 2.5), QPointF(8, 13.5));
+        painter.drawPolyline(QPolygonF{{5, 5.5}, {8, 2.5}, {11, 5.5}});
+        painter.drawPolyline(QPolygonF{{5, 10.5}, {8, 13.5}, {11, 10.5}});
         break;
     case Symbol::Plus:
         painter.drawLine(QPointF(8, 3.5), QPointF(8, 12.5));

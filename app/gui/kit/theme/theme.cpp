@@ -300,7 +300,7 @@ QLabel[role="code"] { background: @soft; border-radius: 6px; padding: 5px 8px; }
 QFrame#topBar, QFrame#statusBar { background: @panel; }
 QFrame#topBar { border-bottom: 1px solid @line; }
 QFrame#statusBar { border-top: 1px solid @line; }
-QFrame#guidePanel, QFrame#inspectorPanel, QFrame#eventsPanel, QFrame#historyPanel { background: @panel; }
+QFrame#guidePanel, QFrame#inspectorPanel, QFrame#eventsPanel, QFrame#bottomPane { background: @panel; }
 QFrame#hairline { background: @line; }
 QFrame#canvasBar, QWidget#canvasPage { background: @canvas; }
 QMenuBar { background: @panel; color: @muted; border: none; padding: 2px 6px; }
@@ -308,10 +308,10 @@ QMenuBar::item { background: transparent; padding: 3px 8px; border-radius: 5px; 
 QToolButton#qt_menubar_ext_button { border: none; padding: 0; min-height: 0; min-width: 0; }
 QMenuBar::item:selected { background: @soft; color: @text; }
 QFrame[card="true"] { background: @panel; border: 1px solid @line; border-radius: 12px; }
+QToolButton#details:checked { background: @soft; }
 QFrame[card="current"] { background: @panel; border: 2px solid @accent; border-radius: 12px; }
 QFrame[card="soft"] { background: @soft; border: none; border-radius: 12px; }
 QFrame[card="none"] { background: transparent; border: none; }
-QFrame[card="step"] { background: transparent; border: 2px solid transparent; border-radius: 12px; }
 QFrame[card="alert"] { background: @bad; border: none; border-radius: 12px; }
 QFrame[card="warning"] { background: @warn; border: none; border-radius: 12px; }
 QScrollArea, QScrollArea > QWidget > QWidget { background: transparent; border: none; }
@@ -420,7 +420,6 @@ QFrame#pauseBar { background: @soft; border-top: 2px solid @accent; }
 QFrame#sentenceBanner QLabel { color: #FFFFFF; }
 QPushButton[kind="banner"] { background: #FFFFFF; color: #064171; border-color: #FFFFFF; font-weight: 600; }
 QPushButton[kind="banner"]:focus { border: 2px solid @accent; }
-QFrame#inspectorPanel[floats="true"] { border-left: 1px solid @muted; }
 )");
     if (m_accessibility.largeTargets) // with padding and border 44 pixels
         sheet += QStringLiteral(R"(

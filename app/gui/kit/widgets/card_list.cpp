@@ -1,11 +1,15 @@
 #include "gui/kit/widgets/card_list.h"
 
+#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/wrap_label.h"
 
+#include <QGridLayout>
 #include <QScrollBar>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -24,13 +28,15 @@ CardList::CardList(const QString& accessibleName, QWidget* parent)
             setFocusPolicy(most > least ? Qt::StrongFocus : Qt::NoFocus);
     });
     auto* content = new QWidget;
-    m_column = new QVBoxLayout(content);
-    m_column->setContentsMargins(16, 12, 16, 12);
-    m_column->setSpacing(10);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(16, 6, 16, 8);
+    m_grid = new QGridLayout;
+    m_grid->setSpacing(10);
+    column->addLayout(m_grid);
     m_empty = new WrapLabel(content);
     m_empty->setProperty("role", "muted");
-    m_column->addWidget(m_empty);
-    m_column->addStretch(1);
+    column->addWidget(m_empty);
+    column->addStretch(1);
     setWidget(content);
 }
 
@@ -42,7 +48,6 @@ void CardList::show(const QList<Card>& cards, const QString& empty)
     if (shown == m_cards)
         return;
     QMap<QString, CardWidget*> kept;
-    int place = 0;
     for (const auto& card : shown) {
         auto* widget = m_widgets.take(card.key);
         if (!widget) {
@@ -51,24 +56,46 @@ void CardList::show(const QList<Card>& cards, const QString& empty)
                 [this, key = card.key](const QString& action) { Q_EMIT triggered(key, action); });
         }
         widget->show(card);
-        if (m_column->indexOf(widget) != place) {
-            m_column->removeWidget(widget);
-            m_column->insertWidget(place, widget);
-        }
         widget->setVisible(true);
         kept[card.key] = widget;
-        ++place;
     }
     for (auto* gone : m_widgets) {
         if (auto* focus = gone->focusWidget())
             focus->clearFocus(); // else the next key would press a button of another card
+        m_grid->removeWidget(gone);
         gone->hide(); // a slow machine paints before it deletes
         gone->deleteLater();
     }
     m_widgets = kept;
     m_cards = shown;
+    placeCards();
     if (isVisible())
         flushLayoutRequests(); // until then new cards and rows are squeezed into the room of the old ones
+}
+
+/// Fills the grid row by row, with as many columns as fit.
+void CardList::placeCards()
+{
+    constexpr int cardWidthMinEm = 26;
+    const int columns = std::max(1, width() / (cardWidthMinEm * Theme::letter()));
+    for (int column = 0; column < std::max(columns, m_grid->columnCount()); ++column)
+        m_grid->setColumnStretch(column, column < columns ? 1 : 0);
+    bool hasMoved = false; // all later cards are added again too, because the tab order follows the layout's order
+    for (int i = 0; i < m_cards.size(); ++i) {
+        auto* widget = m_widgets.value(m_cards[i].key);
+        auto* cell = m_grid->itemAtPosition(i / columns, i % columns);
+        hasMoved = hasMoved || !cell || cell->widget() != widget;
+        if (!hasMoved)
+            continue;
+        m_grid->removeWidget(widget);
+        m_grid->addWidget(widget, i / columns, i % columns, Qt::AlignTop);
+    }
+}
+
+void CardList::resizeEvent(QResizeEvent* event)
+{
+    QScrollArea::resizeEvent(event);
+    placeCards();
 }
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// A column of cards that changes in place: a card that stays keeps its widgets, and with them
+// A grid of cards that changes in place: a card that stays keeps its widgets, and with them
 // the keyboard's focus.
 
 #include "gui/kit/widgets/card.h"
@@ -8,7 +8,7 @@
 #include <QMap>
 #include <QScrollArea>
 
-class QVBoxLayout;
+class QGridLayout;
 
 namespace halab::app {
 
@@ -31,10 +31,15 @@ public:
 Q_SIGNALS:
     void triggered(const QString& cardKey, const QString& actionId);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void placeCards();
+
     QList<Card> m_cards;
     QMap<QString, CardWidget*> m_widgets;
-    QVBoxLayout* m_column = nullptr;
+    QGridLayout* m_grid = nullptr;
     WrapLabel* m_empty = nullptr;
 };
 

@@ -9,6 +9,7 @@
 #include <QSet>
 #include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::app {
@@ -78,6 +79,14 @@ void TabStrip::setTabs(const QList<Tab>& tabs)
     fit();
 }
 
+void TabStrip::updateTabs(const QList<Tab>& tabs)
+{
+    if (!std::ranges::equal(tabs, m_tabs, {}, &Tab::id, &Tab::id))
+        return setTabs(tabs);
+    for (const auto& tab : tabs)
+        setTitle(tab.id, tab.title);
+}
+
 void TabStrip::setTitle(const QString& id, const QString& title)
 {
     for (int i = 0; i < m_tabs.size(); ++i) {
@@ -128,7 +137,19 @@ void TabStrip::setRoom(int width)
 
 void TabStrip::resizeEvent(QResizeEvent*) { fit(); }
 
+/// Showing a button can resize the strip. Hiding that button again from within show() would corrupt its state.
 void TabStrip::fit()
+{
+    if (std::exchange(m_isFitting, true))
+        return;
+    const int widthBefore = width();
+    showTabsThatFit();
+    if (width() != widthBefore)
+        showTabsThatFit();
+    m_isFitting = false;
+}
+
+void TabStrip::showTabsThatFit()
 {
     const int whole = m_look == Look::Segments ? maximumWidth() - 2 * m_row->contentsMargins().left() : width();
     const int spacing = m_row->spacing();

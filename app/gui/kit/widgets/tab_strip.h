@@ -31,6 +31,8 @@ public:
 
     /// Keeps the current tab where it is still there; otherwise the first becomes current.
     void setTabs(const QList<Tab>& tabs);
+    /// Like setTabs(), but keeps the buttons, and with them the focus, if only titles have changed.
+    void updateTabs(const QList<Tab>& tabs);
     /// "Alerts" → "Alerts 1".
     void setTitle(const QString& id, const QString& title);
     void setCurrent(const QString& id);
@@ -54,12 +56,14 @@ protected:
 
 private:
     void fit();
+    void showTabsThatFit();
     void step(int by);
 
     Look m_look;
     QList<Tab> m_tabs;
     QList<QToolButton*> m_buttons;
     QString m_current, m_wanted;
+    bool m_isFitting = false;
     QHBoxLayout* m_row = nullptr;
     QToolButton* m_more = nullptr;
     QMenu* m_menu = nullptr;

@@ -6,7 +6,6 @@
 #include "gui/kit/widgets/glossary_links.h"
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
@@ -16,7 +15,6 @@
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
 #include "gui/learn/guide/step_help.h"
-#include "gui/learn/guide/step_numbers.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
@@ -35,28 +33,10 @@ namespace {
 /// Below this panel height in pixels, the "In production" card uses its compact layout.
 constexpr int shortPanelHeight = 600;
 
-/// Returns true if the student has started working on the step, or the lab is playing it.
-bool hasStartedStep(const lab::GuideView& guide, const lab::StepView& step)
-{
-    const auto isTouched = [&](const lab::CheckView& check) {
-        return (step.kind == "do" && check.running) ||
-            std::ranges::any_of(check.questions, [](const auto& question) { return !question.answer.empty(); });
-    };
-    return guide.mode != lab::LabMode::Student || std::ranges::any_of(step.checks, isTouched) ||
-        std::ranges::any_of(step.hints, &lab::HintView::shown);
-}
-
 bool hasMistakeOrFailedCheck(const lab::StepView& step)
 {
     const auto hasFailed = [](const lab::CheckView& check) { return check.verdict == lab::ExerciseVerdict::Fail; };
     return !step.mistakes.empty() || std::ranges::any_of(step.checks, hasFailed);
-}
-
-bool isInsideHelpButtons(const QWidget* widget)
-{
-    while (widget && !qobject_cast<const HelpButtons*>(widget))
-        widget = widget->parentWidget();
-    return widget;
 }
 
 /// A layout for one widget, whose margins vanish when the widget is hidden. A plain layout would keep them.
@@ -81,22 +61,6 @@ GuidePanel::GuidePanel(QWidget* parent)
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
-    m_heading = new QLabel(tr("GUIDE"), this);
-    m_heading->setProperty("role", "section");
-    m_heading->setFont(Theme::font(0.82, QFont::DemiBold));
-    m_headerScore = new QLabel(this);
-    m_headerScore->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_headerScore->hide();
-    m_header = new QWidget(this);
-    auto* headingRow = new QHBoxLayout(m_header);
-    headingRow->setContentsMargins(16, 14, 16, 6);
-    headingRow->setSpacing(12);
-    headingRow->addWidget(m_heading);
-    m_stepNumbers = new StepNumberRow(m_header);
-    headingRow->addWidget(m_stepNumbers, 1);
-    headingRow->addStretch();
-    headingRow->addWidget(m_headerScore, 0, Qt::AlignTop);
-    outer->addWidget(m_header);
     m_stepBar = new StepBar(this);
     m_stepBar->hide();
     connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
@@ -111,15 +75,12 @@ GuidePanel::GuidePanel(QWidget* parent)
     m_pausedNote->hide();
     outer->addLayout(new CollapsingMarginLayout(m_pausedNote, {18, 4, 18, 0}));
     outer->addLayout(new CollapsingMarginLayout(makeNextStepButton(), {18, 4, 18, 10}));
-    outer->addWidget(makeScoreRow());
     (isEmbedded() ? m_column : outer)->addWidget(makeFooter()); // an embedded frame is short, so its footer scrolls
 }
 
 void GuidePanel::clear()
 {
     m_structureKey.clear();
-    m_stepNumbers->setCards({});
-    m_stepNumbers->hide();
     m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
@@ -131,9 +92,6 @@ void GuidePanel::clear()
     m_finalCountdown->hide();
     m_productionCard->hide();
     m_notices->showStarting();
-    m_score->clear();
-    m_headerScore->clear();
-    m_scoreBar->set(0, QStringLiteral("accent"));
     m_scrollTarget.clear();
     updateFooter();
 }
@@ -142,14 +100,12 @@ void GuidePanel::showNotRunning()
 {
     clear();
     m_notices->showProblem(tr("The lab is not running. The reason is shown next to this panel."));
-    m_scoreRow->hide();
 }
 
 void GuidePanel::setNextExercise(const QString& title) { m_finishCard->setNextExercise(title); }
 
 void GuidePanel::rebuild(const lab::GuideView& guide)
 {
-    m_stepNumbers->setCards({});
     m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
@@ -162,7 +118,6 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
         const auto terms = findGlossaryTerms(labTextAsHtml(step.text));
         card->setTerms(terms - explained);
         explained += terms;
-        connect(card, &StepCard::hintRequested, this, &GuidePanel::hintRequested);
         connect(card, &StepCard::solveRequested, this, &GuidePanel::solveRequested);
         connect(card, &StepCard::playRequested, this, &GuidePanel::playRequested);
         connect(card, &StepCard::answered, this, &GuidePanel::answered);
@@ -175,21 +130,13 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
             m_nextStepButton->setFocus(Qt::OtherFocusReason);
         });
         connect(card->help(), &StepHelp::confirmationClosed, m_helpButtons, &HelpButtons::focusSolve);
-        connect(card->help(), &StepHelp::retryStepRequested, this, &GuidePanel::retryStepRequested);
         if (card->slider())
             connect(card->slider(), &SliderBox::valueChosen, this,
                 [this, index = int(m_cards.size())](int value) { Q_EMIT sliderMoved(index, value); });
-        card->help()->setButtonsInFooter(hasFooter());
-        card->setCalm(m_isCalm);
-        connect(card, &StepCard::expandedChanged, this, [this] {
-            if (!m_isCalm)
-                m_stepNumbers->updateVisibility(m_isCompact);
-        });
         m_column->insertWidget(m_column->indexOf(m_notices) + number - 1, card);
         m_cards << card;
     }
     m_finishCard->setExplainedTerms(explained);
-    m_stepNumbers->setCards(m_cards);
     Q_EMIT rebuilt();
 }
 
@@ -199,42 +146,13 @@ void GuidePanel::resizeEvent(QResizeEvent* event)
     m_productionCard->setCompact(height() < shortPanelHeight);
 }
 
-void GuidePanel::setCompact(bool isCompact)
-{
-    if (std::exchange(m_isCompact, isCompact) == isCompact)
-        return;
-    updateStepVisibility();
-    updateFooter();
-}
-
-/// Moves the help buttons between the current step's card and the footer, and the focus with them.
+/// Shows the help buttons until the exercise is finished.
 void GuidePanel::updateFooter()
 {
-    const auto* card = currentCard();
-    const bool isNeeded = m_isCalm ? !m_cards.isEmpty() && !m_isFinished : m_isCompact && card;
-    const auto updateCardButtons = [this] {
-        for (const auto* stepCard : m_cards)
-            stepCard->help()->setButtonsInFooter(hasFooter());
-    };
-    if (isNeeded == m_footer->isHidden()) {
-        const bool hadFocus = isInsideHelpButtons(QApplication::focusWidget());
-        if (isNeeded)
-            m_footer->show();
-        else
-            updateCardButtons();
-        QWidget* focusTarget = isNeeded     ? m_helpButtons->firstControl()
-            : m_nextStepButton->isVisible() ? m_nextStepButton
-            : card                          ? card->help()->firstControl()
-                                            : m_finishCard->firstControl();
-        if (hadFocus && focusTarget && focusTarget->isVisible())
-            focusTarget->setFocus(Qt::OtherFocusReason); // before hiding, or Qt would pick the next focus widget
-        m_footer->setVisible(isNeeded);
-    }
-    updateCardButtons();
-    m_header->setVisible(!m_isCalm);
-    m_heading->setVisible(!m_isCalm && (!m_isCompact || m_stepNumbers->isHidden()));
-    m_headerScore->setVisible(!m_isCalm && m_isCompact);
-    m_scoreRow->setVisible(!hasFooter());
+    const bool isNeeded = !m_cards.isEmpty() && !m_isFinished;
+    if (!isNeeded && m_footer->isAncestorOf(QApplication::focusWidget()))
+        focusCurrent(); // before hiding, or Qt would pick the next focus widget
+    m_footer->setVisible(isNeeded);
 }
 
 StepCard* GuidePanel::currentCard() const
@@ -261,7 +179,7 @@ bool GuidePanel::focusCurrent()
 
 void GuidePanel::askToSolve()
 {
-    while (m_isCalm && m_nextStepButton->isVisible())
+    while (m_nextStepButton->isVisible())
         advanceShownStep();
     if (auto* card = currentCard())
         card->help()->askToSolve();
@@ -285,8 +203,6 @@ void GuidePanel::show(const lab::GuideView& guide)
             ? int(m_cards.size())
             : std::max(0, guide.currentStep) + guide.stepsToResume;
     m_isFinished = guide.finished;
-    if (!m_isCalm)
-        m_stepNumbers->updateVisibility(m_isCompact);
     m_notices->show(guide);
     const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
     m_finalCountdown->show(guide);
@@ -294,9 +210,6 @@ void GuidePanel::show(const lab::GuideView& guide)
     const bool hasStep = guide.ready && guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
     m_translationCredit->setText(sanitizeText(guide.translationNote));
     m_translationCredit->setVisible(!guide.translationNote.empty());
-    m_score->setText(tr("%1 / %2").arg(guide.score).arg(guide.scoreMax));
-    m_headerScore->setText(m_score->text());
-    m_scoreBar->set(guide.scoreMax > 0 ? double(guide.score) / guide.scoreMax : 0, QStringLiteral("accent"));
     if (const int previousStep = m_currentStep; guide.currentStep != previousStep) {
         m_currentStep = guide.currentStep;
         // Replayed steps aren't new to the student. The exception is the target step, if the lab has solved it
@@ -304,8 +217,8 @@ void GuidePanel::show(const lab::GuideView& guide)
         onCurrentStepChanged(!wasResuming            ? previousStep
                 : m_resumeTargetStep < m_currentStep ? m_resumeTargetStep
                                                      : -1);
-    } else if (hasStep) {
-        collapseHeldStepsOnActivity(guide);
+    } else if (hasStep && hasMistakeOrFailedCheck(guide.steps[std::size_t(m_currentStep)])) {
+        m_heldStep = -1; // the finished step would hide the feedback
     }
     if (hasStep)
         m_helpButtons->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
@@ -316,7 +229,7 @@ void GuidePanel::show(const lab::GuideView& guide)
         keepInView(m_finishCard);
     else if (!hadCountdown && !m_finalCountdown->isHidden())
         keepInView(m_finalCountdown);
-    const bool isCurrentStepShown = hasStep && (!m_isCalm || (!m_isResuming && shownStep() == m_currentStep));
+    const bool isCurrentStepShown = hasStep && !m_isResuming && shownStep() == m_currentStep;
     m_productionCard->show(isCurrentStepShown && !isEmbedded()
             ? guide.steps[std::size_t(guide.currentStep)].productionCommand
             : std::string());
@@ -344,36 +257,11 @@ void GuidePanel::onCurrentStepChanged(int previousStep)
     if (m_isResuming || m_reviewedStep >= reachedStep())
         m_reviewedStep = -1;
     const bool hasAdvanced = !m_isResuming && previousStep >= 0 && previousStep < completedStepCount();
-    const bool isReading = m_isCalm && m_heldStep >= 0 && m_heldStep < completedStepCount();
-    if (hasAdvanced && !isReading) { // keep the new times and explanations open until the student moves on
-        // expand first: collapsing a card checks which cards are open
-        for (int i = previousStep; i < completedStepCount(); ++i)
-            m_cards[i]->setExpanded(true);
-        collapseHeldSteps(previousStep);
+    const bool isReading = m_heldStep >= 0 && m_heldStep < completedStepCount();
+    if (hasAdvanced && !isReading) // keep its times and explanations on screen until the student moves on
         m_heldStep = previousStep;
-    }
     if (auto* card = currentCard())
         keepInView(card);
-}
-
-/// Collapses the finished steps that were left open for reading. Normally this happens once the student starts the
-/// current step. In the calm view, which shows one step at a time, it happens only after a mistake or a failed check.
-/// An open finished step would then hide the feedback.
-void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
-{
-    const auto& step = guide.steps[std::size_t(guide.currentStep)];
-    if (m_heldStep < 0 || !(m_isCalm ? hasMistakeOrFailedCheck(step) : hasStartedStep(guide, step)))
-        return;
-    collapseHeldSteps(m_currentStep);
-    m_heldStep = -1;
-}
-
-/// Collapses the finished steps that were left open for reading, from m_heldStep up to but excluding `end`. Several
-/// steps are open if they completed at the same time.
-void GuidePanel::collapseHeldSteps(int end)
-{
-    for (int i = m_heldStep; i >= 0 && i < end; ++i)
-        m_cards[i]->setExpanded(false);
 }
 
 /// Scrolls to `widget` and keeps it visible while it grows or the content above it collapses.

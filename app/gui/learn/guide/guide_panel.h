@@ -1,10 +1,8 @@
 #pragma once
 
-// The side panel that guides the student through an exercise. Steps complete automatically. The current step shows its
-// text, questions, checks with their time windows, hints and "Solve it". Finished steps can be expanded again. The
-// panel never takes the focus on its own.
-//
-// The calm view shows one step at a time, and lists the others in a StepBar above the workspace.
+// The side panel that guides the student through an exercise, one step at a time. A step shows its text, questions and
+// checks, and completes automatically. Finished steps can be reopened from the StepBar in the header. The panel never
+// takes the focus on its own.
 
 #include "exercise/guide_view.h"
 #include "exercise/lab_command.h"
@@ -24,10 +22,8 @@ class HelpButtons;
 class FinalCountdownCard;
 class GuideNotices;
 class ProductionCard;
-class ScoreBar;
 class StepBar;
 class StepCard;
-class StepNumberRow;
 class WrapLabel;
 
 class GuidePanel : public QFrame {
@@ -43,13 +39,7 @@ public:
     void showNotRunning(); ///< clears the panel and reports that no lab is running
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNextExercise(const QString& title);
-    /// Switches to the layout for small windows. Finished steps become a row of numbers next to the score, and the help
-    /// buttons move to a fixed footer.
-    void setCompact(bool isCompact);
-    /// Switches the calm view on or off. The calm view shows one step at a time: either the current step or a finished
-    /// step that the student is reading.
-    void setCalm(bool isCalm);
-    /// Returns the progress bar of the calm (one step at a time) view. The caller places it in a layout.
+    /// Returns the progress bar with one segment per step. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
     StepCard* currentCard() const;
     /// Focuses the first control of the current step. Returns false if there is none.
@@ -74,8 +64,7 @@ Q_SIGNALS:
     void exportRequested();
     void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void sliderMoved(int step, int value);
-    /// Emitted when the calm (one step at a time) view displays `step`. The index is zero-based, and the result page
-    /// counts as an extra step.
+    /// Emitted when the guide displays `step`. The index is zero-based, and the result page counts as an extra step.
     void stepShown(int step);
     void rebuilt(); ///< the step cards and their controls were recreated
     /// Reports the zero-based index of the finished step being shown, or -1 when the current step is shown.
@@ -97,18 +86,14 @@ private:
     void rebuild(const lab::GuideView& guide);
     QWidget* makeStepsArea();
     void onCurrentStepChanged(int previousStep);
-    void collapseHeldStepsOnActivity(const lab::GuideView& guide);
-    void collapseHeldSteps(int end);
     void keepInView(QWidget* widget);
     void scheduleScrollToTarget();
     void scrollToTarget();
     void clearScrollTarget();
-    QWidget* makeScoreRow();
     QWidget* makeFooter();
     QWidget* makeNextStepButton();
     void updateFooter();
     void updateStepVisibility();
-    void updateCalmView();
     void updateNextStepButton();
     void focusAfterAdvance();
     void reviewStep(int step);
@@ -118,21 +103,17 @@ private:
     /// Returns the number of completed steps. Only valid once the first step has begun. All steps can be complete
     /// before the result is known.
     int completedStepCount() const { return m_currentStep < 0 ? int(m_cards.size()) : m_currentStep; }
-    bool hasFooter() const { return m_isCompact || m_isCalm; }
 
     QString m_structureKey; ///< the lab and step ids; the cards are rebuilt when it changes
     /// Index of the current step. -1 if there is none, and -2 before the first update.
     int m_currentStep = -2;
     int m_heldStep = -1; ///< a just-finished step that stays open until the student moves on, or -1
     int m_resumeTargetStep = -1; ///< the step at which the replay of a saved run will stop
-    /// The finished step that the student reopened in the calm (one step at a time) view, or -1.
-    int m_reviewedStep = -1;
-    bool m_isCompact = false, m_isCalm = false;
+    int m_reviewedStep = -1; ///< The finished step that the student reopened, or -1.
     /// Whether the lab is replaying earlier progress, and whether the exercise is finished. Both come from the last
     /// GuideView.
     bool m_isResuming = false, m_isFinished = false;
     QList<StepCard*> m_cards;
-    StepNumberRow* m_stepNumbers = nullptr;
     StepBar* m_stepBar = nullptr;
     QScrollArea* m_scroll = nullptr;
     QWidget* m_content = nullptr;
@@ -144,13 +125,6 @@ private:
     ProductionCard* m_productionCard = nullptr;
     QPointer<QWidget> m_scrollTarget; ///< The widget that the panel keeps in view until the user scrolls.
     bool m_isScrollScheduled = false;
-    QWidget* m_header = nullptr; ///< The panel's heading row. Hidden in the calm view, which shows one step at a time.
-    QLabel* m_heading = nullptr;
-    QLabel* m_headerScore = nullptr; ///< The score next to the heading. Shown only in the compact layout.
-    QWidget* m_scoreRow = nullptr;
-    ScoreBar* m_scoreBar = nullptr;
-    QLabel* m_score = nullptr;
-    /// The button that leaves a finished step for the next step, in the calm (one step at a time) view.
     QPushButton* m_nextStepButton = nullptr;
     /// The label that tells the student that the lab is paused: "The lab waits until you go on."
     WrapLabel* m_pausedNote = nullptr;

@@ -1,8 +1,7 @@
-// Builds the score row, footer and scroll area of GuidePanel.
+// Builds the footer and scroll area of GuidePanel.
 
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
@@ -18,23 +17,6 @@
 #include <QVBoxLayout>
 
 namespace halab::app {
-
-QWidget* GuidePanel::makeScoreRow()
-{
-    m_scoreRow = new QWidget(this);
-    auto* row = new QHBoxLayout(m_scoreRow);
-    row->setContentsMargins(16, 8, 16, 14);
-    row->setSpacing(10);
-    auto* title = new QLabel(tr("Score"), m_scoreRow);
-    title->setProperty("role", "muted");
-    m_scoreBar = new ScoreBar(m_scoreRow);
-    m_score = new QLabel(m_scoreRow);
-    m_score->setFont(Theme::font(1.0, QFont::DemiBold));
-    row->addWidget(title);
-    row->addWidget(m_scoreBar, 1);
-    row->addWidget(m_score);
-    return m_scoreRow;
-}
 
 QWidget* GuidePanel::makeFooter()
 {
@@ -65,7 +47,7 @@ QWidget* GuidePanel::makeStepsArea()
     m_scroll->setAccessibleName(tr("Steps"));
     m_content = new QWidget;
     m_column = new QVBoxLayout(m_content);
-    m_column->setContentsMargins(12, 2, 12, 12);
+    m_column->setContentsMargins(16, 18, 16, 12);
     m_column->setSpacing(4);
     m_notices = new GuideNotices(m_content);
     m_finalCountdown = new FinalCountdownCard(m_content);
@@ -80,7 +62,7 @@ QWidget* GuidePanel::makeStepsArea()
     connect(m_finishCard, &FinishCard::saveRecordingRequested, this, &GuidePanel::saveRecordingRequested);
     connect(m_finishCard, &FinishCard::forkRequested, this, &GuidePanel::forkRequested);
     connect(m_finishCard, &FinishCard::showEventRequested, this, &GuidePanel::showEventRequested);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_notices, m_finalCountdown, m_finishCard})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_finalCountdown, m_finishCard, m_notices})
         m_column->addWidget(widget);
     m_translationCredit = new WrapLabel(m_content);
     m_translationCredit->setObjectName(QStringLiteral("translation"));

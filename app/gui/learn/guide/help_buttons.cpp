@@ -22,25 +22,21 @@ HelpButtons::HelpButtons(QWidget* parent)
     row->setLastAtEnd(true);
     m_hintButton = new QPushButton(tr("Hint"), this);
     m_hintButton->setObjectName(QStringLiteral("hint"));
+    auto policy = m_hintButton->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_hintButton->setSizePolicy(policy);
     m_retryButton = new QPushButton(tr("Try this step again"), this); // guide texts refer to this exact label
     m_retryButton->setObjectName(QStringLiteral("again"));
     m_retryButton->setToolTip(tr("Return the lab to the start of this step"));
-    auto* solveGroup = new QWidget(this);
-    auto* solveLayout = new QHBoxLayout(solveGroup);
-    solveLayout->setContentsMargins(0, 0, 0, 0);
-    m_solveCostLabel = new QLabel(solveGroup);
-    m_solveCostLabel->setProperty("role", "muted");
-    m_solveButton = new QToolButton(solveGroup);
+    m_solveButton = new QToolButton(this);
     m_solveButton->setObjectName(QStringLiteral("solve"));
     m_solveButton->setProperty("kind", "link");
     m_solveButton->setText(tr("Solve it"));
     m_solveButton->setFocusPolicy(Qt::StrongFocus);
     m_solveButton->setToolTip(tr("Watch the lab do this step for you"));
-    solveLayout->addWidget(m_solveCostLabel);
-    solveLayout->addWidget(m_solveButton);
     row->addWidget(m_hintButton);
     row->addWidget(m_retryButton);
-    row->addWidget(solveGroup);
+    row->addWidget(m_solveButton);
     connect(m_retryButton, &QPushButton::clicked, this, [this] {
         if (!m_isSuspended)
             Q_EMIT retryStepRequested();
@@ -63,12 +59,6 @@ void HelpButtons::show(const lab::StepView& step, bool solving)
     updateButtons();
 }
 
-void HelpButtons::setFixedLayout(bool isFixed)
-{
-    m_hasFixedLayout = isFixed;
-    updateButtons();
-}
-
 void HelpButtons::setSuspended(bool isSuspended)
 {
     if (std::exchange(m_isSuspended, isSuspended) != isSuspended)
@@ -84,23 +74,16 @@ void HelpButtons::updateButtons()
     const bool hasNext = next != m_step.hints.end();
     // Keep the hint button while it has the focus. Otherwise the next key press would activate its neighbour.
     const bool hintHasFocus = m_hintButton->hasFocus();
-    auto policy = m_hintButton->sizePolicy();
-    policy.setRetainSizeWhenHidden(m_hasFixedLayout); // its neighbours keep their places in a step without hints
-    m_hintButton->setSizePolicy(policy);
-    m_hintButton->setVisible(hintsLeft > 0 || hintHasFocus || (m_hasFixedLayout && !m_step.hints.empty()));
+    m_hintButton->setVisible(hintHasFocus || !m_step.hints.empty());
     m_hintButton->setEnabled((hasNext && !m_isSuspended) || hintHasFocus);
-    m_hintButton->setText(hintsLeft == 0 && !m_hasFixedLayout ? tr("No more hints")
-            : hasNext && next->cost > 0                       ? tr("Hint (−%1)").arg(next->cost)
-                                                              : tr("Hint"));
-    m_hintButton->setMinimumWidth(m_hasFixedLayout ? hintWidthWithCost() : 0);
+    m_hintButton->setText(hasNext && next->cost > 0 ? tr("Hint (−%1)").arg(next->cost) : tr("Hint"));
+    m_hintButton->setMinimumWidth(hintWidthWithCost());
     m_hintButton->setToolTip(hintsLeft > 1 ? tr("%1 hints left").arg(hintsLeft)
             : hintsLeft == 0               ? tr("There are no more hints for this step")
                                            : QString());
     const bool isBusy = m_isSolving || m_isSuspended;
     m_retryButton->setEnabled(!isBusy || m_retryButton->hasFocus());
     m_solveButton->setEnabled(!isBusy || m_solveButton->hasFocus());
-    m_solveCostLabel->setText(m_step.points > 0 ? tr("costs %1 points").arg(m_step.points) : QString());
-    updateCostVisibility();
 }
 
 /// Returns the width that the hint button needs when it shows the hint's cost in points. Reserving this width stops the
@@ -113,21 +96,6 @@ int HelpButtons::hintWidthWithCost()
         m_cachedHintWidth = m_hintButton->fontMetrics().horizontalAdvance(tr("Hint (−%1)").arg(5)) + padding;
     }
     return m_cachedHintWidth;
-}
-
-/// Shows how many points "Solve it" costs, but only if there is space. The confirmation prompt states the cost anyway.
-void HelpButtons::updateCostVisibility()
-{
-    constexpr int widthMinChars = 66;
-    m_solveCostLabel->setVisible(!m_hasFixedLayout && !m_isSolving && !m_solveCostLabel->text().isEmpty() &&
-        width() >= fontMetrics().averageCharWidth() * widthMinChars);
-}
-
-void HelpButtons::resizeEvent(QResizeEvent* event)
-{
-    QWidget::resizeEvent(event);
-    if (event->oldSize().width() != width())
-        updateCostVisibility();
 }
 
 void HelpButtons::focusSolve() { m_solveButton->setFocus(Qt::OtherFocusReason); }

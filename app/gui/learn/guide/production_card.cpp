@@ -25,13 +25,10 @@ ProductionCard::ProductionCard(QWidget* parent)
 {
     auto* column = new QVBoxLayout(this);
     column->setSpacing(3);
-    m_title = new WrapLabel(this);
-    m_title->setText(tr("In production"));
-    m_title->setFont(Theme::font(1.0, QFont::DemiBold));
     m_expandButton = new QToolButton(this);
     m_expandButton->setObjectName(QStringLiteral("production"));
     m_expandButton->setProperty("kind", "plain");
-    m_expandButton->setText(m_title->text());
+    m_expandButton->setText(tr("In production"));
     m_expandButton->setToolTip(tr("The same step as a command for your own cluster"));
     m_expandButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_expandButton->setCheckable(true);
@@ -50,7 +47,6 @@ ProductionCard::ProductionCard(QWidget* parent)
     m_copyButton->setFocusPolicy(Qt::StrongFocus);
     connect(m_copyButton, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_command); });
     auto* header = new QHBoxLayout;
-    header->addWidget(m_title, 1);
     header->addWidget(m_expandButton);
     header->addStretch();
     header->addWidget(m_copyButton);
@@ -82,25 +78,16 @@ void ProductionCard::setCompact(bool isCompact)
     updateCommandLabel();
 }
 
-void ProductionCard::setCollapsible(bool isCollapsible)
-{
-    m_isCollapsible = isCollapsible;
-    updateLayout();
-}
-
 void ProductionCard::updateLayout()
 {
-    const bool isOpen = !m_isCollapsible || m_expandButton->isChecked();
-    m_title->setVisible(!m_isCollapsible);
-    m_expandButton->setVisible(m_isCollapsible);
+    const bool isOpen = m_expandButton->isChecked();
     m_expandButton->setIcon(symbolIcon(isOpen ? Symbol::Down : Symbol::Up, Theme::instance().colors().muted));
     m_copyButton->setVisible(isOpen);
     m_introLabel->setVisible(isOpen && !m_isCompact);
     m_commandLabel->setVisible(isOpen);
-    const int top = m_isCollapsible ? 2 : 10, left = m_isCollapsible ? 0 : 14;
-    layout()->setContentsMargins(left, top, isOpen ? 8 : left, isOpen ? 12 : top);
+    layout()->setContentsMargins(0, 2, isOpen ? 8 : 0, isOpen ? 12 : 2);
     for (auto* line : {m_introLabel, m_commandLabel})
-        line->setContentsMargins(m_isCollapsible ? expandedContentIndent : 0, 0, 0, 0);
+        line->setContentsMargins(expandedContentIndent, 0, 0, 0);
     setLook(this, "card", isOpen ? QStringLiteral("soft") : QStringLiteral("none"));
 }
 

@@ -10,8 +10,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// The "In production" card, which shows the current step as a command for a real cluster. It is collapsible in the
-/// calm (one step at a time) view.
+/// The collapsible "In production" card, which shows the current step as a command for a real cluster.
 class ProductionCard : public QFrame {
     Q_OBJECT
 
@@ -21,7 +20,6 @@ public:
     void show(const std::string& command);
     /// Elides the command to one line, to save space in a short window.
     void setCompact(bool isCompact);
-    void setCollapsible(bool isCollapsible);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -30,10 +28,9 @@ private:
     void updateLayout();
     void updateCommandLabel();
 
-    bool m_isCompact = false, m_isCollapsible = false;
+    bool m_isCompact = false;
     QString m_command; ///< The full command for copying to the clipboard, without elision or line break hints.
     QToolButton* m_expandButton = nullptr;
-    WrapLabel* m_title = nullptr;
     QToolButton* m_copyButton = nullptr;
     WrapLabel* m_introLabel = nullptr;
     WrapLabel* m_commandLabel = nullptr;

@@ -5,7 +5,6 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/guide/check_row.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -86,7 +85,8 @@ void RoundRow::updateColumnVisibility()
     const bool hasColumns = width() >= columnsWidthMin * Theme::letter();
     m_sentCountLabel->setVisible(hasColumns);
     m_delayLabel->setVisible(hasColumns);
-    m_points->setVisible(!CheckRow::isNarrow(width()));
+    constexpr int widthWithPointsMinEm = 13;
+    m_points->setVisible(width() >= widthWithPointsMinEm * Theme::letter());
     m_compactSummary->setVisible(!hasColumns && !m_isHeader && !m_compactSummary->text().isEmpty());
     m_title->setVisible(hasColumns || !m_isHeader);
 }

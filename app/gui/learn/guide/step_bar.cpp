@@ -1,7 +1,7 @@
 #include "gui/learn/guide/step_bar.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/learn/guide/step_title.h"
+#include "gui/kit/widgets/display_text.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -11,6 +11,19 @@
 #include <algorithm>
 
 namespace halab::app {
+
+/// Describes a step for screen readers and tooltips: "Step 2, Stop one Prometheus, done, 20 of 20 points".
+static QString stepAccessibleName(int number, const lab::StepView& step)
+{
+    const auto state = step.state == lab::StepState::Passed ? StepBar::tr("done")
+        : step.state == lab::StepState::Skipped             ? StepBar::tr("skipped")
+        : step.state == lab::StepState::Current             ? StepBar::tr("current step")
+                                                            : StepBar::tr("comes later");
+    QStringList parts{StepBar::tr("Step %1").arg(number), sanitizeLine(step.title), state};
+    if (step.points > 0)
+        parts << StepBar::tr("%1 of %2 points").arg(step.earned).arg(step.points);
+    return parts.join(QStringLiteral(", "));
+}
 
 namespace {
 

@@ -13,7 +13,6 @@
 #include "gui/learn/guide/slider_box.h"
 #include "gui/learn/guide/step_help.h"
 #include "gui/learn/guide/step_summary.h"
-#include "gui/learn/guide/step_title.h"
 #include "gui/learn/guide/wrapping_button.h"
 
 #include <QApplication>
@@ -29,30 +28,18 @@ namespace halab::app {
 
 namespace {
 
-constexpr int stepBodyRightMargin = 14;
-
-/// Returns true if the check expects an event within a time window and has not passed. Questions, checks of a round and
-/// checks that must hold throughout don't count.
-bool isAwaitingEvent(const lab::CheckView& check)
-{
-    return check.questions.empty() && check.round.empty() && !check.mustHoldThroughout &&
-        check.windowTo > Duration::zero() && check.verdict != lab::ExerciseVerdict::Pass;
-}
-
 /// Returns true if the check observes the cluster instead of grading an answer.
 bool isObservationCheck(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// Returns a copy of `step` that does not repeat the feedback on the student's predictions. Clears a check's text or
-/// latency breakdown if that feedback already shows it.
-/// In the one-step-at-a-time view (`isCalm`), clearing the text also clears the elapsed time, which means nothing
-/// alone. A check with a breakdown keeps its time.
-lab::StepView withoutDuplicateExplanations(lab::StepView step, bool isCalm)
+/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. A check
+/// that loses its text also loses its elapsed time, which means nothing alone, unless it has a breakdown.
+lab::StepView withoutDuplicateExplanations(lab::StepView step)
 {
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
             if (!check.text.empty() && prediction.explanation.find(check.text) != std::string::npos) {
                 check.text.clear();
-                if (isCalm && check.latencyParts.empty())
+                if (check.latencyParts.empty())
                     check.elapsed = {};
             }
             if (!check.latencyParts.empty() && !prediction.latencyParts.empty() &&
@@ -71,16 +58,14 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
 {
     setObjectName(QStringLiteral("step:") + QString::fromStdString(step.id));
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 0, 4);
+    column->setContentsMargins(2, 6, 2, 6);
     column->setSpacing(2);
-    m_title = new StepTitle(number, this);
-    m_title->setObjectName(QStringLiteral("title:") + QString::fromStdString(step.id));
     m_text = new TermLabel(this);
     makeInputSection(step);
     makeChecksSection(step);
     m_summary = new StepSummaryView(this);
     for (QWidget* widget : std::initializer_list<QWidget*>{
-             m_title, makeHeading(), m_text, makeChartButtons(step), m_inputSection, makePredictionSection()})
+             makeHeading(), m_text, makeChartButtons(step), m_inputSection, makePredictionSection()})
         column->addWidget(widget);
     if (step.slider) { // above the checks, so that it is visible in a short window
         m_slider = new SliderBox(*step.slider, this);
@@ -88,9 +73,11 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     }
     for (QWidget* widget : std::initializer_list<QWidget*>{makeExpectedHeading(step), m_checksSection, m_summary})
         column->addWidget(widget);
-    updateMargins();
-    connect(&Theme::instance(), &Theme::changed, this, &StepCard::updateMargins);
-    connect(m_title, &StepTitle::expandRequested, this, &StepCard::setExpanded);
+    m_text->setFont(Theme::font(1.1));
+    m_text->setContentsMargins(0, 2, 0, 3);
+    for (auto* section : {m_chartButtons, m_inputSection})
+        section->layout()->setContentsMargins(0, 2, 0, 3);
+    m_predictionSection->layout()->setContentsMargins(0, 6, 0, 3);
     connect(m_summary, &StepSummaryView::showEventRequested, this, &StepCard::showEventRequested);
     show(step, {});
 }
@@ -113,19 +100,19 @@ QWidget* StepCard::makeChartButtons(const lab::StepView& step)
 
 QWidget* StepCard::makeHeading()
 {
-    m_heading = new QWidget(this);
-    auto* column = new QVBoxLayout(m_heading);
+    auto* heading = new QWidget(this);
+    auto* column = new QVBoxLayout(heading);
     column->setContentsMargins(0, 0, 0, 4);
     column->setSpacing(1);
-    m_headingNumber = new QLabel(m_heading);
+    m_headingNumber = new QLabel(heading);
     m_headingNumber->setProperty("role", "section");
     m_headingNumber->setFont(Theme::font(0.85, QFont::DemiBold));
-    m_headingTitle = new WrapLabel(m_heading);
+    m_headingTitle = new WrapLabel(heading);
     m_headingTitle->setTextFormat(Qt::PlainText);
     m_headingTitle->setFont(Theme::font(1.5, QFont::DemiBold));
     column->addWidget(m_headingNumber);
     column->addWidget(m_headingTitle);
-    return m_heading;
+    return heading;
 }
 
 QWidget* StepCard::makePredictionSection()
@@ -176,20 +163,8 @@ void StepCard::makeChecksSection(const lab::StepView& step)
 {
     m_checksSection = new QWidget(this);
     auto* column = new QVBoxLayout(m_checksSection);
-    column->setSpacing(5);
-    m_checksHeader = new QWidget(m_checksSection);
-    auto* headerLayout = new QHBoxLayout(m_checksHeader);
-    headerLayout->setContentsMargins(0, 4, CheckRow::pointsWidth() + 8, 0);
-    auto* headerLabel = new WrapLabel(m_checksHeader);
-    headerLabel->setText(tr("What happens next"));
-    auto* within = new QLabel(tr("within"), m_checksHeader);
-    for (auto* label : std::initializer_list<QLabel*>{headerLabel, within}) {
-        label->setProperty("role", "muted");
-        label->setFont(Theme::font(0.9));
-    }
-    headerLayout->addWidget(headerLabel, 1, Qt::AlignBottom);
-    headerLayout->addWidget(within, 0, Qt::AlignBottom);
-    column->addWidget(m_checksHeader);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
     for (const auto& check : step.checks) {
         if (!check.questions.empty() || !check.round.empty())
             continue; // QuestionBox and RoundsTable show these checks
@@ -217,44 +192,15 @@ void StepCard::makeChecksSection(const lab::StepView& step)
     m_retryMessage->setFont(Theme::font(1.0, QFont::DemiBold));
     column->addWidget(m_retryMessage);
     m_help = new StepHelp(m_checksSection);
-    connect(m_help, &StepHelp::hintRequested, this, &StepCard::hintRequested);
     connect(m_help, &StepHelp::solveRequested, this, &StepCard::solveRequested);
     connect(m_help, &StepHelp::contentAppeared, this, &StepCard::scrollIntoViewRequested);
     column->addWidget(m_help);
 }
 
-/// Aligns the content with the title text at the current font size.
-void StepCard::updateMargins()
-{
-    const int left = m_isCalm ? 0 : StepTitle::textLeft(), right = m_isCalm ? 0 : stepBodyRightMargin;
-    m_text->setContentsMargins(left, 2, right, 3);
-    m_chartButtons->layout()->setContentsMargins(left, 2, right, 3);
-    m_inputSection->layout()->setContentsMargins(left, 2, right, 3);
-    m_predictionSection->layout()->setContentsMargins(left, 6, right, 3);
-    m_checksSection->layout()->setContentsMargins(left, 0, right, m_isCalm ? 0 : 6); // space above the card's frame
-    m_summary->setContentsMargins(left, 0, right, 0);
-    if (m_slider)
-        m_slider->setContentsMargins(left, 0, right, 0);
-}
-
-void StepCard::setCalm(bool isCalm)
-{
-    if (std::exchange(m_isCalm, isCalm) == isCalm)
-        return;
-    for (auto* row : std::as_const(m_checkRows))
-        row->setCalm(isCalm);
-    m_summary->setCalm(isCalm);
-    m_checksSection->layout()->setSpacing(isCalm ? 8 : 5);
-    m_text->setFont(Theme::font(isCalm ? 1.1 : 1.0));
-    showText(m_step.text);
-    updateMargins();
-    updateVisibility();
-}
-
 void StepCard::showText(const std::string& text)
 {
-    constexpr int calmLineHeight = 125; // percent
-    m_text->showText(text, m_terms, m_isCalm ? calmLineHeight : 100);
+    constexpr int lineHeight = 125; // percent
+    m_text->showText(text, m_terms, lineHeight);
 }
 
 void StepCard::setTerms(const QSet<int>& terms)
@@ -263,24 +209,20 @@ void StepCard::setTerms(const QSet<int>& terms)
     showText(m_step.text);
 }
 
-/// Shows or hides the card's sections according to the step's state. An upcoming step shows only its title. A finished
-/// step also shows its summary while the card is expanded.
+/// Shows the sections that apply to the state of the step.
 void StepCard::updateVisibility()
 {
     const bool isCurrent = m_step.state == lab::StepState::Current, showsSummary = isDone() && m_isExpanded;
-    setLook(this, "card", isCurrent && !m_isCalm ? QStringLiteral("current") : QStringLiteral("step"));
     m_headingNumber->setText((m_step.state == lab::StepState::Passed ? tr("STEP %1: DONE")
             : isDone()                                               ? tr("STEP %1: SKIPPED")
                                                                      : tr("STEP %1"))
                                  .arg(m_number));
     if (m_step.moves && isCurrent)
         m_headingNumber->setText(tr("CHALLENGE"));
-    m_title->setVisible(!m_isCalm);
-    m_heading->setVisible(m_isCalm);
     // a slider takes the space of the instructions
-    m_text->setVisible(isCurrent || (m_isCalm && showsSummary && !m_slider));
+    m_text->setVisible(isCurrent || (showsSummary && !m_slider));
     m_expectedHeading->setVisible(
-        m_isCalm && (isCurrent || showsSummary) && std::ranges::any_of(m_step.checks, isObservationCheck));
+        (isCurrent || showsSummary) && std::ranges::any_of(m_step.checks, isObservationCheck));
     m_predictionFeedback->show(m_step.predictions);
     m_predictionSection->setVisible((isCurrent || showsSummary) && !m_step.predictions.empty());
     m_inputSection->setVisible(isCurrent && (m_questions || !m_playButton->isHidden()));
@@ -296,7 +238,7 @@ void StepCard::updateVisibility()
 QWidget* StepCard::firstControl() const
 {
     if (m_checksSection->isHidden())
-        return m_title->isEnabled() && !m_isCalm ? m_title : nullptr;
+        return nullptr;
     if (auto* field = m_questions ? m_questions->firstField() : nullptr)
         return field;
     return m_playButton->isHidden() ? m_help->firstControl() : m_playButton;
@@ -313,8 +255,6 @@ void StepCard::setExpanded(bool expanded)
         return;
     m_isExpanded = expanded;
     updateVisibility();
-    m_title->show(m_step, expanded && isDone());
-    Q_EMIT expandedChanged(expanded);
     if (expanded && isDone())
         Q_EMIT scrollIntoViewRequested(this);
 }
@@ -327,23 +267,15 @@ void StepCard::showDraftFindings(const std::optional<std::vector<lab::LintFindin
 
 void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
 {
-    const auto step = withoutDuplicateExplanations(stepView, m_isCalm);
+    const auto step = withoutDuplicateExplanations(stepView);
     const bool isCurrent = step.state == lab::StepState::Current;
-    const bool isDone = step.state == lab::StepState::Passed || step.state == lab::StepState::Skipped;
     const auto* focus = QApplication::focusWidget();
     if (m_checksSection->isVisible() && !isCurrent &&
-        (m_checksSection->isAncestorOf(focus) || m_inputSection->isAncestorOf(focus))) {
-        // The focused control is about to be hidden, so move the focus to this step's title.
-        m_title->show(step, m_isExpanded);
-        if (m_isCalm)
-            Q_EMIT focusMoveRequested();
-        else
-            m_title->setFocus(Qt::OtherFocusReason);
-    }
+        (m_checksSection->isAncestorOf(focus) || m_inputSection->isAncestorOf(focus)))
+        Q_EMIT focusMoveRequested();
     // Placeholders resolve as the run progresses: "Start … again" becomes "Start prometheus-2 again".
     if (step.text != m_step.text)
         showText(step.text);
-    m_title->show(step, m_isExpanded && isDone);
     m_headingTitle->setText(sanitizeLine(step.title));
     if (isCurrent) {
         m_playButton->setText(sanitizeLabel(sanitizeLine(step.playButtonText)));
@@ -357,7 +289,6 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
         }
         if (m_rounds)
             m_rounds->show(step.rounds);
-        m_checksHeader->setVisible(!m_isCalm && std::ranges::any_of(step.checks, isAwaitingEvent));
         if (m_questions)
             m_questions->show(step.checks);
         if (const auto& moves = step.moves)

@@ -22,12 +22,10 @@ class RoundsTable;
 class SliderBox;
 class StepHelp;
 class StepSummaryView;
-class StepTitle;
 class TermLabel;
 class WrapLabel;
 
-/// One step in the guide. It is a title row before the step starts, a full card while it is current, and an expandable
-/// row once it is done.
+/// One step in the guide. It shows instructions and live checks while it is current, and a summary once it is done.
 class StepCard : public QFrame {
     Q_OBJECT
 
@@ -39,20 +37,15 @@ public:
     void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
     /// Sets the glossary terms to link in this step's text. The caller passes only terms that no earlier step uses.
     void setTerms(const QSet<int>& terms);
-    /// Expands or collapses a finished step.
+    /// Sets whether a finished step is on screen. Its summary is only built and updated while it is.
     void setExpanded(bool expanded);
-    bool isExpanded() const { return m_isExpanded; }
     bool isDone() const;
-    /// Styles the card for the calm (one step at a time) view: no frame, and a heading instead of the title row.
-    void setCalm(bool isCalm);
-    StepTitle* title() const { return m_title; }
     SliderBox* slider() const { return m_slider; } ///< Returns the step's slider, or nullptr if the step has no slider.
     StepHelp* help() const { return m_help; }
     /// Returns the control that F6 should focus, or nullptr if there is none.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
-    void hintRequested(int index);
     void solveRequested();
     void playRequested(); ///< the step's action button was clicked
     void answered(const QString& questionId, const QString& value);
@@ -60,10 +53,8 @@ Q_SIGNALS:
     void configLocationRequested(const QString& node, const QString& file, int line);
     void chartRequested(const QString& node, const QString& expression);
     void showEventRequested(quint64 event);
-    void expandedChanged(bool expanded);
     void scrollIntoViewRequested(QWidget* widget); ///< Asks the owner to scroll to `widget`, which has just appeared.
-    /// Asks the owner to move the focus, because the focused control is about to be hidden. Emitted only in the calm
-    /// (one step at a time) view.
+    /// Asks the owner to move the focus, because the focused control is about to be hidden.
     void focusMoveRequested();
 
 private:
@@ -73,23 +64,18 @@ private:
     QWidget* makeHeading();
     QWidget* makePredictionSection();
     QWidget* makeExpectedHeading(const lab::StepView& step);
-    void updateMargins();
     void showText(const std::string& text);
     void updateVisibility();
 
     lab::StepView m_step;
     int m_number;
-    bool m_isExpanded = false, m_isCalm = false;
-    StepTitle* m_title = nullptr;
-    /// The step's number and title in the calm (one step at a time) view. Shown instead of m_title.
-    QWidget* m_heading = nullptr;
+    bool m_isExpanded = false;
     QLabel* m_headingNumber = nullptr;
     WrapLabel* m_headingTitle = nullptr;
     /// The part of the card that holds the feedback on the student's prediction (m_predictionFeedback).
     QWidget* m_predictionSection = nullptr;
     PredictionFeedback* m_predictionFeedback = nullptr;
-    /// The "What you should see" heading, shown only in the calm (one step at a time) view.
-    QWidget* m_expectedHeading = nullptr;
+    QWidget* m_expectedHeading = nullptr; ///< The "What you should see" heading.
     QWidget* m_inputSection = nullptr; ///< action button and questions; current step only
     /// The part of the card that shows the step's checks, rounds and help. Visible only while the step is current.
     QWidget* m_checksSection = nullptr;
@@ -99,8 +85,6 @@ private:
     QWidget* m_chartButtons = nullptr;
     QPushButton* m_playButton = nullptr;
     QuestionBox* m_questions = nullptr;
-    /// The header row above the step's checks, with the labels "What happens next" and "within".
-    QWidget* m_checksHeader = nullptr;
     QMap<QString, CheckRow*> m_checkRows;
     /// The widgets that list the linter's findings for a check, keyed by check ID.
     QMap<QString, LintList*> m_lintLists;

@@ -5,7 +5,6 @@
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/learn/guide/help_buttons.h"
 
 #include <QApplication>
 #include <QFrame>
@@ -32,17 +31,11 @@ StepHelp::StepHelp(QWidget* parent)
     hintLayout->addWidget(m_hints);
     m_solveStatus = new WrapLabel(this);
     m_solveStatus->setTextFormat(Qt::PlainText);
-    m_separator = makeHairline(this);
-    m_buttons = new HelpButtons(this);
     makeConfirmation();
-    for (QWidget* widget :
-        std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_separator, m_buttons, m_confirmation})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_confirmation}) {
         column->addWidget(widget);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_confirmation})
         widget->hide();
-    connect(m_buttons, &HelpButtons::solveClicked, this, &StepHelp::askToSolve);
-    connect(m_buttons, &HelpButtons::hintRequested, this, &StepHelp::hintRequested);
-    connect(m_buttons, &HelpButtons::retryStepRequested, this, &StepHelp::retryStepRequested);
+    }
 }
 
 void StepHelp::makeConfirmation()
@@ -71,19 +64,6 @@ void StepHelp::makeConfirmation()
     connect(m_notYetButton, &QPushButton::clicked, this, &StepHelp::closeConfirmation);
 }
 
-void StepHelp::setButtonsInFooter(bool inFooter)
-{
-    m_areButtonsInFooter = inFooter;
-    updateButtonVisibility();
-}
-
-void StepHelp::updateButtonVisibility()
-{
-    const bool showsButtons = !m_areButtonsInFooter && m_confirmation->isHidden();
-    m_buttons->setVisible(showsButtons);
-    m_separator->setVisible(showsButtons);
-}
-
 void StepHelp::askToSolve()
 {
     if (!isVisible() || !m_confirmation->isHidden())
@@ -94,32 +74,22 @@ void StepHelp::askToSolve()
     m_confirmationText->setText(explanation + ' ' + tr("You may lose your changes to files and flags."));
     m_confirmation->show();
     m_notYetButton->setFocus(Qt::OtherFocusReason);
-    updateButtonVisibility();
     Q_EMIT contentAppeared(m_confirmation);
 }
 
 void StepHelp::closeConfirmation()
 {
-    const bool hadFocus = m_confirmation->isAncestorOf(QApplication::focusWidget());
-    m_buttons->setVisible(!m_areButtonsInFooter);
-    if (hadFocus && !m_areButtonsInFooter)
-        m_buttons->focusSolve();
-    else if (hadFocus)
+    if (m_confirmation->isAncestorOf(QApplication::focusWidget()))
         Q_EMIT confirmationClosed();
     m_confirmation->hide();
-    updateButtonVisibility();
 }
 
-QWidget* StepHelp::firstControl() const
-{
-    return m_notYetButton->isVisible() ? m_notYetButton : m_buttons->isVisible() ? m_buttons->firstControl() : nullptr;
-}
+QWidget* StepHelp::firstControl() const { return m_notYetButton->isVisible() ? m_notYetButton : nullptr; }
 
 void StepHelp::show(const lab::StepView& step, bool solving, const QString& solveError)
 {
     m_step = step;
     showHints(step);
-    m_buttons->show(step, solving);
     showSolveStatus(solving, solveError);
 }
 

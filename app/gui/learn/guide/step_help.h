@@ -9,28 +9,23 @@ class QPushButton;
 
 namespace halab::app {
 
-class HelpButtons;
 class WrapLabel;
 
-/// The help area of the current step: the revealed hints, the help buttons, and the confirmation for "Solve it".
+/// The help area of the current step: the revealed hints and the confirmation for "Solve it".
 class StepHelp : public QWidget {
     Q_OBJECT
 
 public:
     explicit StepHelp(QWidget* parent = nullptr);
-    /// Updates the hints and help buttons for `step`. `solving` is true while the lab solves the step. `solveError`
+    /// Updates the hints for `step`. `solving` is true while the lab solves the step. `solveError`
     /// explains why the lab could not solve it, and is otherwise empty.
     void show(const lab::StepView& step, bool solving, const QString& solveError);
-    /// Hides this widget's buttons while the guide shows them in its fixed footer.
-    void setButtonsInFooter(bool inFooter);
     /// Asks the student to confirm that the lab should solve the step.
     void askToSolve();
     /// Returns the button that should get the keyboard focus, or nullptr.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
-    void hintRequested(int index);
-    void retryStepRequested();
     void solveRequested();
     void contentAppeared(QWidget* widget); ///< a hint or the confirmation has just been shown
     /// The "Solve it" confirmation is closing while it has the focus. The guide's footer should take the focus back.
@@ -41,17 +36,13 @@ private:
     void showSolveStatus(bool solving, const QString& solveError);
     void closeConfirmation();
     void makeConfirmation();
-    void updateButtonVisibility();
 
     lab::StepView m_step;
-    bool m_areButtonsInFooter = false;
     int m_revealedHintCount = -1; ///< Number of hints revealed so far, or -1 before the first update.
     std::string m_hintText; ///< all revealed hints, joined
     QFrame* m_hintBox = nullptr;
     WrapLabel* m_hints = nullptr;
     WrapLabel* m_solveStatus = nullptr;
-    QFrame* m_separator = nullptr;
-    HelpButtons* m_buttons = nullptr;
     QFrame* m_confirmation = nullptr;
     WrapLabel* m_confirmationText = nullptr;
     QPushButton* m_notYetButton = nullptr;

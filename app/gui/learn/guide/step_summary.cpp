@@ -54,14 +54,7 @@ StepSummaryView::StepSummaryView(QWidget* parent)
 {
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 2, 0, 4);
-    m_column->setSpacing(5);
-}
-
-void StepSummaryView::setCalm(bool isCalm)
-{
-    m_isCalm = isCalm;
-    m_column->setSpacing(isCalm ? 8 : 5);
-    m_contentKey.clear();
+    m_column->setSpacing(8);
 }
 
 void StepSummaryView::show(const lab::StepView& step)
@@ -130,7 +123,6 @@ void StepSummaryView::addChecks(const lab::StepView& step)
         if (isShownAbove)
             continue;
         auto* row = new CheckRow(this);
-        row->setCalm(m_isCalm);
         auto displayed = check;
         displayed.running = false;
         if (!check.questions.empty())

@@ -17,7 +17,6 @@ class StepSummaryView : public QWidget {
 public:
     explicit StepSummaryView(QWidget* parent = nullptr);
     void show(const lab::StepView& step);
-    void setCalm(bool isCalm);
 
 Q_SIGNALS:
     void showEventRequested(quint64 event);
@@ -28,7 +27,6 @@ private:
     void addChecks(const lab::StepView& step);
 
     QVBoxLayout* m_column = nullptr;
-    bool m_isCalm = false;
     /// Identifies the displayed content. The child widgets are rebuilt only when this key changes.
     QString m_contentKey;
 };

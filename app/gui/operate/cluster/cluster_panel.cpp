@@ -212,9 +212,12 @@ QWidget* ClusterPanel::makeDesignButton()
 /// Arranges the four "Add a node" tiles in one row, or in two rows if the panel is narrow.
 void ClusterPanel::resizeEvent(QResizeEvent* event)
 {
-    constexpr double oneRowWidthMin = 22; // in multiples of the font size
     QFrame::resizeEvent(event);
-    const int columns = width() >= oneRowWidthMin * Theme::letter() ? 4 : 2;
+    const auto margins = m_tileBox->layout()->contentsMargins();
+    int rowWidth = margins.left() + margins.right() - m_tileGrid->spacing();
+    for (const auto* tile : std::as_const(m_tiles))
+        rowWidth += tile->minimumSizeHint().width() + m_tileGrid->spacing();
+    const int columns = rowWidth <= width() ? 4 : 2;
     for (int i = 0; i < m_tiles.size(); ++i)
         m_tileGrid->addWidget(m_tiles[i], i / columns, i % columns);
 }

@@ -54,7 +54,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void makeHeader(QVBoxLayout* column);
     void makeForm(QVBoxLayout* column);
     void makeForecast(QVBoxLayout* column);
     void fetchRules();
@@ -88,9 +87,6 @@ private:
     QTimer m_forecastTimer;
 
     StatusKind m_statusKind = StatusKind::None;
-    QLabel* m_icon = nullptr;
-    QLabel* m_title = nullptr;
-    QToolButton* m_closeButton = nullptr;
     QComboBox* m_presetBox = nullptr;
     QPlainTextEdit* m_labelsEdit = nullptr;
     TabStrip* m_sendToTabs = nullptr;

@@ -5,12 +5,14 @@
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/responsive_layout.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/session/lab_controller.h"
 
+#include <QFormLayout>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -26,11 +28,10 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
 {
-    setObjectName(QStringLiteral("inspectorPanel")); // replaces the inspector and shares its style
+    setObjectName(QStringLiteral("inspectorPanel")); // shares the style of the inspector
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
-    makeHeader(outer);
     connect(&controller, &LabController::eventsArrived, this,
         [this](const lab::EventBatch& events) { m_sentCounts.addEvents(*events); });
     auto* scroll = new QScrollArea(this);
@@ -38,16 +39,15 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setFocusPolicy(Qt::NoFocus);
     auto* content = new QWidget;
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(16, 4, 16, 16);
-    column->setSpacing(5);
-    makeForm(column);
-    makeForecast(column);
-    column->addSpacing(8);
-    column->addWidget(makeHairline(content));
+    constexpr int wideFromEm = 52;
+    auto* sections = new ResponsiveLayout(content, wideFromEm);
+    sections->setContentsMargins(16, 6, 16, 8);
+    sections->setSpacing(16);
+    makeForm(sections->addSection(4, 0));
+    makeForecast(sections->addSection(4, 0));
+    auto* column = sections->addSection(3, 1);
     m_firedTitle = new QLabel(tr("Fired by you"), content);
     m_firedTitle->setProperty("role", "section");
-    column->addSpacing(6);
     column->addWidget(m_firedTitle);
     m_firedColumn = new QVBoxLayout;
     m_firedColumn->setSpacing(8);
@@ -68,41 +68,22 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     clear();
 }
 
-void FirePanel::makeHeader(QVBoxLayout* column)
-{
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(16, 14, 14, 8);
-    row->setSpacing(12);
-    m_icon = new QLabel(this);
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(0);
-    m_title = new QLabel(tr("Fire an alert"), this);
-    auto* subtitle = new ElidedLabel(this);
-    subtitle->setText(tr("as Prometheus would send it"));
-    subtitle->setProperty("role", "muted");
-    texts->addWidget(m_title);
-    texts->addWidget(subtitle);
-    m_closeButton = makeIconButton(this, "closeFire", tr("Close"), QStringLiteral("Esc"));
-    row->addWidget(m_icon);
-    row->addLayout(texts, 1);
-    row->addWidget(m_closeButton, 0, Qt::AlignTop);
-    connect(m_closeButton, &QToolButton::clicked, this, &FirePanel::closeRequested);
-    column->addLayout(row);
-}
-
 void FirePanel::makeForm(QVBoxLayout* column)
 {
+    auto* form = new QFormLayout;
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    column->addLayout(form);
+    column->addStretch();
     const auto addField = [&](const QString& text, QWidget* field) {
         auto* label = new QLabel(text, this);
         label->setBuddy(field);
         field->setAccessibleName(QString(text).remove(u'&'));
-        column->addWidget(label);
-        column->addWidget(field);
-        column->addSpacing(6);
+        form->addRow(label, field);
     };
     m_presetBox = new ComboBox(this);
     m_presetBox->setObjectName(QStringLiteral("like"));
-    m_presetBox->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // rule names can be long
+    m_presetBox->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed); // rule names can be long
     m_presetBox->setMinimumWidth(80);
     m_presetBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     addField(tr("&Based on"), m_presetBox);
@@ -125,7 +106,7 @@ void FirePanel::makeForm(QVBoxLayout* column)
     m_nodeColumn->setContentsMargins(4, 0, 0, 0);
     m_nodeColumn->setSpacing(0);
     m_nodeBox->hide();
-    column->addWidget(m_nodeBox);
+    form->addRow(m_nodeBox);
     m_durationBox = new ComboBox(this);
     m_durationBox->setObjectName(QStringLiteral("ends"));
     m_durationBox->addItem(tr("when I resolve it"), 0);
@@ -175,6 +156,7 @@ void FirePanel::makeForecast(QVBoxLayout* column)
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     auto* close = new QPushButton(tr("Close"), this);
+    close->setObjectName(QStringLiteral("closeFire"));
     m_fireButton = new QPushButton(tr("Fire alert"), this);
     m_fireButton->setObjectName(QStringLiteral("fire"));
     m_fireButton->setProperty("kind", "primary");
@@ -184,6 +166,7 @@ void FirePanel::makeForecast(QVBoxLayout* column)
     buttons->addWidget(m_fireButton);
     column->addSpacing(4);
     column->addLayout(buttons);
+    column->addStretch();
     connect(close, &QPushButton::clicked, this, &FirePanel::closeRequested);
     connect(m_fireButton, &QPushButton::clicked, this, &FirePanel::fire);
 }
@@ -227,16 +210,11 @@ void FirePanel::addFiredCard(const lab::FiredAlert& alert)
 
 void FirePanel::applyTheme()
 {
-    constexpr double iconSide = 2.2, titleScale = 1.15; // in multiples of the font size
     constexpr int labelLines = 3, labelMargin = 4;
     m_labelsEdit->setFont(Theme::mono());
     // Set the height in a style sheet, because the theme's minimum field height overrides the QWidget setters.
     const int height = labelLines * QFontMetrics(Theme::mono()).lineSpacing() + labelMargin;
     m_labelsEdit->setStyleSheet(QStringLiteral("min-height: %1px; max-height: %1px;").arg(height));
-    const auto& colors = Theme::instance().colors();
-    m_title->setFont(Theme::font(titleScale, QFont::DemiBold));
-    m_icon->setPixmap(glyphIcon(Glyph::AlertFiring, 13).pixmap(qRound(iconSide * Theme::letter())));
-    m_closeButton->setIcon(symbolIcon(Symbol::Cross, colors.text));
 }
 
 } // namespace halab::app

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/lab_time.h"
+#include "gui/views/topology/state_history.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -25,15 +26,10 @@ const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::strin
     return found == guide.steps.end() ? nullptr : &*found;
 }
 
-/// Returns true if the step is of kind "quiz", "explain" or "predict", or if each of its checks is a question.
 bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
 {
-    static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
     const auto* step = findGuideStep(guide, id);
-    const auto needsAction = [](const lab::CheckView& check) { return check.questions.empty(); };
-    return step &&
-        (std::ranges::find(kinds, step->kind) != kinds.end() ||
-            (!step->checks.empty() && std::ranges::none_of(step->checks, needsAction)));
+    return step && onlyAsksQuestions(*step);
 }
 
 /// Returns true if all that remains of the step is to answer questions about past events. Returns false for a
@@ -86,22 +82,21 @@ StoryPart findStoryPart(
 
 StepStoryPanel::StepStoryPanel(QWidget* parent)
     : QWidget(parent)
-    , m_title(new QLabel(tr("The story of this step"), this))
+    , m_tools(new QWidget(this))
     , m_note(new ElidedLabel(this))
     , m_clock(new QLabel(this))
     , m_view(new StepStoryView(m_reader, this))
 {
     setObjectName(QStringLiteral("stepStory"));
-    auto* header = new QHBoxLayout;
+    auto* header = new QHBoxLayout(m_tools);
     header->setContentsMargins(12, 7, 12, 5);
     header->setSpacing(12);
-    header->addWidget(m_title);
     header->addWidget(m_note, 1);
     header->addWidget(m_clock);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addLayout(header);
+    column->addWidget(m_tools);
     column->addWidget(m_view, 1);
     m_note->setProperty("role", "muted");
     m_clock->setObjectName(QStringLiteral("storyClock"));
@@ -216,7 +211,6 @@ void StepStoryPanel::refreshHeader()
 
 void StepStoryPanel::applyTheme()
 {
-    m_title->setFont(Theme::font(1, QFont::DemiBold));
     m_clock->setFont(Theme::font(0.95, QFont::DemiBold));
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_clock->setStyleSheet(QStringLiteral("color:%1;").arg(Theme::instance().colors().ok.name()));

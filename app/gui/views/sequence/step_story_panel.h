@@ -33,6 +33,8 @@ public:
     /// Returns true while the step's timeline stops advancing, because the student has yet to answer a question about
     /// what it shows.
     bool isFrozen() const { return !isZero(m_frozenAt); }
+    /// Returns the line with the note and the clock. It is above the story, unless the owner moves it.
+    QWidget* tools() const { return m_tools; }
     StepStoryView* view() const { return m_view; }
 
 Q_SIGNALS:
@@ -51,7 +53,7 @@ private:
 
     lab::StoryBuilder m_reader;
     lab::SnapshotPtr m_snapshot;
-    QLabel* m_title;
+    QWidget* m_tools;
     ElidedLabel* m_note;
     QLabel* m_clock;
     StepStoryView* m_view;

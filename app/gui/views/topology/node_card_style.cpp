@@ -19,8 +19,9 @@ namespace {
 struct CardDensity {
     qreal fontScale, gap;
 };
-constexpr std::array<CardDensity, 8> screenDensities{
-    {{1.12, 90}, {1.05, 74}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
+constexpr std::array<CardDensity, 11> screenDensities{
+    {{1.12, 90}, {1.05, comfortableLinkLength}, {1, comfortableLinkLength}, {0.94, comfortableLinkLength},
+        {0.88, comfortableLinkLength}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
 constexpr std::array<CardDensity, 9> projectorDensities{
     {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
 /// Minimum font size of a card, in pixels. Smaller fonts are illegible.
@@ -91,7 +92,7 @@ std::optional<NodeCardStyle> tryCardStyle(const lab::picture::DiagramPlan& plan,
     std::set<std::size_t> columns; // columns with cards, which share the spare width
     for (const auto& node : plan.nodes)
         if (node.kind != lab::NodeKind::Target)
-            columns.insert(lab::columnOf(node.kind));
+            columns.insert(plan.columnOf(node));
     const qreal cardFraction = plan.bundles.empty() ? 1 : 0.3; // many lines need wide gaps
     const qreal limit = (kind == NodeCardStyle::Kind::Large ? largeCardWidthMax : cardWidthMax) * style.em();
     if (kind != NodeCardStyle::Kind::Icon && !columns.empty())
@@ -162,8 +163,11 @@ lab::picture::DiagramMetrics measureTopology(
     const lab::picture::DiagramPlan& plan, const NodeCardStyle& style, const QSizeF& available)
 {
     constexpr qreal verticalMargin = 24, targetSpacing = 4;
-    lab::picture::DiagramMetrics out{
-        .em = style.em(), .columnGap = style.columnGap, .rowGap = style.rowGap, .alertmanagerGap = style.rowGap};
+    lab::picture::DiagramMetrics out{.em = style.em(),
+        .columnGap = style.columnGap,
+        .rowGap = style.rowGap,
+        .alertmanagerGap =
+            style.columnGap >= comfortableLinkLength && plan.bundles.empty() ? comfortableLinkLength : style.rowGap};
     const auto targets =
         std::max(1.0, qreal(std::ranges::count(plan.nodes, lab::NodeKind::Target, &lab::NodeView::kind)));
     for (const auto& node : plan.nodes)

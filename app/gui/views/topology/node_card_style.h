@@ -13,6 +13,9 @@
 
 namespace halab::app {
 
+/// The length in pixels from which a link is easy to follow and to click. Cards shrink to allow it, as far as legible.
+inline constexpr qreal comfortableLinkLength = 80;
+
 /// The variant, sizes and fonts shared by all node cards. A card's "pill" is its coloured status badge, and its "chip"
 /// is the small tag on its upper edge.
 struct NodeCardStyle {

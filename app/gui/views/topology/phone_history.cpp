@@ -49,7 +49,7 @@ Time PhoneHistory::silentSince(const Entries& entries, const Entries::const_iter
     return moment - heartbeats.front() > 2 * intervals[intervals.size() / 2] ? heartbeats.front() : zeroTime;
 }
 
-PhoneState PhoneHistory::at(const std::string& receiver, Time moment, bool expectsHeartbeat) const
+PhoneState PhoneHistory::at(const std::string& receiver, Time moment, bool expectsHeartbeat, Time countFrom) const
 {
     using Kind = PhoneNotification::Kind;
     const auto found = m_entries.find(receiver);
@@ -59,6 +59,10 @@ PhoneState PhoneHistory::at(const std::string& receiver, Time moment, bool expec
     const auto end =
         std::ranges::upper_bound(entries, moment, {}, [](const Entry& entry) { return entry.notification.at; });
     PhoneState out{.receivedCount = end == entries.begin() ? 0 : std::prev(end)->receivedCount};
+    for (auto entry = std::make_reverse_iterator(end); entry != entries.rend() && entry->notification.at > countFrom;
+         ++entry)
+        if (entry->notification.kind != Kind::Failed)
+            ++(entry->notification.isResolved ? out.resolvedCount : out.firingCount);
     std::size_t failuresFrom = 0; // index from which the list holds only consecutive failures
     for (auto entry = std::make_reverse_iterator(end); entry != entries.rend(); ++entry) {
         const auto& notification = entry->notification;
@@ -73,6 +77,7 @@ PhoneState PhoneHistory::at(const std::string& receiver, Time moment, bool expec
         if (out.recentNotifications.size() == notificationsShownMax)
             break;
         out.recentNotifications.push_back(notification);
+        out.recentNotifications.back().isFromEarlierStep = notification.at <= countFrom;
         if (notification.kind != Kind::Failed) {
             failuresFrom = out.recentNotifications.size();
             out.isRinging = out.isRinging || moment - notification.at < recentHighlightDuration;

@@ -20,8 +20,8 @@ public:
 
     void add(const Event& event);
 
-    /// Returns the state at `moment` of a receiver, which the topology view draws as a phone.
-    PhoneState at(const std::string& receiver, Time moment, bool expectsHeartbeat) const;
+    /// Returns the state of a receiver at `moment`. Notifications up to `countFrom` belong to earlier steps.
+    PhoneState at(const std::string& receiver, Time moment, bool expectsHeartbeat, Time countFrom = zeroTime) const;
 
 private:
     struct Entry {

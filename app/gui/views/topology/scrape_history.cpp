@@ -83,7 +83,8 @@ void ScrapeHistory::addScrape(const Event& event)
         .lastWentDownAt = previous.isUp && !isUp ? event.at : previous.lastWentDownAt,
         .successCount = previous.successCount + (isUp ? 1 : 0),
         .isUp = isUp,
-        .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp});
+        .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp,
+        .timestampMs = event.fieldInteger("timestamp_ms")});
     if (scrapes.size() > scrapesMax)
         scrapes.pop_front();
 }

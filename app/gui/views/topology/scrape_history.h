@@ -19,7 +19,22 @@ public:
     /// the total.
     static constexpr std::size_t scrapesMax = 4096;
 
+    struct Scrape {
+        Time at = zeroTime;
+        Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
+        int successCount = 0; ///< Number of successful scrapes of the target up to and including this scrape.
+        bool isUp = true;
+        /// The result differs from that of the previous scrape, or this scrape comes directly before or after an
+        /// interruption in scraping.
+        bool isChange = false;
+        std::int64_t timestampMs = 0; ///< The timestamp of its samples, by the server's clock. 0 in older recordings.
+    };
+    using ScrapeIterator = std::deque<Scrape>::const_iterator;
+
     void add(const Event& event);
+    /// Returns the range of scrapes up to and including `moment`.
+    std::pair<ScrapeIterator, ScrapeIterator> scrapesUntil(
+        const std::string& server, const std::string& target, Time moment) const;
 
     /// Returns the number of successful scrapes of `target` by `server` up to `moment`.
     int successCount(const std::string& server, const std::string& target, Time moment) const;
@@ -31,26 +46,13 @@ public:
         const std::vector<std::string>& servers, const std::string& target, Time moment) const;
 
 private:
-    struct Scrape {
-        Time at = zeroTime;
-        Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
-        int successCount = 0; ///< Number of successful scrapes of the target up to and including this scrape.
-        bool isUp = true;
-        /// The result differs from that of the previous scrape, or this scrape comes directly before or after an
-        /// interruption in scraping.
-        bool isChange = false;
-    };
     /// The scrapes of one target by one server.
     struct Series {
         std::deque<Scrape> scrapes;
         bool isInterrupted = false; ///< The server was stopped, killed or paused after its last scrape.
     };
-    using ScrapeIterator = std::deque<Scrape>::const_iterator;
 
     void addScrape(const Event& event);
-    /// Returns the range of scrapes up to and including `moment`.
-    std::pair<ScrapeIterator, ScrapeIterator> scrapesUntil(
-        const std::string& server, const std::string& target, Time moment) const;
 
     /// The recorded scrapes, keyed by Prometheus server and scrape target.
     std::map<std::pair<std::string, std::string>, Series> m_series;

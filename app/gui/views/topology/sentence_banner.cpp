@@ -23,11 +23,11 @@ namespace {
 
 /// Width of the banner's shadow in pixels. The shadow lies inside the widget's bounds.
 constexpr int bannerShadowWidth = 5;
-constexpr int bannerTopMargin = 10; ///< Pixels from the top of the topology view.
+constexpr int bannerTopMargin = 6; ///< Pixels from the top of the topology view.
 /// Scale factors for the banner's font. They are tried in order until the banner fits, so a long text or a short view
 /// gets a smaller font.
 constexpr std::array bannerFontScales{1.0, 0.92, 0.85, 0.78, 0.72};
-constexpr qreal headlineFontScale = 1.38, detailsFontScale = 1.08;
+constexpr qreal headlineFontScale = 1.22, detailsFontScale = 1.04;
 /// Maximum banner height as a fraction of the topology view's height.
 constexpr qreal bannerHeightFractionMax = 0.24;
 
@@ -205,7 +205,7 @@ void SentenceBanner::setFontScale(qreal fontScale)
     m_details->setFont(Theme::font(detailsFontScale * fontScale));
 }
 
-int SentenceBanner::padding() const { return qRound(Theme::letter() * m_fontScale); }
+int SentenceBanner::padding() const { return qRound(0.75 * Theme::letter() * m_fontScale); }
 
 /// Returns the height of two typical sentences. It doesn't depend on the current text, so the diagram doesn't move when
 /// that changes.
@@ -237,13 +237,10 @@ int SentenceBanner::textWidth() const
 
 void SentenceBanner::updateLayout()
 {
-    constexpr int widthMaxInFontHeights = 66;
+    constexpr int widthMaxInFontHeights = 76;
     const QRect canvasRect = m_canvas.geometry();
-    // the diagram must not move when a panel opens
-    const bool isOverTopology = m_canvas.currentWidget() == &m_topologyView;
     const int availableWidth =
-        std::min((isOverTopology ? m_topologyView.widthBesidePanel() : canvasRect.width()) - 4 * bannerTopMargin,
-            widthMaxInFontHeights * Theme::letter());
+        std::min(canvasRect.width() - 4 * bannerTopMargin, widthMaxInFontHeights * Theme::letter());
     int reserved = 0;
     for (const auto fontScale : bannerFontScales) {
         setFontScale(fontScale);
@@ -251,7 +248,7 @@ void SentenceBanner::updateLayout()
         if (reserved <= canvasRect.height() * bannerHeightFractionMax)
             break;
     }
-    const int top = m_controller.isOpen() ? reserved + bannerTopMargin + bannerShadowWidth : 0;
+    const int top = m_controller.isOpen() ? reserved + bannerTopMargin : 0;
     m_topologyView.setTopMargin(top);
     const bool isTable = qobject_cast<NodeTable*>(m_canvas.currentWidget()) != nullptr;
     m_canvas.setContentsMargins(0, isTable && !isHidden() ? top + bannerShadowWidth : 0, 0, 0);
@@ -270,7 +267,7 @@ void SentenceBanner::updateLayout()
         std::max(labelsHeight, m_continueButton->isHidden() ? 0 : m_continueButton->sizeHint().height()) +
         2 * padding() * 3 / 4;
     const int totalWidth = labelsWidth + buttonWidth + 2 * padding();
-    const int middle = canvasRect.left() + (isOverTopology ? m_topologyView.usedWidth() : canvasRect.width()) / 2;
+    const int middle = canvasRect.left() + canvasRect.width() / 2;
     setGeometry(middle - totalWidth / 2 - bannerShadowWidth, canvasRect.top() + bannerTopMargin - bannerShadowWidth,
         totalWidth + 2 * bannerShadowWidth, totalHeight + 2 * bannerShadowWidth);
     const int x = bannerShadowWidth + padding(), y = bannerShadowWidth + (totalHeight - labelsHeight) / 2,

@@ -22,9 +22,10 @@ struct StateStyleCandidate {
     qreal gap; ///< Minimum gap between columns.
 };
 constexpr auto fullCard = NodeCardStyle::Kind::Full, compactCard = NodeCardStyle::Kind::Compact;
-constexpr std::array<StateStyleCandidate, 7> stateStyleCandidates{
-    {{fullCard, 1.08, 60}, {fullCard, 1, 46}, {fullCard, 0.94, 34}, {compactCard, 1, 46}, {fullCard, 0.88, 24},
-        {compactCard, 0.94, 34}, {compactCard, 0.88, 24}}};
+constexpr std::array<StateStyleCandidate, 10> stateStyleCandidates{{{fullCard, 1.08, comfortableLinkLength},
+    {fullCard, 1, comfortableLinkLength}, {fullCard, 0.94, comfortableLinkLength},
+    {fullCard, 0.88, comfortableLinkLength}, {fullCard, 1, 46}, {fullCard, 0.94, 34}, {compactCard, 1, 46},
+    {fullCard, 0.88, 24}, {compactCard, 0.94, 34}, {compactCard, 0.88, 24}}};
 constexpr qreal stateFontPixelsMin = 11; ///< Minimum size of the base font, from which the other fonts are derived.
 // Sizes in em.
 constexpr qreal stateCardWidthMax = 18, phoneWidthMax = 14.5, targetCardWidthMax = 12;
@@ -103,7 +104,8 @@ private:
                     paddedTextWidth(m.boldFont,
                         firstClause(
                             StateText::notificationKind({.kind = PhoneNotification::Kind::FalseResolved}, m_state)))});
-        return std::max(textWidth + 2 * m.spacing, paddedTextWidth(m.countFont, StateText::receivedCount(sampleCount)));
+        return std::max(textWidth + 2 * m.spacing,
+            paddedTextWidth(m.countFont, StateText::firingCount(sampleCount, m_state.parts.heartbeat)));
     }
 
     const lab::picture::DiagramPlan& m_plan;
@@ -120,7 +122,7 @@ qreal stateCardHeight(
     const StateCardMetrics m(style);
     if (card.phone)
         return 2 * m.phoneBorderWidth + m.phoneHeaderHeight + notificationCount * (m.notificationHeight + m.spacing) +
-            m.lineHeight;
+            2 * m.lineHeight + m.spacing;
     const bool lacksPill = node.kind == lab::NodeKind::Target && style.kind == NodeCardStyle::Kind::Full;
     return style.cardSize.height() + m.heightOf(card) - (lacksPill ? style.pillHeight() : 0);
 }
@@ -136,7 +138,7 @@ void distributeSpareWidth(
         qreal widthMaxEm = card && card->phone ? phoneWidthMax : stateCardWidthMax;
         if (node.kind == lab::NodeKind::Target)
             widthMaxEm = card ? targetCardWidthMax : 0;
-        const auto column = lab::columnOf(node.kind);
+        const auto column = plan.columnOf(node);
         needed[column] = std::max(needed[column], out.measures.cards[node.name].size.width);
         widest[column] = std::max({widest[column], needed[column], widthMaxEm * out.cards.em()});
     }
@@ -145,7 +147,7 @@ void distributeSpareWidth(
     const qreal growth = std::min(1.0, spare * cardFraction / desiredGrowth);
     qreal narrowest = std::ranges::max(widest);
     for (const auto& node : plan.nodes) {
-        const auto column = lab::columnOf(node.kind);
+        const auto column = plan.columnOf(node);
         const qreal width = needed[column] + (widest[column] - needed[column]) * growth;
         out.measures.cards[node.name].size.width = width;
         if (node.kind != lab::NodeKind::Target)
@@ -161,7 +163,7 @@ std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan&
     style.columnGap = candidate.gap;
     style.rowGap = rowGapEm * style.em();
     StateCardStyle out{.cards = style, .measures = measureTopology(plan, style, available)};
-    out.measures.alertmanagerGap = gossipGapEm * style.em();
+    out.measures.alertmanagerGap = std::max(out.measures.alertmanagerGap, gossipGapEm * style.em());
     const CardWidthCalculator widths(plan, state, style);
     for (int notificationCount = phoneNotificationsMax; notificationCount >= phoneNotificationsMin;
          --notificationCount) {
@@ -192,8 +194,8 @@ StateCardMetrics::StateCardMetrics(const NodeCardStyle& style)
     , recordHeight(2 * lineHeight + spacing)
     , notificationHeight(3 * lineHeight + 1.5 * spacing)
     , phoneBorderWidth(style.em() * 0.5)
-    , phoneHeaderHeight(
-          2 * spacing + QFontMetricsF(style.nameFont()).height() + QFontMetricsF(countFont).height() + spacing)
+    , phoneHeaderHeight(2 * spacing + QFontMetricsF(style.nameFont()).height() + QFontMetricsF(countFont).height() +
+          spacing + lineHeight)
 {
 }
 

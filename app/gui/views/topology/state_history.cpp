@@ -60,10 +60,30 @@ lab::TopologyDisplayOptions StateHistory::partsAt(const lab::GuideView& guide, T
     return out;
 }
 
-TopologyState StateHistory::at(const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts) const
+bool onlyAsksQuestions(const lab::StepView& step)
+{
+    const auto needsAction = [](const lab::CheckView& check) { return check.questions.empty(); };
+    return step.kind == "quiz" || step.kind == "explain" || step.kind == "predict" ||
+        (!step.checks.empty() && std::ranges::none_of(step.checks, needsAction));
+}
+
+Time StateHistory::experimentStart(const lab::GuideView& guide, Time moment, int lastStep) const
+{
+    Time out = zeroTime;
+    for (int i = 1; i < int(guide.steps.size()) && (lastStep < 0 || i <= lastStep); ++i) {
+        const auto& step = guide.steps[std::size_t(i)];
+        if (const auto start = m_stepStarts.find(step.id);
+            start != m_stepStarts.end() && start->second <= moment && !onlyAsksQuestions(step))
+            out = start->second;
+    }
+    return out;
+}
+
+TopologyState StateHistory::at(
+    const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts, Time countFrom) const
 {
     TopologyState out{.parts = parts, .labStartTime = snapshot.startedAt};
-    if (parts.samples)
+    if (parts.samples || parts.evidence == lab::StepEvidence::Samples)
         addSamples(snapshot, out);
     for (const auto& node : snapshot.nodes) {
         const bool isAlertmanager = node.kind == lab::NodeKind::Alertmanager && !node.isGuest;
@@ -72,7 +92,7 @@ TopologyState StateHistory::at(const lab::Snapshot& snapshot, const lab::Topolog
         if (parts.silences && isAlertmanager)
             out.cards[node.name].silences = m_gossip.silences(node, snapshot.now);
         if (parts.phone && hasIncomingLink(snapshot, lab::LinkLayer::Notification, node.name))
-            out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat);
+            out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat, countFrom);
     }
     if (parts.notificationLog || parts.silences)
         out.lostGossip = m_gossip.lostGossip(snapshot.now);
@@ -97,6 +117,7 @@ void StateHistory::addSamples(const lab::Snapshot& snapshot, TopologyState& out)
     auto target = m_scrapes.lastTargetDown(scraped, snapshot.now);
     if (target.empty())
         target = counting.empty() ? scraped.front() : counting.front();
+    out.sampleTarget = target;
     auto strips = m_scrapes.strips(out.servers, target, snapshot.now);
     for (std::size_t i = 0; i < strips.size(); ++i)
         out.cards[out.servers[i]].strip = std::move(strips[i]);

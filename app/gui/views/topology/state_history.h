@@ -16,17 +16,27 @@
 
 namespace halab::app {
 
+/// Returns true if the step is a prediction, quiz or explanation, or if each of its checks is a question. Such a step
+/// is about the events of the step before it.
+bool onlyAsksQuestions(const lab::StepView& step);
+
 class StateHistory {
 public:
     /// Records `events`, which must be in trace order.
     void add(const std::vector<Event>& events);
+    const ScrapeHistory& scrapes() const { return m_scrapes; }
     void clear() { *this = {}; }
 
     /// Returns which kinds of node state to display, as specified by the step that is active at `moment`. Uses the
     /// first step before the exercise starts, and the last step after it ends.
     lab::TopologyDisplayOptions partsAt(const lab::GuideView& guide, Time moment) const;
-    /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time.
-    TopologyState at(const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts) const;
+    /// Returns when the latest experiment up to `moment` began: the start of the latest step that does more than ask
+    /// questions. Ignores the steps after the zero-based `lastStep`, unless that is negative.
+    Time experimentStart(const lab::GuideView& guide, Time moment, int lastStep) const;
+    /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time. Phones count the
+    /// notifications after `countFrom`.
+    TopologyState at(
+        const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts, Time countFrom = zeroTime) const;
 
 private:
     void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace halab::app {
 
@@ -62,7 +63,7 @@ NotificationStyle notificationStyleOf(PhoneNotification::Kind kind)
 
 } // namespace
 
-void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex)
+void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex, bool isHollow)
 {
     // indexes of chart line colours that cannot be mistaken for an alert
     constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8};
@@ -70,11 +71,16 @@ void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int server
     const auto variant = std::size_t(std::max(serverIndex, 0)) % hues.size();
     const auto color = colors.lines.value(hues.at(variant), colors.scrape);
     painter.setPen(QPen(color, 1.2));
-    painter.setBrush(variant < 2 ? color : colors.panel);
-    if (variant % 2 == 0)
+    painter.setBrush(isHollow ? colors.panel : color);
+    const qreal half = size / 2;
+    if (variant == 0)
         painter.drawEllipse(squareAt(at, size - 1));
-    else
+    else if (variant == 1)
         painter.drawRect(squareAt(at, size - 1.8));
+    else if (variant == 2)
+        painter.drawPolygon(QPolygonF{{0, -half}, {half, 0}, {0, half}, {-half, 0}}.translated(at));
+    else
+        painter.drawPolygon(QPolygonF{{-half, -half}, {half, -half}, {0, half}}.translated(at));
 }
 
 StatePainter::StatePainter(QPainter& painter, const NodeCardStyle& style, const TopologyState& state)
@@ -99,10 +105,11 @@ void StatePainter::drawName(const QRectF& box, const QString& name, const QFont&
 {
     const QFontMetricsF metrics(font);
     const auto shown = metrics.horizontalAdvance(name) > box.width() ? name.section(QStringLiteral(" · "), 0, 0) : name;
-    m_painter.setFont(font);
+    const auto fitted = fittedName(shown, font, box.width());
+    m_painter.setFont(fitted.font);
     m_painter.setPen(color);
-    m_painter.drawText(QRectF(box.topLeft(), QSizeF(box.width(), metrics.height())), Qt::AlignLeft | Qt::AlignVCenter,
-        metrics.elidedText(shown, Qt::ElideMiddle, box.width()));
+    m_painter.drawText(
+        QRectF(box.topLeft(), QSizeF(box.width(), metrics.height())), Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
 }
 
 void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
@@ -273,22 +280,34 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     const auto muted = theme.readable(colors.muted, screen);
     drawTextLine(rest, sanitizeLine(node.name), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
-        StateText::receivedCount(phone.receivedCount), m.countFont,
-        isOn && phone.receivedCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
+        StateText::firingCount(phone.firingCount, m_state.parts.heartbeat), m.countFont,
+        isOn && phone.firingCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
     rest.setTop(box.top() + m.phoneBorderWidth + m.phoneHeaderHeight);
+    drawTextLine(withTopInset(rest, -m.lineHeight - m.spacing), StateText::resolvedCount(phone.resolvedCount),
+        m.plainFont, muted, Qt::AlignHCenter);
     const auto takeRow = [&](qreal height) {
         rest.setTop(rest.top() + height + m.spacing);
         return QRectF(rest.left(), rest.top() - height - m.spacing, rest.width(), height);
     };
     if (!isOn)
         drawTextLine(takeRow(m.lineHeight), cardTexts(node).role, m.boldFont, muted, Qt::AlignHCenter);
+    else if (!node.receiverFault.empty())
+        drawTextLine(takeRow(m.lineHeight), sanitizeLine(node.receiverFault), m.boldFont,
+            theme.readable(colors.alert, screen), Qt::AlignHCenter);
     if (!isZero(phone.silentSince))
         paintNoHeartbeat(takeRow(m.recordHeight + m.spacing), phone.silentSince);
     int hiddenCount = phone.receivedCount;
+    bool hasDivider = false;
     for (const auto& notification : phone.recentNotifications) {
-        if (rest.height() + 1 < m.notificationHeight + m.lineHeight)
+        const bool needsDivider = notification.isFromEarlierStep && !std::exchange(hasDivider, true);
+        if (rest.height() + 1 < m.notificationHeight + m.lineHeight + (needsDivider ? m.lineHeight : 0))
             break;
+        if (needsDivider)
+            drawTextLine(
+                takeRow(m.lineHeight - m.spacing), StateText::earlierSteps(), m.boldFont, muted, Qt::AlignHCenter);
+        m_painter.setOpacity(notification.isFromEarlierStep ? 0.55 : 1);
         paintNotification(takeRow(m.notificationHeight), notification);
+        m_painter.setOpacity(1);
         hiddenCount -= notification.kind == PhoneNotification::Kind::Failed ? 0 : 1;
     }
     if (hiddenCount > 0)

@@ -10,7 +10,7 @@ namespace halab::app {
 
 /// Draws the marker that identifies a Prometheus in its samples, counts and in-flight scrapes. `serverIndex` selects
 /// the shape and colour. The four variants repeat from the fifth server on.
-void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex);
+void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex, bool isHollow = false);
 
 class StatePainter {
 public:

@@ -39,7 +39,8 @@ QString describeRecords(const QString& heading, const StoredRecords& records, co
 
 QStringList describePhone(const PhoneState& phone, const TopologyState& state)
 {
-    QStringList out{StateText::receivedCount(phone.receivedCount)};
+    QStringList out{StateText::firingCount(phone.firingCount, state.parts.heartbeat) + QStringLiteral(", ") +
+        StateText::resolvedCount(phone.resolvedCount)};
     if (!isZero(phone.silentSince))
         out << StateText::noHeartbeat() + u' ' + StateText::since(phone.silentSince, state.labStartTime);
     for (const auto& notification : phone.recentNotifications)
@@ -128,10 +129,15 @@ QString StateText::lostGossip(const LostGossip& gossip)
     return gossip.isSilence ? tr("silence lost") : tr("log entry lost");
 }
 
-QString StateText::receivedCount(int count)
+QString StateText::firingCount(int count, bool areHeartbeats)
 {
-    return sanitizeLine(I18n::tr("%n notification|%n notifications", nullptr, count));
+    return sanitizeLine(areHeartbeats ? I18n::tr("%n notification|%n notifications", nullptr, count)
+                                      : I18n::tr("%n page|%n pages", "firing notifications", count));
 }
+
+QString StateText::resolvedCount(int count) { return tr("%1 resolved", "notifications").arg(count); }
+
+QString StateText::earlierSteps() { return tr("earlier steps"); }
 
 QString StateText::notificationTitle(const PhoneNotification& notification)
 {

@@ -36,8 +36,6 @@ public:
     /// Returns the label for a lost gossip message: "log entry lost" or "silence lost".
     static QString lostGossip(const LostGossip& gossip);
 
-    /// Returns the label for the number of notifications that a receiver got, such as "2 notifications".
-    static QString receivedCount(int count);
     static QString notificationTitle(const PhoneNotification& notification);
     static QString notificationKind(
         const PhoneNotification& notification, const TopologyState& state); ///< "duplicate · 00:24"
@@ -45,6 +43,9 @@ public:
     /// Returns a label such as "and 3 earlier". It stands for the older notifications that don't fit on a receiver's
     /// card, which is drawn as a phone.
     static QString earlierCount(int count);
+    static QString firingCount(int count, bool areHeartbeats); ///< "1 page"; a heartbeat is not a page
+    static QString resolvedCount(int count); ///< "1 resolved"
+    static QString earlierSteps();
     static QString noHeartbeat();
     static QString since(Time at, Time start);
 

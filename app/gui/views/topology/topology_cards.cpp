@@ -222,7 +222,8 @@ void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::No
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);
     painter.setFont(font);
-    painter.setPen(view.hasVolume && !view.mayShareMachine ? colors.muted : colors.pending);
+    painter.setPen(
+        view.hasVolume && !view.mayShareMachine && view.clockSkew == Duration::zero() ? colors.muted : colors.pending);
     painter.drawText(chip, Qt::AlignCenter, text);
 }
 

@@ -205,10 +205,8 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
         return;
     const auto name = nodeAt(event->position());
     m_press = MousePress{.startPosition = event->position(), .currentPosition = event->position(), .node = name};
-    if (name.isEmpty())
-        return;
-    Q_EMIT nodeSelected(name);
-    Q_EMIT nodePressed(name);
+    if (!name.isEmpty())
+        Q_EMIT nodeSelected(name);
 }
 
 /// Drags the pressed node, or pans the view if no movable node was pressed.
@@ -238,8 +236,10 @@ void TopologyView::mouseReleaseEvent(QMouseEvent* event)
         return;
     const auto at = event->position();
     const bool isInside = QRectF(rect()).contains(at);
+    if (!press->isDrag && !press->node.isEmpty())
+        return Q_EMIT nodePressed(press->node);
     if (!press->isDrag)
-        return isInside && press->node.isEmpty() ? handleClick(press->startPosition, false) : void();
+        return isInside ? handleClick(press->startPosition, false) : void();
     if (press->node.isEmpty())
         return;
     selectLinkOrFrame({}, {});
@@ -287,7 +287,7 @@ QString TopologyView::nodeToolTip(const lab::NodeView& view) const
     if (view.mayShareMachine)
         lines << tr("Nothing says where it runs. It may share a machine with another such node.");
     if (!m_isReadOnly)
-        lines << tr("Right-click to stop, kill, pause or start this node");
+        lines << tr("Click to stop, kill, pause or start this node");
     if (m_isMovable && !plan().frames.empty())
         lines << tr("Drag it to another machine or zone");
     lines.removeAll(QString());
@@ -416,7 +416,7 @@ void TopologyView::activateSelection(bool forMenu)
     else if (job && !forMenu)
         activateCard(cardName(m_selectedNode), at, false);
     else if (!m_selectedNode.isEmpty())
-        forMenu ? Q_EMIT nodeMenuRequested(m_selectedNode, at) : Q_EMIT nodeSelected(m_selectedNode);
+        forMenu ? Q_EMIT nodeMenuRequested(m_selectedNode, at) : activateCard(m_selectedNode.toStdString(), at, false);
 }
 
 void TopologyView::keyPressEvent(QKeyEvent* event)

@@ -160,4 +160,19 @@ void TopologyView::paintFaultLabel(QPainter& painter, const LinkLabel& label) co
     }
 }
 
+/// Names the dashed line between the first two peers, unless the labels of faults may need that space.
+void TopologyView::paintGossipLabel(QPainter& painter) const
+{
+    const auto line = std::ranges::find_if(*m_figures, [&](const lab::picture::Figure& figure) {
+        return figure.color == lab::picture::DiagramColor::Gossip && figure.box.width < 1 &&
+            figure.box.height >= 2.5 * m_scene.em;
+    });
+    if (line == m_figures->end() || !m_linkLabels.empty() || !plan().bundles.empty() || !plan().frames.empty())
+        return;
+    const auto& theme = Theme::instance();
+    painter.setFont(m_cardStyle.font(0.92));
+    painter.setPen(theme.readable(theme.colors().gossip, theme.colors().canvas));
+    painter.drawText(QPointF(line->box.x + m_scene.em * 0.6, line->box.bottom() - m_scene.em * 0.7), tr("gossip"));
+}
+
 } // namespace halab::app

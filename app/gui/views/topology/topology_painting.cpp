@@ -75,17 +75,6 @@ void TopologyView::paintDraggedNode(QPainter& painter) const
     painter.drawText(box, Qt::AlignCenter, name);
 }
 
-/// Paints a hint in the space reserved for the closed node panel.
-void TopologyView::paintPanelHint(QPainter& painter) const
-{
-    const int em = Theme::letter();
-    painter.setFont(Theme::font(0.92));
-    painter.setPen(Theme::instance().colors().muted);
-    painter.drawText(
-        QRect(m_usedWidth, m_topMargin, width() - m_usedWidth, height() - m_topMargin).adjusted(3 * em, 0, -3 * em, 0),
-        int(Qt::AlignCenter) | int(Qt::TextWordWrap), tr("Click a node to open its panel here."));
-}
-
 void TopologyView::prepareStaticLayer()
 {
     if (!m_figures) {
@@ -115,8 +104,6 @@ void TopologyView::repaintDirtyRegion()
         painter.resetTransform();
         painter.setClipRect(part);
         painter.fillRect(part, Theme::instance().colors().canvas);
-        if (m_usedWidth < width() && part.right() > m_usedWidth && scale() <= m_scale)
-            paintPanelHint(painter);
         painter.setTransform(transform);
         const auto area = transform.inverted().mapRect(QRectF(part));
         paintGrid(painter, area);
@@ -144,6 +131,7 @@ void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 {
     paintFigures(painter, *m_figures, area);
     paintFrameMenuArrows(painter, area);
+    paintGossipLabel(painter);
     for (const auto& label : m_linkLabels)
         paintFaultLabel(painter, label);
     for (const auto& view : plan().nodes)

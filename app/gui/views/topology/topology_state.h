@@ -75,6 +75,7 @@ struct PhoneNotification {
     std::string title = {}, sender = {};
     Time at = zeroTime;
     int attempts = 1; ///< Number of consecutive failed attempts.
+    bool isFromEarlierStep = false;
 
     bool operator==(const PhoneNotification&) const = default;
 };
@@ -86,6 +87,7 @@ struct PhoneState {
     /// A notification arrived less than recentHighlightDuration ago.
     bool isRinging = false;
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
+    int firingCount = 0, resolvedCount = 0; ///< Notifications received during the current step, by their status.
 
     bool operator==(const PhoneState&) const = default;
 };
@@ -117,6 +119,7 @@ struct TopologyState {
     /// The state shown on each node's card, keyed by node name. Nodes that display no state are omitted.
     std::map<std::string, NodeCardState> cards = {};
     std::vector<LostGossip> lostGossip = {};
+    std::string sampleTarget = {}; ///< The target whose scrapes are shown.
 
     /// Returns the state of `node`, or nullptr if it displays none.
     const NodeCardState* findCard(const std::string& node) const;

@@ -61,6 +61,7 @@ TopologyView::TopologyView(QWidget* parent)
     connect(m_viewport, &TopologyViewport::transformChanged, this, [this] {
         m_dirtyRegion = rect();
         update();
+        Q_EMIT contentChanged();
     });
     connect(&Theme::instance(), &Theme::changed, this, &TopologyView::layOut);
 }
@@ -74,6 +75,7 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
         return layOut();
     invalidateChanges(before);
     invalidateChanges(stateBefore);
+    Q_EMIT contentChanged();
 }
 
 void TopologyView::invalidateChanges(const TopologyState& before)
@@ -254,15 +256,6 @@ void TopologyView::setTopMargin(int pixels)
         layOut();
 }
 
-void TopologyView::setPanelSpace(const QSize& space, bool isOpen)
-{
-    if (space == m_panelSpace && isOpen == m_isPanelOpen)
-        return;
-    m_panelSpace = space;
-    m_isPanelOpen = isOpen;
-    layOut();
-}
-
 void TopologyView::setDropHighlight(bool on)
 {
     if (std::exchange(m_showsDropHighlight, on) != on)
@@ -287,6 +280,7 @@ void TopologyView::invalidate()
     placeMessages();
     updateAccessibility();
     update();
+    Q_EMIT contentChanged();
 }
 
 void TopologyView::invalidate(const QRectF& area)
@@ -308,11 +302,9 @@ void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }
 
 void TopologyView::layOut()
 {
-    m_usedWidth = width();
     if (m_snapshot) {
         m_viewport->setButtonsAlwaysVisible(m_snapshot->guide.isCluster);
-        QRectF layoutArea(
-            0, m_topMargin, width(), height() - m_topMargin - (m_isPanelOpen ? m_panelSpace.height() : 0));
+        QRectF layoutArea(0, m_topMargin, width(), height() - m_topMargin);
         layOutIn(layoutArea);
         const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
         const auto isCovered = [&](const auto& entry) { return toQRectF(entry.second.card).intersects(buttons); };
@@ -325,25 +317,9 @@ void TopologyView::layOut()
     Q_EMIT laidOut();
 }
 
-/// Lays out the diagram in `layoutArea`. While the node panel is closed, the layout normally leaves room for it to
-/// open. No room is left if the narrower diagram would not fit, or if its cards would show less state or shrink to
-/// icons.
-void TopologyView::layOutIn(QRectF layoutArea)
+void TopologyView::layOutIn(const QRectF& layoutArea)
 {
-    const auto styleFor = [this](const QRectF& area) {
-        return chooseTopologyStyle(plan(), m_state, area.size() / m_scale, m_isPreview, m_isProjector);
-    };
-    auto style = styleFor(layoutArea);
-    if (!m_isPanelOpen && m_panelSpace.width() > 0) {
-        const auto besidePanel = layoutArea.adjusted(0, 0, -m_panelSpace.width(), 0);
-        auto narrow = styleFor(besidePanel);
-        const bool isAsGood = narrow.showsState == style.showsState && narrow.cards.kind != NodeCardStyle::Kind::Icon;
-        if (isAsGood && spareWidth(plan(), narrow.measures, besidePanel.size() / m_scale)) {
-            style = std::move(narrow);
-            layoutArea = besidePanel;
-        }
-    }
-    m_usedWidth = int(layoutArea.width());
+    const auto style = chooseTopologyStyle(plan(), m_state, layoutArea.size() / m_scale, m_isPreview, m_isProjector);
     m_cardStyle = style.cards;
     m_showsState = style.showsState;
     m_showsBands = style.showsBands;

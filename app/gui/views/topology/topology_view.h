@@ -68,15 +68,9 @@ public:
     void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
-    /// Tells the view whether the node panel is open and how it affects the view's size. When the panel opens, the view
-    /// loses space.width() on the right and gains space.height() at the bottom.
-    void setPanelSpace(const QSize& space, bool isOpen);
-    /// Returns the width that the view has, or would have, with the node panel open.
-    int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelSpace.width()); }
-    /// Returns the width that the layout uses: widthBesidePanel() or the full width.
-    int usedWidth() const { return m_usedWidth; }
     /// Keeps the top `pixels` free of cards and lines, for an overlay.
     void setTopMargin(int pixels);
+    int topMargin() const { return m_topMargin; }
     /// Shows or hides the outline that indicates that a new node can be dropped here.
     void setDropHighlight(bool on);
     /// Sets whether nodes can be dragged to other machines and zones.
@@ -122,7 +116,8 @@ public:
 
 Q_SIGNALS:
     void nodeSelected(const QString& node);
-    void nodePressed(const QString& node); ///< Emitted after nodeSelected() if the node was clicked.
+    void nodePressed(const QString& node); ///< Emitted after nodeSelected() on a click, Enter or Space.
+    void contentChanged(); ///< Emitted when the selection, or the state or position of a node, may have changed.
     void clusterSelected(); ///< Emitted on a click on the background, or on Esc.
     void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
     void linkMenuRequested(const QString& from, const QString& to, const QPoint& globalPosition);
@@ -186,7 +181,7 @@ private:
     void setHovered(const std::string& card);
 
     void layOut();
-    void layOutIn(QRectF layoutArea);
+    void layOutIn(const QRectF& layoutArea);
     void invalidate(); ///< Schedules a repaint of everything.
     void invalidate(const QRectF& area);
     void invalidateCard(const std::string& card);
@@ -210,10 +205,10 @@ private:
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
-    void paintPanelHint(QPainter& painter) const;
     void paintDraggedNode(QPainter& painter) const;
     std::vector<QPointF> linePoints() const;
     void placeLabels();
+    void paintGossipLabel(QPainter& painter) const;
     void placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText);
     void paintFaultLabel(QPainter& painter, const LinkLabel& label) const;
     void paintCardBackground(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
@@ -242,9 +237,7 @@ private:
     TopologyState m_state;
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
-    int m_topMargin = 0, m_usedWidth = 0;
-    QSize m_panelSpace{0, 0};
-    bool m_isPanelOpen = false;
+    int m_topMargin = 0;
     NodeCardStyle m_cardStyle;
     QString m_selectedNode;
     /// The selected link, if any. A node (m_selectedNode) can be selected at the same time.

@@ -6,6 +6,7 @@
 #include "gui/session/past_moment.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
+#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/timeline/time_bar.h"
@@ -30,6 +31,7 @@ RewindController::RewindController(const Panes& panes, QWidget* parent)
     , m_panes(panes)
     , m_timeLine(new TimeLine(m_playhead, parent))
     , m_sequence(new SequencePage(panes.events, m_playhead, parent))
+    , m_evidence(new EvidenceView(m_stateHistory.scrapes(), parent))
 {
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(0);
@@ -55,6 +57,7 @@ void RewindController::clear()
     m_panes.inspector.showPast({});
     m_history.clear();
     m_stateHistory.clear();
+    m_evidence->clear();
     m_reviewedStep = -1;
     m_playhead.clear();
     m_timeLine->clear();
@@ -82,7 +85,9 @@ void RewindController::showTopology(const lab::SnapshotPtr& snapshot)
     const bool isReviewing = m_reviewedStep >= 0 && m_reviewedStep < int(guide.steps.size());
     const auto parts = isReviewing ? guide.steps[std::size_t(m_reviewedStep)].topologyOptions
                                    : m_stateHistory.partsAt(guide, snapshot->now);
-    m_panes.topology.showSnapshot(snapshot, m_stateHistory.at(*snapshot, parts));
+    m_panes.topology.showSnapshot(snapshot,
+        m_stateHistory.at(*snapshot, parts, m_stateHistory.experimentStart(guide, snapshot->now, m_reviewedStep)));
+    m_evidence->showSnapshot(snapshot, m_panes.topology.state());
 }
 
 void RewindController::setReviewedStep(int step)
@@ -95,6 +100,7 @@ void RewindController::setReviewedStep(int step)
 void RewindController::addEvents(const lab::EventBatch& events)
 {
     m_stateHistory.add(*events);
+    m_evidence->addEvents(*events);
     m_timeLine->addEvents(events);
     m_panes.inspector.addEvents(events);
     m_panes.events.add(events);

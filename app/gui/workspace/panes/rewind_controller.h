@@ -18,6 +18,7 @@
 namespace halab::app {
 
 class EventsPanel;
+class EvidenceView;
 class InspectorPanel;
 class NodeTable;
 class SequencePage;
@@ -36,11 +37,13 @@ public:
         EventsPanel& events;
     };
 
-    /// Creates the timeline and the sequence page as children of `parent`, for the caller to add to a layout.
+    /// Creates the timeline and the sequence and evidence pages as children of `parent`, for the caller to add to a
+    /// layout.
     RewindController(const Panes& panes, QWidget* parent);
 
     TimeLine* timeLine() const { return m_timeLine; }
     SequencePage* sequence() const { return m_sequence; }
+    EvidenceView* evidence() const { return m_evidence; }
     Playhead& playhead() { return m_playhead; }
     bool isLive() const { return m_playhead.isLive(); }
     /// Returns true if the node exists now or at the displayed moment.
@@ -82,6 +85,7 @@ private:
     lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;
+    EvidenceView* m_evidence;
     /// Coalesces playhead moves, so that a drag redraws the panes at most once per event loop iteration.
     QTimer m_refreshTimer;
 };

@@ -1,15 +1,19 @@
 #include "gui/workspace/panes/run_panes.h"
 
 #include "gui/inspector/panel/inspector_panel.h"
+#include "gui/inspector/panel/node_action_bar.h"
+#include "gui/kit/widgets/display_text.h"
 #include "gui/views/events/events_panel.h"
+#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/node_popover.h"
 #include "gui/workspace/panes/rewind_controller.h"
 
 #include <QStackedWidget>
@@ -19,23 +23,35 @@ namespace halab::app {
 
 RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     : QObject(page)
-    , m_rightStack(new QStackedWidget(page))
-    , m_inspector(new InspectorPanel(lab, m_rightStack))
+
+    , m_inspector(new InspectorPanel(lab, page))
     , m_events(new EventsPanel(page))
-    , m_history(new HistoryPanel(page))
+    , m_bottomPane(new BottomPane(page))
 {
-    // lets the style sheet draw the border of a floating inspector
-    m_rightStack->setObjectName(QStringLiteral("inspectorPanel"));
-    m_rightStack->addWidget(m_inspector);
     makeCanvas(page);
     m_rewind = new RewindController(
-        {.topology = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_history);
-    m_history->setTimeLine(m_rewind->timeLine());
-    m_rewind->timeLine()->lower(); // also makes it first in the tab order
-    m_history->addPage(
-        QStringLiteral("sequence"), tr("Sequence"), m_rewind->sequence(), m_rewind->sequence()->toolBar());
-    m_history->addPage(QStringLiteral("events"), tr("Events"), m_events, m_events->tools());
-    m_panes = new LabPanes(leftPane, m_canvas->parentWidget(), m_rightStack, m_history, page);
+        {.topology = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_bottomPane);
+    m_bottomPane->setTimeLine(m_rewind->timeLine());
+    constexpr double listHeightEm = 13;
+    m_bottomPane->addPage({.id = QStringLiteral("evidence"),
+        .title = {},
+        .page = m_rewind->evidence(),
+        .visibility = BottomPane::Visibility::Hidden});
+    m_bottomPane->addPage(
+        {.id = QStringLiteral("node"), .title = tr("Cluster"), .page = m_inspector, .tools = m_inspector->tabs()});
+    m_bottomPane->addPage({.id = QStringLiteral("sequence"),
+        .title = tr("Sequence"),
+        .page = m_rewind->sequence(),
+        .tools = m_rewind->sequence()->toolBar(),
+        .heightEm = listHeightEm});
+    m_bottomPane->addPage({.id = QStringLiteral("events"),
+        .title = tr("Events"),
+        .page = m_events,
+        .tools = m_events->tools(),
+        .heightEm = listHeightEm});
+    m_panes = new LabPanes(leftPane, m_canvas->parentWidget(), m_bottomPane, page);
+    showOverview();
+    connectPopover();
     connectPanes();
 }
 
@@ -46,6 +62,7 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvasColumn->setContentsMargins(0, 0, 0, 0);
     m_canvasColumn->setSpacing(0);
     m_canvas = new QStackedWidget(box);
+    m_canvas->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // it gives way to the editor
     m_topology = new TopologyView(m_canvas);
     m_table = new NodeTable(m_canvas);
     m_canvas->addWidget(m_topology);
@@ -53,12 +70,26 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvasColumn->addWidget(m_canvas, 1);
     m_legend = new TopologyLegend(*m_topology, box);
     m_canvasColumn->addWidget(m_legend);
+    m_popover = new NodePopover(*m_topology, box);
+}
+
+/// Shows or hides the tab of the step's evidence. The tab opens in place of the story, but not in place of a page that
+/// the user may be working in.
+void RunPanes::showEvidenceTab(const QString& title)
+{
+    using enum BottomPane::Visibility;
+    const auto id = QStringLiteral("evidence");
+    m_bottomPane->setPageTitle(id, title);
+    m_bottomPane->setPageVisibility(id, title.isEmpty() ? Hidden : Always);
+    if (!title.isEmpty() && m_bottomPane->currentPage() == u"story" && !m_panes->isTabbed())
+        m_bottomPane->tabs()->setCurrent(id);
 }
 
 void RunPanes::connectPanes()
 {
+    connect(m_rewind->evidence(), &EvidenceView::titleChanged, this, &RunPanes::showEvidenceTab);
     connect(m_rewind, &RewindController::nodeSelected, this, &RunPanes::selectNode);
-    connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::onNodeSelected);
+    connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::selectNode);
     connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::onNodePressed);
     connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
     connect(m_legend, &TopologyLegend::replayRequested, m_rewind, &RewindController::replayLastSeconds);
@@ -67,23 +98,39 @@ void RunPanes::connectPanes()
     connect(m_table, &NodeTable::activated, this, [this] { m_panes->showPage(QStringLiteral("node")); });
     connect(m_events, &EventsPanel::nodeChosen, this, &RunPanes::selectNode);
     connect(m_events, &EventsPanel::titleChanged, this,
-        [this](const QString& title) { m_history->setPageTitle(QStringLiteral("events"), title); });
+        [this](const QString& title) { m_bottomPane->setPageTitle(QStringLiteral("events"), title); });
     connect(m_inspector, &InspectorPanel::seekRequested, &m_rewind->playhead(), &Playhead::goTo);
     connect(m_inspector, &InspectorPanel::nodeMarksRequested, m_topology, &TopologyView::setMarks);
-    connect(m_inspector, &InspectorPanel::wideRequested, m_panes, &LabPanes::setInspectorWide);
-    connect(m_inspector, &InspectorPanel::fullHeightRequested, m_panes, &LabPanes::setInspectorTall);
+    connect(m_inspector, &InspectorPanel::pageChanged, this, [this](double heightEm, bool isLiveOnly) {
+        m_bottomPane->setPageLiveOnly(QStringLiteral("node"), isLiveOnly);
+        m_bottomPane->setPageHeight(QStringLiteral("node"), heightEm);
+    });
+    connect(m_inspector, &InspectorPanel::menuRequested, this, &RunPanes::nodeMenuRequested);
     connect(m_inspector, &InspectorPanel::closeRequested, this, &RunPanes::closeNodePanel);
-    connect(m_panes, &LabPanes::panelSpaceChanged, m_topology, &TopologyView::setPanelSpace);
     connect(m_panes, &LabPanes::closeRequested, this, &RunPanes::closeNodePanel);
-    const auto applyCollapseLevel = [this] {
-        m_inspector->setOnlyPane(m_panes->collapseLevel() == LabPanes::CollapseLevel::Everything);
-    };
-    connect(m_panes, &LabPanes::collapseLevelChanged, this, applyCollapseLevel);
-    applyCollapseLevel();
+}
+
+void RunPanes::connectPopover()
+{
+    auto* actions = m_popover->actionBar();
+    connect(actions, &NodeActionBar::actionTriggered, this, [this](const std::string& fault) {
+        Q_EMIT nodeActionRequested(m_popover->node(), fault);
+        if (auto* tabs = m_bottomPane->tabs(); tabs->button(m_pageBeforeClick))
+            tabs->setCurrent(m_pageBeforeClick);
+    });
+    connect(actions, &NodeActionBar::menuRequested, this,
+        [this](const QPoint& at) { Q_EMIT nodeMenuRequested(m_popover->node(), at); });
+    connect(actions, &NodeActionBar::inspectRequested, this, [this] {
+        m_panes->showPage(QStringLiteral("node"));
+        m_popover->hide();
+    });
+    connect(m_rewind, &RewindController::moved, actions, [this, actions] { actions->setPast(!m_rewind->isLive()); });
+    connect(m_canvas, &QStackedWidget::currentChanged, m_popover, &QWidget::hide);
 }
 
 void RunPanes::setReadOnly()
 {
+    m_isReadOnly = true;
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
     m_rewind->timeLine()->disableBranching();
@@ -91,65 +138,66 @@ void RunPanes::setReadOnly()
 
 void RunPanes::markRunFinished()
 {
+    m_isReadOnly = true;
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
     m_rewind->playhead().setFinished(true);
 }
 
-void RunPanes::setCalm(bool isCalm)
+void RunPanes::showOverview()
 {
-    m_panes->setCalm(isCalm);
-    m_inspector->setClosable(isCalm);
-    m_legend->setVisibleIfFits(isCalm);
+    auto tabs = m_bottomPane->visibleTabs();
+    tabs.removeIf([](const TabStrip::Tab& tab) { return tab.id == u"node"; });
+    m_bottomPane->setMaximized(false);
+    m_bottomPane->tabs()->setCurrent(tabs.value(0).id);
 }
 
 void RunPanes::clear()
 {
-    m_panes->setNodeOpen(false);
+    selectNode({});
     showTopologyOrTable();
     m_inspector->clear();
     m_rewind->clear();
     m_topology->clear();
     m_events->clear();
-    m_panes->setNodeName({});
 }
 
 void RunPanes::selectNode(const QString& node)
 {
     if (!node.isEmpty() && !m_rewind->hasNode(node))
         return; // events for the student's own actions have no node
-    if (node.isEmpty())
-        m_panes->setNodeOpen(false);
-    else
-        Q_EMIT nodeSelected();
+    if (node.isEmpty() && !m_inspector->node().isEmpty() && m_bottomPane->currentPage() == u"node")
+        showOverview();
     m_topology->setSelectedNode(node);
     m_table->setSelected(node);
     m_inspector->setNode(node);
-    m_panes->setNodeName(node);
+    using enum BottomPane::Visibility;
+    m_bottomPane->setPageTitle(QStringLiteral("node"), node.isEmpty() ? tr("Cluster") : sanitizeLabel(node));
+    m_bottomPane->setPageVisibility(QStringLiteral("node"), node.isEmpty() ? WithDetails : Always);
     m_rewind->sequence()->view()->setSelectedNode(node);
 }
 
-/// The first click selects a node. A second click, or Enter, opens the inspector if it is hidden.
-void RunPanes::onNodeSelected(const QString& node)
-{
-    const bool wasSelected = m_inspector->node() == node;
-    selectNode(node);
-    if (wasSelected && (m_panes->isCalm() || m_panes->collapseLevel() != LabPanes::CollapseLevel::Nothing))
-        m_panes->showPage(QStringLiteral("node"));
-}
-
-/// Opens the node's panel on a single click in the calm (simplified) view. The node stays selected when the panel
-/// closes.
+/// Shows the node's actions and opens its pages. In a small window the pages would hide the actions, so they open only
+/// on a second click.
 void RunPanes::onNodePressed(const QString& node)
 {
-    if (m_inspector->node() == node)
-        m_panes->setNodeOpen(true);
+    const bool isSecondClick = !m_popover->isHidden() && m_popover->node() == node;
+    m_pageBeforeClick = m_bottomPane->currentPage();
+    m_popover->actionBar()->setInspectVisible(m_panes->isTabbed());
+    if (m_isReadOnly || (isSecondClick && m_panes->isTabbed()))
+        m_popover->hide();
+    else
+        m_popover->open();
+    if (!m_panes->isTabbed() || m_popover->isHidden())
+        m_panes->showPage(QStringLiteral("node"));
 }
 
 void RunPanes::closeNodePanel()
 {
-    m_panes->setNodeOpen(false);
+    m_panes->showPage(QStringLiteral("picture"));
     focusCanvas();
+    showOverview();
+    selectNode({});
 }
 
 void RunPanes::showTopologyOrTable()

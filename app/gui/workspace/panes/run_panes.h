@@ -1,7 +1,10 @@
 #pragma once
 
 #include <QObject>
+#include <QPoint>
 #include <QString>
+
+#include <string>
 
 class QStackedWidget;
 class QVBoxLayout;
@@ -10,10 +13,11 @@ class QWidget;
 namespace halab::app {
 
 class EventsPanel;
-class HistoryPanel;
+class BottomPane;
 class InspectorPanel;
 class LabAccess;
 class LabPanes;
+class NodePopover;
 class NodeTable;
 class TopologyLegend;
 class RewindController;
@@ -34,8 +38,8 @@ public:
     void setReadOnly();
     /// Marks the run as finished: even its last moment counts as past, and its nodes are read-only.
     void markRunFinished();
-    /// Switches to or from the simplified exercise view, in which clicking a node opens a closable panel.
-    void setCalm(bool isCalm);
+    /// Returns the bottom pane to its normal size, and to its first page that is about the run instead of one node.
+    void showOverview();
     /// Discards the run and leaves the panes empty until another run sends data.
     void clear();
     /// Selects `node` in all panes. An empty name selects the entire cluster.
@@ -51,32 +55,32 @@ public:
     QStackedWidget* canvas() const { return m_canvas; }
     /// Lets the page add widgets above and below the canvas.
     QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
-    /// Returns the widget stack that holds the inspector. The owning page may add widgets to show in place of the
-    /// inspector.
-    QStackedWidget* rightStack() const { return m_rightStack; }
     TopologyView* topology() const { return m_topology; }
+    TopologyLegend* legend() const { return m_legend; }
     NodeTable* table() const { return m_table; }
     InspectorPanel* inspector() const { return m_inspector; }
     EventsPanel* events() const { return m_events; }
-    HistoryPanel* history() const { return m_history; }
+    BottomPane* bottomPane() const { return m_bottomPane; }
     RewindController* rewind() const { return m_rewind; }
 
 Q_SIGNALS:
-    void nodeSelected();
+    /// Emitted when the user clicks a node action, such as Stop. `fault` is its keyword.
+    void nodeActionRequested(const QString& node, const std::string& fault);
+    void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
     void tableToggled(bool isTable);
 
 private:
     void makeCanvas(QWidget* page);
     void connectPanes();
     void showTopologyOrTable();
-    void onNodeSelected(const QString& node);
-    void onNodePressed(const QString& node);
+    void connectPopover();
+    void showEvidenceTab(const QString& title);
     void closeNodePanel();
+    void onNodePressed(const QString& node);
 
-    QStackedWidget* m_rightStack;
     InspectorPanel* m_inspector;
     EventsPanel* m_events;
-    HistoryPanel* m_history;
+    BottomPane* m_bottomPane;
     QVBoxLayout* m_canvasColumn = nullptr;
     QStackedWidget* m_canvas = nullptr;
     TopologyView* m_topology = nullptr;
@@ -84,7 +88,10 @@ private:
     TopologyLegend* m_legend = nullptr;
     RewindController* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
-    bool m_showsTable = false;
+    NodePopover* m_popover = nullptr;
+    /// The page that was open before a click on a node. An action on that node returns to it, to show the effect.
+    QString m_pageBeforeClick;
+    bool m_showsTable = false, m_isReadOnly = false;
 };
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// Shows a simulated variation in the layout of the calm view: the topology view, with the story below it. Its nodes are
+// Shows a simulated variation: the topology view, with the story below it. Its nodes are
 // read-only.
 
 #include "gui/views/topology/state_history.h"

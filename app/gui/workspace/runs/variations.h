@@ -1,6 +1,6 @@
 #pragma once
 
-// Simulates and shows variations of an exercise in the calm view. A step's slider or a “What if” fork requests the
+// Simulates and shows variations of an exercise. A step's slider or a “What if” fork requests the
 // variation. The result temporarily covers the student's lab beside the guide. The lab is not affected, and reappears
 // when the step changes.
 

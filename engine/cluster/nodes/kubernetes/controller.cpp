@@ -323,15 +323,30 @@ void ClusterController::annotateNodeView(NodeView& view) const
         view.stateText = formatText(I18n::tr("%1 of %2 pods ready"),
             {std::to_string(std::ranges::count(m_pods, true, &ManagedPod::isReady)), std::to_string(m_pods.size())});
         const auto isBusy = [](const Drain& drain) { return drain.hasBegun && !drain.isComplete; };
-        if (const auto drain = std::ranges::find_if(m_drains, isBusy); drain != m_drains.end())
+        if (!m_pods.empty() && std::ranges::none_of(m_pods, &ManagedPod::isReady)) {
+            view.badge = I18n::tr("no pod is ready");
+            view.badgeKind = "alert";
+        } else if (const auto drain = std::ranges::find_if(m_drains, isBusy); drain != m_drains.end())
             setBadge(formatText(I18n::tr("drains %1"), {drain->machine}));
         else if (std::ranges::any_of(
                      m_pods, [&](const ManagedPod& pod) { return pod.spec != statefulSetOf(pod).podTemplate; }))
             setBadge(I18n::tr("rolling update"));
     }
     const auto* pod = podNamed(view.name);
-    if (pod == nullptr || m_fleet.isOff(pod->machine))
+    if (pod == nullptr)
         return;
+    view.pod = PodView{.statefulSet = pod->statefulSetName,
+        .status = "Running",
+        .isReady = pod->isReady,
+        .restarts = std::max(0, pod->containerStarts - 1)};
+    if (m_fleet.isOff(pod->machine)) {
+        view.pod->status = "Unknown";
+        return;
+    }
+    if (pod->phase != Phase::Scheduled)
+        view.pod->status = pod->phase == Phase::Pending ? "Pending" : "Terminating";
+    else if (pod->restartAt)
+        view.pod->status = "CrashLoopBackOff";
     const auto& probes = pod->container.probes;
     const auto probeKind = pod->container.hasStartedUp ? Liveness : Startup;
     if (pod->phase == Phase::Pending) {

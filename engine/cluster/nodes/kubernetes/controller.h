@@ -70,6 +70,7 @@ private:
         Time startedAt = zeroTime;
         Duration backOff{}; ///< the delay before the next restart
         std::optional<Time> restartAt;
+        int containerStarts = 0; ///< Number of containers started since the pod was created.
         std::string blockedReason; ///< why the last scheduling or eviction attempt failed
     };
     using Phase = ManagedPod::Phase;

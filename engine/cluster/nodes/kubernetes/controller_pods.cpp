@@ -38,6 +38,7 @@ void ClusterController::syncPod(ManagedPod& pod)
     auto& container = pod.container;
     if (container.startedEvent == 0) {
         container.startedEvent = slot.startedEvent;
+        ++pod.containerStarts;
         container.hasStartedUp = !pod.spec.startup;
         pod.startedAt = now;
         pod.restartAt.reset();
@@ -70,6 +71,7 @@ void ClusterController::handleStoppedContainer(ManagedPod& pod)
         pod.spec = statefulSetOf(pod).podTemplate;
         pod.machine.clear();
         pod.backOff = {};
+        pod.containerStarts = 0;
         pod.restartAt.reset();
         m_fleet.assignMachine(pod.name, {});
         return evaluateNetworkPolicies(Actor::Kubernetes); // the new pod may have different labels and ports

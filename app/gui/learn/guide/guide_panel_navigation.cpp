@@ -1,4 +1,4 @@
-// The calm view of GuidePanel, which shows one step at a time and treats the result as an extra step. A finished step
+// The part of GuidePanel that decides which step is on screen. The result counts as an extra step. A finished step
 // stays on screen until the student continues or makes a mistake in the next step.
 
 #include "gui/kit/widgets/wrap_label.h"
@@ -6,10 +6,8 @@
 #include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/help_buttons.h"
-#include "gui/learn/guide/production_card.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
-#include "gui/learn/guide/step_numbers.h"
 
 #include <QAbstractSpinBox>
 #include <QGuiApplication>
@@ -19,14 +17,6 @@
 #include <utility>
 
 namespace halab::app {
-
-namespace {
-
-constexpr int calmMargin = 18; ///< side margin of the panel's content, in pixels
-/// Width of a step card's border, in pixels. The border takes up space even when it is invisible.
-constexpr int stepCardFrameWidth = 2;
-
-} // namespace
 
 QWidget* GuidePanel::makeNextStepButton()
 {
@@ -40,29 +30,6 @@ QWidget* GuidePanel::makeNextStepButton()
     return m_nextStepButton;
 }
 
-void GuidePanel::setCalm(bool isCalm)
-{
-    if (std::exchange(m_isCalm, isCalm) == isCalm)
-        return;
-    m_reviewedStep = -1;
-    if (m_isFinished)
-        m_heldStep = -1; // the full view has already shown the result
-    for (auto* card : std::as_const(m_cards))
-        card->setCalm(isCalm);
-    const int sideMargin = isCalm ? calmMargin - stepCardFrameWidth : 12;
-    m_column->setContentsMargins(sideMargin, isCalm ? 18 : 2, sideMargin, 12);
-    m_helpButtons->setFixedLayout(isCalm);
-    m_productionCard->setCollapsible(isCalm);
-    // The calm view puts the countdown and the result above the last step.
-    int index = 0;
-    for (QWidget* endCard : std::initializer_list<QWidget*>{m_finalCountdown, m_finishCard}) {
-        m_column->removeWidget(endCard);
-        m_column->insertWidget(isCalm ? index++ : m_column->indexOf(m_translationCredit), endCard);
-    }
-    updateStepVisibility();
-    updateFooter();
-}
-
 /// Returns the index of the current step. If the exercise is finished, returns the number of steps.
 int GuidePanel::reachedStep() const { return m_isFinished ? int(m_cards.size()) : m_currentStep; }
 
@@ -73,17 +40,6 @@ int GuidePanel::shownStep() const
 
 void GuidePanel::updateStepVisibility()
 {
-    if (m_isCalm)
-        return updateCalmView();
-    m_nextStepButton->hide();
-    m_finishCard->setVisible(m_isFinished);
-    m_helpButtons->setSuspended(m_isResuming || m_currentStep < 0); // overrides what the calm view has set
-    m_stepNumbers->updateVisibility(m_isCompact);
-}
-
-void GuidePanel::updateCalmView()
-{
-    m_stepNumbers->hide();
     if (m_isResuming || (m_currentStep >= 0 && m_heldStep >= m_currentStep))
         m_heldStep = -1; // don't hold a step that is being replayed or retried
     const int shown = m_isResuming ? -1 : shownStep();

@@ -1,12 +1,11 @@
-// Tests the simplified ("calm") view of an exercise: the initial controls, opening and closing the node inspector, and
-// switching the details back on.
+// Tests the layout of an exercise: the initial controls, a node's actions and pages, and what the details add.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/shell/main_menu.h"
-#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
 
@@ -43,7 +42,7 @@ QStringList usableControlNames(const QWidget& window)
 
 } // namespace
 
-class SimplifiedViewTest : public QObject {
+class LessonLayoutTest : public QObject {
     Q_OBJECT
 
     /// A window with an exercise open at its first step and the details hidden.
@@ -56,7 +55,7 @@ class SimplifiedViewTest : public QObject {
             [&] { QVERIFY2(student.reaches(QString::fromLatin1(step)), student.story()); }();
         }
         LabPage& page() { return lab.page(); }
-        QWidget* inspector() { return lab.page().run()->rightStack(); }
+        QWidget* inspector() { return lab.page().inspector(); }
         QWidget* canvas() { return lab.page().run()->canvas(); }
         /// Answers both predictions of the first step and waits for the next step.
         void answerPredictions()
@@ -82,48 +81,99 @@ private Q_SLOTS:
         QFETCH(QSize, size);
         Fixture fixture(size, "silence-sync", "create");
         const auto controls = usableControlNames(fixture.lab.window());
-        fixture.lab.pictures(QStringLiteral("calm-first-") + QString::fromLatin1(QTest::currentDataTag()));
-        QVERIFY2(controls.size() <= 12, qPrintable(controls.join(QStringLiteral(", "))));
+        fixture.lab.pictures(QStringLiteral("layout-first-") + QString::fromLatin1(QTest::currentDataTag()));
+        QVERIFY2(controls.size() <= 15, qPrintable(controls.join(QStringLiteral(", "))));
         for (const char* name : {"back", "pause", "speed", "details", "badge", "more", "hint", "again", "solve"})
             QVERIFY2(controls.contains(QLatin1String(name)), name);
-        QVERIFY(!fixture.inspector()->isVisible() && !fixture.page().history()->isVisible());
+        QVERIFY(!fixture.inspector()->isVisible() && fixture.student.find("stepStory") &&
+            !fixture.student.find("tab:events"));
         QVERIFY(!fixture.lab.window().menuBar()->isVisible());
         const auto progress = fixture.student.find<QLabel>(QStringLiteral("progress"));
         const bool isWide = size.width() >= 1440; // narrower windows show only the progress segments
         QVERIFY(!isWide || (progress && progress->text().startsWith(QStringLiteral("Step 1 of "))));
     }
 
-    /// Clicking a node opens the inspector and shrinks the topology view. Esc and × close it.
+    /// Clicking a node opens its pages without moving any card. Esc and × close them.
     void inspectorOpensAndCloses_data() { addWindowSizeRows(); }
 
     void inspectorOpensAndCloses()
     {
         QFETCH(QSize, size);
         Fixture fixture(size);
-        const int fullWidth = fixture.canvas()->width();
+        fixture.student.rest();
+        const auto card = fixture.page().topology()->cardRect("webhook");
         fixture.student.clickNode(QStringLiteral("alertmanager-2"));
         QVERIFY(fixture.inspector()->isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(rectInWindow(fixture.canvas()).right() < rectInWindow(fixture.inspector()).left() &&
-                fixture.canvas()->width() < fullWidth,
-            test::waitTimeoutMs);
-        fixture.lab.pictures(QStringLiteral("calm-node-") + QString::fromLatin1(QTest::currentDataTag()));
+        fixture.student.rest();
+        QCOMPARE(fixture.page().topology()->cardRect("webhook"), card);
+        fixture.lab.pictures(QStringLiteral("layout-node-") + QString::fromLatin1(QTest::currentDataTag()));
         fixture.student.key(Qt::Key_Escape);
         QVERIFY(!fixture.inspector()->isVisible());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.canvas()->width(), fullWidth, test::waitTimeoutMs);
+        QVERIFY(!fixture.student.find("nodePopover"));
         fixture.student.clickNode(QStringLiteral("alertmanager-2"));
         fixture.student.click(fixture.student.find(QStringLiteral("inspectorClose")));
         QVERIFY(!fixture.inspector()->isVisible());
     }
 
-    void closingWideInspectorRestoresGuideWidth()
+    void closingMaximizedPaneRestoresPicture()
     {
         Fixture fixture;
-        const int guideWidth = fixture.page().guide()->width();
-        fixture.student.clickNode(QStringLiteral("alertmanager-2"));
-        fixture.student.click(fixture.student.find(QStringLiteral("inspectorWide")));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page().guide()->width() < guideWidth, test::waitTimeoutMs);
-        fixture.student.click(fixture.student.find(QStringLiteral("inspectorClose")));
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.page().guide()->width(), guideWidth, test::waitTimeoutMs);
+        fixture.student.clickNode("alertmanager-2");
+        fixture.student.click(fixture.student.find("maximizePane"));
+        QVERIFY(!fixture.canvas()->isVisible());
+        fixture.student.click(fixture.student.find("inspectorClose"));
+        QVERIFY(fixture.canvas()->isVisible());
+    }
+
+    void actionsAppearAtNodeAndReturnToEvidence()
+    {
+        Fixture fixture({1366, 768});
+        const auto* topology = fixture.page().topology();
+        const auto snapshot = fixture.student.snapshot();
+        for (const auto& node : snapshot->nodes) {
+            const auto name = QString::fromStdString(node.name);
+            fixture.student.key(Qt::Key_Escape);
+            fixture.student.clickNode(name);
+            const auto* popover = fixture.student.find("nodePopover");
+            QVERIFY2(popover, qPrintable(name));
+            const auto card = topology->cardRect(name).toRect().translated(rectInWindow(topology).topLeft());
+            QVERIFY2(rectInWindow(popover).intersects(card.adjusted(-10, -10, 10, 10)), qPrintable(name));
+            QVERIFY2(!rectInWindow(popover).intersects(card.adjusted(10, 10, -10, -10)), qPrintable(name));
+        }
+        fixture.student.click(fixture.student.find("verb:Kill"));
+        QVERIFY(fixture.student.find("laneChart"));
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("verb:Start") != nullptr; }));
+    }
+
+    void detailsChangeNeitherStepNorClockNorButtons_data()
+    {
+        addWindowSizeRows();
+        QTest::newRow("1366") << QSize(1366, 768);
+    }
+    void detailsChangeNeitherStepNorClockNorButtons()
+    {
+        QFETCH(QSize, size);
+        QSettings().setValue("labPauses", true);
+        Fixture fixture(size);
+        fixture.answerPredictions();
+        auto& controller = fixture.lab.window().controller();
+        QVERIFY(
+            fixture.student.waitFor([&] { return controller.waitsBeforeStep() && fixture.student.find("timeWaits"); }));
+        fixture.student.rest();
+        QList<std::pair<QString, QRect>> buttons;
+        for (const auto* button : fixture.page().findChildren<QAbstractButton*>())
+            if (button->isVisible() && !button->objectName().isEmpty())
+                buttons.append({button->objectName(), rectInWindow(button)});
+        const auto canvas = rectInWindow(fixture.canvas());
+
+        fixture.student.click(fixture.student.find("details"));
+        fixture.lab.pictures(QStringLiteral("layout-details-") + QTest::currentDataTag());
+        QVERIFY(fixture.student.find("tab:events"));
+        QVERIFY(controller.isPaused() && controller.waitsBeforeStep());
+        QVERIFY(fixture.student.find("step:predict") && !fixture.student.find("step:stop"));
+        QCOMPARE(rectInWindow(fixture.canvas()), canvas);
+        for (const auto& [name, rect] : buttons)
+            QVERIFY2(fixture.student.find(name) && rectInWindow(fixture.student.find(name)) == rect, qPrintable(name));
     }
 
     /// Repeated Esc presses must leave the focus in the configuration editor. Users press Esc to close the completion
@@ -160,11 +210,11 @@ private Q_SLOTS:
             return out;
         };
         test::saveScreenshot(
-            fixture.lab.window(), QStringLiteral("calm-verbs-") + QString::fromLatin1(QTest::currentDataTag()));
+            fixture.lab.window(), QStringLiteral("layout-verbs-") + QString::fromLatin1(QTest::currentDataTag()));
         const auto expected = buttonRects();
         QCOMPARE(expected.size(), 4);
         auto* tabs = fixture.page().inspector()->tabs();
-        for (const char* page : {"groups", "sent", "silences", "config", "log"}) {
+        for (const char* page : {"groups", "sent", "silences", "log"}) {
             if (!tabs->button(QString::fromLatin1(page)))
                 continue;
             tabs->setCurrent(QString::fromLatin1(page));
@@ -188,7 +238,7 @@ private Q_SLOTS:
         fixture.student.key(Qt::Key_Return);
         QVERIFY(fixture.inspector()->isVisible());
         fixture.student.key(Qt::Key_F6);
-        QVERIFY(fixture.inspector()->isAncestorOf(QApplication::focusWidget()));
+        QVERIFY(fixture.page().bottomPane()->isAncestorOf(QApplication::focusWidget()));
         fixture.student.key(Qt::Key_Escape);
         QVERIFY(!fixture.inspector()->isVisible() && fixture.page().topology()->hasFocus());
         fixture.student.key(Qt::Key_F6);
@@ -196,12 +246,12 @@ private Q_SLOTS:
         QVERIFY(
             fixture.page().guide()->isAncestorOf(QApplication::focusWidget()) || fixture.page().topology()->hasFocus());
         fixture.student.key(Qt::Key_F7);
-        QVERIFY(fixture.page().history()->isVisible() && fixture.inspector()->isVisible());
+        QVERIFY(fixture.student.find("tab:events"));
         fixture.student.key(Qt::Key_F7);
-        QVERIFY(!fixture.page().history()->isVisible() && !fixture.inspector()->isVisible());
+        QVERIFY(!fixture.student.find("tab:events"));
         fixture.student.key(Qt::Key_F10);
         QVERIFY(fixture.student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
-        test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("calm-menu"));
+        test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("layout-menu"));
         fixture.student.key(Qt::Key_Escape);
     }
 
@@ -211,20 +261,19 @@ private Q_SLOTS:
         {
             Fixture fixture;
             fixture.student.click(fixture.student.find(QStringLiteral("details")));
-            QVERIFY(fixture.page().history()->isVisible() && fixture.inspector()->isVisible());
-            QVERIFY(fixture.lab.window().menuBar()->isVisible());
-            for (const char* name : {"layer:gossip", "export", "tab:events", "tab:sequence", "tab:runs", "foldHistory"})
+            QVERIFY(fixture.student.find("tab:events"));
+            for (const char* name : {"timeMenu", "export", "tab:events", "tab:sequence", "tab:runs", "collapsePane"})
                 QVERIFY2(fixture.student.find(QString::fromLatin1(name)), name);
             QVERIFY(QSettings().value(QStringLiteral("details")).toBool());
         }
         LabWindow lab;
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
-        QVERIFY(lab.page().history()->isVisible());
+        QVERIFY(lab.page().bottomPane()->tabs()->button("events"));
         Student student(lab.window());
         student.click(student.find(QStringLiteral("details")));
-        QVERIFY(!lab.page().history()->isVisible());
+        QVERIFY(!lab.page().bottomPane()->tabs()->button("events"));
         student.key(Qt::Key_4, Qt::ControlModifier); // a tab's shortcut shows the details without saving the setting
-        QVERIFY(lab.page().history()->isVisible());
+        QVERIFY(lab.page().bottomPane()->tabs()->button("events"));
         QVERIFY(!QSettings().value(QStringLiteral("details")).toBool());
     }
 
@@ -238,7 +287,7 @@ private Q_SLOTS:
         QVERIFY(next);
         QVERIFY(
             fixture.student.find(QStringLiteral("step:predict")) && !fixture.student.find(QStringLiteral("step:stop")));
-        fixture.lab.picture(QStringLiteral("calm-done"));
+        fixture.lab.picture(QStringLiteral("layout-done"));
         fixture.student.click(next);
         QVERIFY(
             !fixture.student.find(QStringLiteral("step:predict")) && fixture.student.find(QStringLiteral("step:stop")));
@@ -269,11 +318,11 @@ private Q_SLOTS:
                 checks, [](const auto& check) { return check.verdict == lab::ExerciseVerdict::Pass; });
         };
         QVERIFY2(fixture.student.waitFor(anyCheckPassed), fixture.student.story());
-        fixture.lab.pictures(QStringLiteral("calm-running-") + tag);
+        fixture.lab.pictures(QStringLiteral("layout-running-") + tag);
         QVERIFY2(fixture.student.hurriesTo(QStringLiteral("one")), fixture.student.story());
-        fixture.lab.pictures(QStringLiteral("calm-passed-") + tag);
+        fixture.lab.pictures(QStringLiteral("layout-passed-") + tag);
         fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
-        fixture.lab.pictures(QStringLiteral("calm-question-") + tag);
+        fixture.lab.pictures(QStringLiteral("layout-question-") + tag);
         while (fixture.student.step() != u"finished") {
             const auto step = fixture.student.step();
             fixture.student.solveStep();
@@ -284,7 +333,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.student.find(QStringLiteral("finishHome"))); // the result of the last step is shown first
         fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
         QVERIFY(fixture.student.find(QStringLiteral("finishHome")));
-        fixture.lab.pictures(QStringLiteral("calm-end-") + tag);
+        fixture.lab.pictures(QStringLiteral("layout-end-") + tag);
     }
 
 private:
@@ -296,5 +345,5 @@ private:
     }
 };
 
-HALAB_TEST(SimplifiedViewTest, "calm")
-#include "calm_test.moc"
+HALAB_TEST(LessonLayoutTest, "lesson_layout")
+#include "lesson_layout_test.moc"

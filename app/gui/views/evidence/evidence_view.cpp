@@ -1,0 +1,62 @@
+#include "gui/views/evidence/evidence_view.h"
+
+#include "gui/views/topology/topology_state.h"
+
+#include <utility>
+
+namespace halab::app {
+
+EvidenceView::EvidenceView(const ScrapeHistory& scrapes, QWidget* parent)
+    : LaneChart(parent)
+    , m_scrapes(scrapes)
+{
+    constexpr int refreshIntervalMs = 200;
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(refreshIntervalMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &EvidenceView::refresh);
+}
+
+void EvidenceView::addEvents(const std::vector<Event>& events)
+{
+    for (const auto& event : events) {
+        m_samples.add(event);
+        m_pods.add(event);
+    }
+}
+
+void EvidenceView::showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state)
+{
+    m_snapshot = snapshot;
+    m_target = state.sampleTarget;
+    setEvidence(state.parts.evidence);
+    if (isVisible() && !m_refreshTimer.isActive())
+        m_refreshTimer.start();
+}
+
+void EvidenceView::clear()
+{
+    m_samples = {};
+    m_pods = {};
+    m_snapshot.reset();
+    setEvidence(lab::StepEvidence::Story);
+    setLanes({});
+}
+
+void EvidenceView::setEvidence(lab::StepEvidence evidence)
+{
+    if (std::exchange(m_evidence, evidence) == evidence)
+        return;
+    setAccessibleName(evidence == lab::StepEvidence::Pods ? tr("Pods") : tr("Samples"));
+    Q_EMIT titleChanged(evidence == lab::StepEvidence::Story ? QString() : accessibleName());
+}
+
+void EvidenceView::showEvent(QShowEvent* /*event*/) { refresh(); }
+
+void EvidenceView::refresh()
+{
+    if (m_snapshot)
+        setLanes(m_evidence == lab::StepEvidence::Pods ? m_pods.lanes(*m_snapshot)
+                                                       : m_samples.lanes(*m_snapshot, m_scrapes, m_target));
+}
+
+} // namespace halab::app

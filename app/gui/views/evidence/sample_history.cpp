@@ -1,0 +1,178 @@
+#include "gui/views/evidence/sample_history.h"
+
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/views/topology/scrape_history.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+/// Limits for the length of the time axis, in scrape intervals.
+constexpr int sampleAxisMin = 20, sampleAxisDefault = 40, sampleAxisMax = 300;
+
+template <class Map, class Value> void appendBounded(Map& map, const typename Map::key_type& key, const Value& value)
+{
+    if (map.size() >= ScrapeHistory::seriesMax && !map.contains(key))
+        return;
+    auto& values = map[key];
+    values.push_back(value);
+    if (values.size() > ScrapeHistory::scrapesMax)
+        values.pop_front();
+}
+
+/// Returns the median distance between the marks, or zero if there are too few to tell an interval from a gap.
+Duration medianMarkInterval(const Lane& lane)
+{
+    std::vector<Duration> intervals;
+    for (std::size_t i = 1; i < lane.marks.size(); ++i)
+        intervals.push_back(lane.marks[i].at - lane.marks[i - 1].at);
+    std::ranges::sort(intervals);
+    return intervals.size() < 2 ? Duration::zero() : intervals[(intervals.size() - 1) / 2];
+}
+
+/// Adds a band for each period in which a scrape is missing. A period that lasts until `now` counts only once the next
+/// sample is overdue by `delayMax`.
+void addSampleGaps(Lane& lane, Duration interval, Time now, Duration delayMax)
+{
+    for (std::size_t i = 0; i < lane.marks.size() && interval > Duration::zero(); ++i) {
+        const bool isOpen = i + 1 == lane.marks.size();
+        const Time from = lane.marks[i].at, to = isOpen ? now : lane.marks[i + 1].at;
+        if (to - from < interval * 19 / 10 + (isOpen ? delayMax : Duration::zero()))
+            continue;
+        const auto length = SampleHistory::tr("%1 s").arg(qRound(seconds(to - from)));
+        lane.bands.push_back({.from = from,
+            .to = to,
+            .tone = LaneBand::Tone::Bad,
+            .text = SampleHistory::tr("no samples for %1").arg(length),
+            .shortText = length});
+    }
+}
+
+} // namespace
+
+void SampleHistory::add(const Event& event)
+{
+    if (event.kind == kind::nodeStarted || event.kind == kind::nodeWiped)
+        appendBounded(m_nodeEvents, {event.node, event.kind}, event.at);
+    else if (event.kind.starts_with("remote_write.") && event.field("newest_ms"))
+        appendBounded(m_writes, {event.fieldText("from"), event.node},
+            Write{.at = event.at,
+                .oldestMs = event.fieldInteger("oldest_ms"),
+                .newestMs = event.fieldInteger("newest_ms"),
+                .isStored = event.kind == kind::remoteWriteReceived});
+}
+
+Time SampleHistory::lastTimeOf(const std::string& node, const std::string& kind, Time moment) const
+{
+    const auto times = m_nodeEvents.find({node, kind});
+    if (times == m_nodeEvents.end())
+        return zeroTime;
+    const auto after = std::ranges::upper_bound(times->second, moment);
+    return after == times->second.begin() ? zeroTime : *std::prev(after);
+}
+
+/// A server sends its samples in order, and after a start it sends only new ones. A sample that has not arrived is
+/// therefore lost once a newer one has arrived, or once the server has started again.
+SampleHistory::Delivery SampleHistory::deliveryOf(
+    const std::string& server, const std::string& store, Time scrapedAt, std::int64_t timestampMs, Time moment) const
+{
+    constexpr std::int64_t toleranceMs = 2; // Prometheus aligns a timestamp to the scrape schedule by up to this much
+    auto delivery = lastTimeOf(server, kind::nodeStarted, moment) > scrapedAt ? Delivery::Dropped : Delivery::Waiting;
+    const auto writes = m_writes.find({server, store});
+    if (writes == m_writes.end())
+        return delivery;
+    for (auto write = std::ranges::lower_bound(writes->second, scrapedAt, {}, &Write::at);
+         write != writes->second.end() && write->at <= moment; ++write) {
+        if (write->oldestMs > timestampMs + toleranceMs)
+            return Delivery::Dropped;
+        if (write->newestMs < timestampMs - toleranceMs)
+            continue;
+        if (write->isStored && write->at > lastTimeOf(store, kind::nodeWiped, moment))
+            return Delivery::Stored;
+        delivery = Delivery::Dropped; // unless a retry succeeds
+    }
+    return delivery;
+}
+
+Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& server,
+    const std::string& target, int serverIndex, std::map<std::string, Lane>& stores) const
+{
+    using enum LaneMark::Style;
+    Lane lane{.cells = {sanitizeLine(server)}};
+    const Time wipedAt = lastTimeOf(server, kind::nodeWiped, snapshot.now);
+    const auto [begin, end] = scrapes.scrapesUntil(server, target, snapshot.now);
+    std::optional<Time> clockOrigin; // the lab time at which the server's clock read zero
+    for (auto scrape = end - std::min<std::ptrdiff_t>(end - begin, sampleAxisMax + 1); scrape != end; ++scrape) {
+        // A scrape that times out is recorded late, but its sample has the time at which it began.
+        const std::chrono::milliseconds timestamp{scrape->timestampMs};
+        if (scrape->isUp && scrape->timestampMs != 0)
+            clockOrigin = scrape->at - timestamp;
+        const Time previous = scrape == begin ? scrape->at : std::prev(scrape)->at;
+        const LaneMark sample{
+            .at = clockOrigin ? std::clamp<Time>(*clockOrigin + timestamp, previous, scrape->at) : scrape->at,
+            .style = scrape->isUp ? Solid : Failure,
+            .serverIndex = serverIndex};
+        auto mark = sample;
+        for (const auto& link : snapshot.links) {
+            if (link.layer != lab::LinkLayer::Write || link.from != server || scrape->timestampMs == 0)
+                continue;
+            auto& store = stores[link.to];
+            const auto delivery = deliveryOf(server, link.to, scrape->at, scrape->timestampMs, snapshot.now);
+            if (delivery == Delivery::Stored)
+                store.marks.push_back(sample);
+            else if (scrape->isUp)
+                mark.style = delivery == Delivery::Waiting ? Hollow : Struck;
+        }
+        if (scrape->at > wipedAt)
+            lane.marks.push_back(mark);
+    }
+    return lane;
+}
+
+Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& target) const
+{
+    using enum LaneMark::Style;
+    constexpr std::chrono::seconds batchDelayMax{5}; // the default batch_send_deadline
+    Lanes out{.labStart = snapshot.startedAt, .headings = {tr("samples of %1").arg(sanitizeLine(target))}};
+    std::map<std::string, Lane> stores;
+    Duration interval{};
+    for (const auto& node : snapshot.nodes) {
+        if (node.kind != lab::NodeKind::Prometheus)
+            continue;
+        auto lane = serverLane(snapshot, scrapes, node.name, target, int(out.rows.size()), stores);
+        interval = std::max(interval, medianMarkInterval(lane));
+        out.rows.push_back(std::move(lane));
+    }
+    for (auto& lane : out.rows)
+        addSampleGaps(lane, interval, snapshot.now, interval / 2); // a scrape may be running into its timeout
+
+    for (auto& [name, lane] : stores) {
+        lane.cells = QStringList{sanitizeLine(name)};
+        std::ranges::sort(lane.marks, {}, &LaneMark::at);
+        addSampleGaps(lane, interval, snapshot.now, batchDelayMax);
+        out.rows.push_back(std::move(lane));
+    }
+
+    interval = std::max<Duration>(std::chrono::round<std::chrono::seconds>(interval), std::chrono::seconds{1});
+    out.markInterval = interval;
+    const Time end = snapshot.startedAt + ((snapshot.now - snapshot.startedAt) / interval + 1) * interval;
+    out.to = std::max(end, snapshot.startedAt + sampleAxisMin * interval);
+    out.from = std::max(snapshot.startedAt, out.to - sampleAxisDefault * interval);
+    const Time earliest = std::max(snapshot.startedAt, out.to - sampleAxisMax * interval);
+    for (const auto& lane : out.rows)
+        if (!lane.bands.empty() && lane.bands.back().to > earliest)
+            out.from = std::clamp(lane.bands.back().from - 4 * interval, earliest, out.from);
+
+    out.legend = {{Solid, tr("sample")}};
+    if (!stores.empty())
+        out.legend = {
+            {Solid, tr("in the store")}, {Hollow, tr("waits to be sent")}, {Struck, tr("dropped or never sent")}};
+    out.legend.emplace_back(Failure, tr("failed scrape"));
+    return out;
+}
+
+} // namespace halab::app

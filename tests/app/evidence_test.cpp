@@ -1,0 +1,132 @@
+// Tests the Samples and Pods pages against the labs that use them. Saves screenshots named evidence-LAB-STEP.
+
+#include "app/lab_window.h"
+#include "app/played_lab.h"
+#include "base/json.h"
+#include "gui/views/evidence/evidence_view.h"
+#include "gui/views/topology/state_history.h"
+#include "host/http/message.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::app;
+using namespace std::chrono_literals;
+
+class EvidenceTest : public QObject {
+    Q_OBJECT
+
+    /// What the page showed during a lab.
+    struct Played {
+        Lanes last;
+        QStringList rows; ///< Every state of every row: its cells and the text of its latest band.
+        std::set<LaneMark::Style> styles;
+    };
+
+    static void play(const QString& name, Played& played, const std::function<void(lab::Session&)>& onFinished = {})
+    {
+        StateHistory state;
+        SampleHistory samples;
+        PodHistory pods;
+        LaneChart chart;
+        chart.resize(1007, 185);
+        int step = -1;
+        const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            state.add(events);
+            for (const auto& event : events) {
+                samples.add(event);
+                pods.add(event);
+            }
+            const bool showsPods = state.partsAt(snapshot.guide, snapshot.now).evidence == lab::StepEvidence::Pods;
+            played.last = showsPods ? pods.lanes(snapshot) : samples.lanes(snapshot, state.scrapes(), "app");
+            for (const auto& lane : played.last.rows) {
+                played.rows << lane.cells.join(u' ') + ": " + (lane.bands.empty() ? QString() : lane.bands.back().text);
+                for (const auto& mark : lane.marks)
+                    played.styles.insert(mark.style);
+            }
+            if (const int finished = std::exchange(step, snapshot.guide.currentStep);
+                finished >= 0 && finished != step) {
+                chart.setLanes(played.last);
+                test::saveScreenshot(chart, QStringLiteral("evidence-%1-%2").arg(name).arg(finished + 1));
+            }
+        };
+        test::playLab(name, onSnapshot, onFinished);
+        played.rows.removeDuplicates();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { test::LabWindow::useOwnSettings(); }
+
+    void storeRowHasExactlyTheStoredSamples_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const char* name : {"elected-replica", "store-away", "hole-in-the-store", "one-store-for-two"})
+            QTest::newRow(name) << name;
+    }
+    void storeRowHasExactlyTheStoredSamples()
+    {
+        QFETCH(const QString, name);
+        Played played;
+        std::optional<std::string> body;
+        play(name, played, [&](lab::Session& session) {
+            http::Request request;
+            request.path = "/api/v1/query";
+            request.query = "query=sum(count_over_time(up%7Bjob%3D%22app%22%7D%5B1h%5D))";
+            session.request("store", request, 5s, [&](const Result<http::Response>& response) {
+                body = response ? response->body : response.error().message;
+            });
+            session.world().runUntil([&] { return body.has_value(); }, 10s);
+        });
+        const auto answer = json::parse(body.value_or(""));
+        QVERIFY2(answer.has_value(), body.value_or("no response").c_str());
+        const auto& store = played.last.rows.back();
+        QCOMPARE(store.cells.first(), "store");
+        QCOMPARE(QString::number(store.marks.size()),
+            QString::fromStdString((*answer)["data"]["result"].at(0)["value"].at(1).text()));
+        QVERIFY(played.styles.contains(LaneMark::Style::Hollow) || name != "store-away");
+        QVERIFY(played.styles.contains(LaneMark::Style::Struck) || name != "elected-replica");
+    }
+
+    void showsWhatTheLabIsAbout_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("row");
+        QTest::newRow("a server's gap") << "two-histories"
+                                        << "prometheus-.: no samples for";
+        QTest::newRow("a failover") << "elected-replica"
+                                    << "store: no samples for 1[5-9] s";
+        QTest::newRow("a crash loop") << "killed-by-a-probe"
+                                      << "prometheus-. 0/1 CrashLoopBackOff [1-9].*: down";
+        QTest::newRow("a total outage") << "drained-together"
+                                        << "sts/prometheus 0/2: outage";
+    }
+    void showsWhatTheLabIsAbout()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, row);
+        Played played;
+        play(name, played);
+        QVERIFY2(!played.rows.filter(QRegularExpression(row)).isEmpty(), qPrintable(played.rows.join(u'\n')));
+    }
+
+    /// The first step of this lab asks which replica is elected, which the samples would give away.
+    void tabOpensWithTheStepThatNamesIt()
+    {
+        QSettings().setValue("details", false);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("elected-replica");
+        QVERIFY(student.find("stepStory") && !student.find("tab:evidence"));
+        QVERIFY2(student.getsStepSolved(), student.story());
+        student.click(student.find("nextStep"));
+        QVERIFY(student.waitFor([&] { return student.find("laneChart") != nullptr; }));
+        QVERIFY(student.find("laneChart")->accessibleDescription().contains("store"));
+        lab.pictures("evidence-window");
+        lab.window().setMinimumSize(1, 1);
+        lab.window().resize(390, 800);
+        lab.page().showPage("evidence");
+        lab.picture("evidence-phone");
+    }
+};
+
+HALAB_TEST(EvidenceTest, "evidence")
+#include "evidence_test.moc"
