@@ -71,7 +71,8 @@ std::string formatRuleExplanation(const deploy::lint::LintRule& rule)
     return out;
 }
 
-/// Returns the description of a cause that the drill or `halab explain` reports, or an empty string.
+/// Returns the description of the cause `name`, or an empty string if the name is unknown. Covers the causes reported
+/// by the failure drill and by `halab explain`.
 std::string describeCause(std::string_view name)
 {
     if (const auto* cause = halab::explain::findCause(name))

@@ -19,7 +19,8 @@ using deploy::lint::formatCompilerLocation;
 using lab::drill::DrillCell, lab::drill::DrillFinding, lab::drill::promises, lab::drill::DrillReport,
     lab::drill::DrillRow;
 
-/// Returns the indexes of the avoidable findings that are not accepted, grouped by cause.
+/// Returns the indexes of the drill's findings, grouped by root cause. Omits unavoidable findings, and findings that
+/// the user has marked as accepted.
 std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& output)
 {
     const auto& result = output.result;

@@ -28,8 +28,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the timing names in lab.yaml, even if the lab is otherwise invalid. If there are none, returns one empty
-/// name, which selects the default timing.
+/// Returns the names of the timing profiles (`timings`) in lab.yaml, even if the lab is otherwise invalid. If there are
+/// none, returns one empty name, which selects the default profile.
 std::vector<std::string> readTimingNames(const Disk& disk, const std::string& folder)
 {
     std::vector<std::string> names;

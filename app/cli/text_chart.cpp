@@ -20,7 +20,8 @@ constexpr std::size_t chartColumnsMax = 80, chartSeriesMax = 8;
 constexpr Duration chartQueryTimeout = std::chrono::seconds{10};
 constexpr std::array barGlyphs{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
 
-/// The maximum sample in each column, or std::nullopt for a column without samples.
+/// One series of a text chart. Holds the largest sample value for each chart column, or std::nullopt for a column
+/// without samples.
 using ChartRow = std::vector<std::optional<double>>;
 
 ChartRow bucketSamples(const json::Value& values, double start, double end)

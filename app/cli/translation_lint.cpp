@@ -25,7 +25,8 @@ TranslationSource loadTranslationSource(const Disk& disk, const std::string& nam
             plan ? Result<lab::TranslatableTexts>(lab::collectTranslatableTexts(*plan)) : tl::unexpected(plan.error())};
 }
 
-/// Returns "de" for "lab.de.yaml" and the stem "lab", or an empty string if the file is not a translation.
+/// Extracts the language code from a file name of the form "<stem>.<language>.yaml". For example, "lab.de.yaml" gives
+/// "de". Returns an empty string if the name has another form or the code is invalid.
 std::string languageFromFileName(const std::string& fileName, const std::string& stem)
 {
     const std::string suffix = ".yaml";

@@ -135,8 +135,8 @@ private:
                 terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 
-    /// Prints what the Alertmanagers' logs explain. With --once, prints the full analysis. Otherwise prints only the
-    /// explanations of notifications that were not printed before.
+    /// Analyzes the Alertmanagers' logs and prints the explanations of their notifications. With --once, prints the
+    /// full analysis. Otherwise prints only new explanations.
     void printExplanations(const running::ClusterWatcher& watcher)
     {
         const auto history = watcher.logs().history();

@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-/// Precedes the pack's JSON in index.html; web/page/pack.js reads it.
+/// The text that precedes the course pack's JSON in index.html. web/page/pack.js reads that JSON.
 constexpr std::string_view packScriptPrefix = "<script>const pack = ";
 
 /// Returns a SCORM 1.2 manifest with one item, whose resource consists of all `files`.

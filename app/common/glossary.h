@@ -33,7 +33,7 @@ public:
 
     struct Occurrence {
         qsizetype offset = 0, size = 0;
-        int termIndex = 0; ///< Index into terms().
+        int termIndex = 0; ///< The glossary term that was found, as an index into Glossary::terms().
     };
     /// Finds the glossary terms in `text`, ignoring case. Parts of longer words, such as "peer-timeout", do not match.
     QList<Occurrence> findOccurrences(const QString& text) const;

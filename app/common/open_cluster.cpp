@@ -56,7 +56,8 @@ ContentsByPath readFolderContents(const QString& folder)
     return out;
 }
 
-/// Holds the checksum of a generated cluster's files, to detect manual edits.
+/// The name of the file that stores the checksum of a generated cluster's files. The checksum is used to detect manual
+/// edits.
 constexpr char checksumFileName[] = ".written";
 
 std::string contentsChecksum(const ContentsByPath& texts)

@@ -16,7 +16,7 @@ Status validateWebBuild(const std::string& folder);
 /// Returns the folder of a valid web build: the installed one, or else the one saved with saveWebBuildFolder().
 Result<std::string> findWebBuild();
 
-/// Validates the folder and stores it in the settings.
+/// Checks that `folder` contains a valid web build of HA Lab, and saves its path in the user's settings.
 Status saveWebBuildFolder(const std::string& folder);
 
 } // namespace halab::app

@@ -13,9 +13,10 @@ inline constexpr qsizetype labsInFolderMax = 200;
 /// Returns the folder of the user's own labs, which may not exist. HALAB_OWN_LABS takes precedence, then the folder
 /// chosen in the GUI. The default is halab/own-labs in the user's data folder.
 QString userLabsFolder();
-/// Returns true if the folder chosen in the GUI is in effect but no longer exists.
+/// Returns true if the user chose a folder for their own labs in the GUI, and that folder no longer exists. Returns
+/// false if HALAB_OWN_LABS overrides the choice.
 bool isUserLabsFolderMissing();
-/// Saves the chosen folder in the settings. An empty string restores the default.
+/// Saves `folder` in the settings as the folder of the user's own labs. An empty string restores the default.
 void setUserLabsFolder(const QString& folder);
 
 /// Returns the subfolders that look like labs or are unreadable, sorted by name. Stops at labsInFolderMax + 1 entries,

@@ -17,7 +17,9 @@ inline constexpr int v0_26 = 26, v0_27 = 27, v0_28 = 28, v0_29 = 29, v0_30 = 30,
 
 /// The behaviours of one Alertmanager release. Each flag's comment names the version in which the behaviour changed.
 struct Traits {
-    std::string_view name; ///< The value of --like, such as "0.33".
+    /// The name of the Alertmanager release, such as "0.33". The --like flag selects the release to emulate by this
+    /// name.
+    std::string_view name;
     std::string_view version; ///< The version that the API reports, such as "0.33.1".
     int minor; ///< The minor version number, such as 33.
     bool isVerified; ///< Whether the emulation was compared with the real program.
@@ -26,7 +28,8 @@ struct Traits {
     bool isFutureRelease;
 
     // Matchers and routes
-    /// Since 0.27: matchers and label names may be any UTF-8. The classic parser wins if the two parsers disagree.
+    /// Since 0.27: matchers and label names may contain any UTF-8. If the UTF-8 matcher parser and the classic matcher
+    /// parser disagree, the classic parser's result is used.
     bool supportsUtf8;
     bool emptyGroupByResets; ///< Since 0.31: `group_by: []` in a child route clears the inherited list.
     bool hasRouteLabels; ///< Since 0.34: routes have labels, which are templates and are sent with each notification.
@@ -34,7 +37,8 @@ struct Traits {
     // Groups and notifications
     /// Since 0.32: a group is deleted once its last alert is notified as resolved, not by a later cleanup.
     bool deletesEmptyGroupsAtOnce;
-    /// Since 0.30: only the alert that creates a group can trigger an immediate first flush.
+    /// Since 0.30: only the alert that creates a group can make the group skip group_wait. Alerts that join the group
+    /// later cannot.
     bool onlyFirstAlertSkipsGroupWait;
     /// Since 0.32: repeat_interval is measured at the flush's timer tick, not after the peer wait.
     bool measuresRepeatAtTick;
@@ -46,7 +50,9 @@ struct Traits {
 
     // API
     bool servesApiV1; ///< Before 0.27: API v1 is served. Later releases respond with 410.
-    bool reportsMutedBy; ///< Since 0.28: an alert's status has mutedBy, and a query for groups can exclude muted ones.
+    /// Since 0.28: an alert's status in the API has the field mutedBy, and a query for alert groups can exclude muted
+    /// groups.
+    bool reportsMutedBy;
     bool usesInvalidSilencePrefix; ///< Since 0.28: errors start with "invalid silence: …", not "silence invalid: …".
     /// Since 0.32: silences are stored as sets of matchers, and error messages refer to those sets.
     bool hasMatcherSets;
@@ -71,9 +77,11 @@ struct Traits {
     bool listsHoldPointers;
     /// Since 0.32: error messages name separate Go packages for some types: webhook.plain, not config.plain.
     bool splitsPackages;
-    bool printsTlsNames; ///< Since 0.28: min_version is printed as TLS12, not as 771.
+    /// Since 0.28: the printed configuration shows the TLS min_version by name (TLS12) instead of by number (771).
+    bool printsTlsNames;
     bool printsNullSecrets; ///< Since 0.28: an empty secret is printed as null, not as "".
-    /// Since 0.28: an invalid label name in `equal` is reported as an error of the inhibit rule, not of the name.
+    /// Since 0.28: an invalid label name in an inhibit rule's `equal` list is rejected when the rule is validated.
+    /// Earlier releases report a generic label name error.
     bool checksEqualInRule;
 
     // Receivers and templates
@@ -87,7 +95,8 @@ struct Traits {
     /// Since 0.26: a template can print a complete set of labels or annotations as name/value pairs.
     bool printsLabelsAsPairs;
     bool truncatesDiscordTexts; ///< Since 0.27: texts are truncated to Discord's limits.
-    /// Since 0.28: errors are read from the fields that WeCom really uses (errcode, not code).
+    /// Since 0.28: the WeChat integration reads errors from the response fields that the service (WeCom) really sends:
+    /// `errcode`, not `code`.
     bool readsWechatErrcode;
     bool failsOnTelegramTemplateError; ///< Since 0.28: a failing Telegram template is an error, not an empty message.
     bool rendersWebexRoom; ///< Since 0.28: Webex's room_id is a template.
@@ -102,7 +111,8 @@ struct Traits {
     bool usesHttpsEmailSchema; ///< Since 0.28: the default e-mail template refers to schema.org with https.
 
     // Cluster and program
-    bool forgetsLeftMembers; ///< Since Debian's 0.28: members that left the cluster are forgotten after 30 s.
+    /// Since Debian's build of Alertmanager 0.28: a peer that left the gossip cluster is forgotten after 30 s.
+    bool forgetsLeftMembers;
     /// Since 0.33: the configuration is read first at startup. If it is invalid, Alertmanager joins no cluster and
     /// writes no files.
     bool readsConfigFirst;
@@ -128,8 +138,8 @@ struct Traits {
 /// Returns the releases that a node can emulate, oldest first.
 std::span<const Traits> releases();
 const Traits& newestRelease();
-/// Returns the release for `halab alertmanager` without --like, and for lab nodes without `like`. It is the oldest one,
-/// because labs and programs that name no release rely on its behaviour.
+/// Returns the Alertmanager release to emulate if none is selected by --like or by a lab node's `like` key. The default
+/// is the oldest release, because labs and programs that name no release rely on its behaviour.
 const Traits& defaultRelease();
 /// Returns the release with exactly this name, such as "0.33", or nullptr if there is none.
 const Traits* findRelease(std::string_view name);

@@ -63,9 +63,9 @@ std::pair<const Node*, const Node*> findAtPath(const Node& root, std::string_vie
     return {value, key};
 }
 
-/// Removes a line that the lab's timing preset inserted into `text`. A preset inserts a missing key on its own line,
-/// before the other keys of the map. `key` gives the line's position, and `member` is its expected content, such as
-/// "group_wait: 2s". Returns `text` unchanged if the line doesn't match.
+/// Removes a line that the lab's timing preset inserted into the YAML `text`. A preset inserts a missing key on its own
+/// line, before the other keys of the map. `key` is the inserted key's node. `member` is the expected text of the line,
+/// such as "group_wait: 2s". Returns `text` unchanged if the line doesn't match.
 std::string removeInsertedLine(const std::string& text, const Node& key, const std::string& member)
 {
     std::size_t begin = 0;
@@ -108,7 +108,8 @@ void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& orig
     }
 }
 
-/// Loads the nodes of the lab folder that consists of `files`, and sets `site` to the lab's site.
+/// Loads a lab's nodes from `files`, which maps the paths in a lab folder to their contents. Stores the lab's machines
+/// and zones in `site`.
 Result<std::vector<NodeSpec>> loadNodesFromFiles(const std::map<std::string, std::string>& files, lab::Site& site)
 {
     const std::string folder = "/lab";

@@ -18,8 +18,8 @@ namespace halab::deploy {
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits = {});
 
-/// Undoes the lab's timing preset in the file text `current` and returns the result. Values that were edited since are
-/// kept. `original` is the author's file, and `timed` is that file with the preset applied.
+/// Returns the configuration text `current` with the changes of the lab's timing preset undone. Values that the user
+/// has edited are kept. `original` is the lab author's file, and `timed` is that file with the preset applied.
 std::string revertTiming(std::string current, const std::string& original, const std::string& timed);
 
 } // namespace halab::deploy

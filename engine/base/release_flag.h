@@ -23,7 +23,8 @@ struct ReleaseFlag {
     static constexpr int never = 99'999; ///< A release number greater than any other, including "latest".
 
     std::string_view name; ///< The flag's name, without the leading dashes.
-    int since = 0, until = never; ///< The release that introduced it, and the first release without it.
+    /// `since` is the release that introduced the flag. `until` is the release that removed the flag, or `never`.
+    int since = 0, until = never;
     std::string_view replacement = {}; ///< The newer flag that replaced this flag, or empty if there is none.
     Note note = Note::None;
 

@@ -203,7 +203,7 @@ std::string relationshipsDocument(std::string_view content)
         {xmlDeclaration, "<Relationships xmlns='", packageRelationshipsNamespace, "'>", content, "</Relationships>"});
 }
 
-/// Returns all files of the package except the worksheets.
+/// Returns all files of the .xlsx archive except the worksheets.
 std::vector<ZipEntry> packageMetadataFiles(const std::vector<Worksheet>& sheets)
 {
     const auto names = validSheetNames(sheets);

@@ -17,7 +17,8 @@ using SheetCell = std::variant<std::monostate, std::string, double, std::chrono:
 
 struct Worksheet {
     std::string name; ///< The tab's label. Characters that are not allowed there are replaced.
-    std::vector<std::string> columnTitles; ///< Shown in a frozen header row.
+    /// The column headings. They appear in the first row, which stays visible during scrolling.
+    std::vector<std::string> columnTitles;
     std::vector<std::vector<SheetCell>> rows;
 };
 

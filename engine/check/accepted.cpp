@@ -62,15 +62,16 @@ Error acceptFileError(const SourceLocation& location, std::string message)
         .column = location.column};
 }
 
-/// Formats an entry as "single for alertmanager-2 in clusters/test".
+/// Formats an entry of the list of accepted findings as "RULE for SERVER in PATH", omitting empty parts. Example:
+/// "single for alertmanager-2 in clusters/test".
 std::string formatAcceptEntry(const AcceptEntry& entry)
 {
     return entry.rule + (entry.node.empty() ? "" : " for " + entry.node) +
         (entry.path.empty() ? "" : " in " + entry.path);
 }
 
-/// Returns true if this run of `halab check` covers the entry's rule and files. Only then does a missing finding show
-/// that the entry is stale.
+/// Returns true if this run of `halab check` covers the lint rule and the files named by `entry`, an accepted finding
+/// in .halab.yaml. Only then can an entry that matches no finding be reported as stale.
 bool isCoveredByCheck(const AcceptEntry& entry, const AcceptScope& scope)
 {
     const LintRule* rule = findRule(entry.rule);

@@ -23,34 +23,41 @@ namespace halab::deploy::lint {
 
 inline constexpr char acceptFileName[] = ".halab.yaml";
 
-/// One entry of the `accept` list.
+/// One entry of the `accept` list in .halab.yaml. It identifies findings that the user has chosen to tolerate.
 struct AcceptEntry {
-    std::string rule; ///< The ID of a `halab check` rule; empty in a drill entry.
+    /// The ID of the `halab check` rule whose findings this entry accepts. Empty if the entry accepts a failure drill
+    /// finding instead.
+    std::string rule;
     std::string path; ///< A file or folder, in which "*" matches any text. Empty matches all files.
     std::string node; ///< The name of a server. Empty matches all servers.
     std::string reason;
     SourceLocation location;
-    std::string drill = {}; ///< The name of a drill finding, in which "*" matches any text; empty in a `check` entry.
+    /// The name of the `halab drill` finding that this entry accepts. "*" matches any text. Empty if the entry accepts
+    /// a `halab check` finding instead.
+    std::string drill = {};
 };
 
-/// Parses the `accept` list. Returns an error with the line for an unknown key, or a missing rule or reason.
+/// Parses the `accept` list of .halab.yaml, which names the findings that the user has accepted. Returns an error with
+/// a line number if a key is unknown, or if an entry lacks its rule or its reason.
 Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const std::string& file);
 
 struct AcceptResult {
     /// The findings that remain open, because no entry of the user's `accept` list matches them.
     std::vector<CheckFinding> findings;
     std::vector<CheckFinding> accepted;
-    std::vector<Error> staleEntries; ///< Entries whose rule does not exist, or whose finding no longer occurs.
+    /// One error for each obsolete entry of the user's `accept` list. An entry is obsolete if its lint rule does not
+    /// exist or its finding no longer occurs.
+    std::vector<Error> staleEntries;
 };
 
 /// Describes which files were linted, for matching findings against the user's file of accepted findings. Paths are
 /// relative to that file's folder.
 struct AcceptScope {
     const DeploymentInput& input;
-    /// Returns a file's path relative to the folder that contains the accept file.
+    /// Returns the path of `file` relative to the folder of .halab.yaml, which lists the accepted findings.
     std::function<std::string(const std::string& file)> relativePathOf;
-    /// False if only part of the accept file's folder was checked. An unused entry may then refer to an unchecked file,
-    /// so it is not necessarily stale.
+    /// True if the check covered the whole folder that contains the file of accepted findings. If false, an entry that
+    /// matches no finding is not necessarily stale, because it may refer to an unchecked file.
     bool coversWholeFolder = true;
 };
 
@@ -58,7 +65,8 @@ struct AcceptScope {
 /// everything in it.
 bool matchesAcceptPattern(std::string_view pattern, std::string_view path);
 
-/// Splits `findings` into accepted and remaining ones, and reports stale entries. Drill entries are ignored.
+/// Splits the lint `findings` into those that the user's `entries` accept and the rest. Also reports stale entries,
+/// which match no finding. Ignores entries that accept findings of a failure drill.
 AcceptResult applyAcceptEntries(
     const std::vector<AcceptEntry>& entries, std::vector<CheckFinding> findings, const AcceptScope& scope);
 

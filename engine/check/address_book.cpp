@@ -54,7 +54,8 @@ std::set<std::string> machineAddressesOf(const DeployedServer& server)
     return out;
 }
 
-/// Returns the server's own port that `host`:`port` leads to, or 0 if the server is not reachable there.
+/// Translates the external address `host`:`port` to the port on which `server` listens, following a container's
+/// published ports. Returns 0 if the address does not reach the server.
 std::uint16_t internalPortFor(const DeployedServer& server, std::string_view host, std::uint16_t port)
 {
     if (!isIsolatedContainer(server)) {

@@ -24,8 +24,9 @@ public:
     /// Returns the servers that listen at this address. The result is empty if the address could mean several machines.
     std::vector<Listener> resolve(std::string_view host, std::uint16_t port) const;
 
-    /// Returns an identifier for the group of connected sites that `server` belongs to. Two sites are connected if one
-    /// refers to a machine of the other.
+    /// Returns an identifier for the group of connected sites that `server` belongs to. A site is a scope of host
+    /// names, such as a Compose project. Two sites are connected if an address in one site leads to a server in the
+    /// other.
     std::string_view siteGroupOf(const DeployedServer& server) const;
 
 private:

@@ -22,7 +22,8 @@ struct AlertDestination {
     ResolvedAddress resolved;
 };
 
-/// Calls `visit` with each static or DNS-discovered Alertmanager target, skipping entries that relabel their targets.
+/// Calls `visit` with each static or DNS-discovered Alertmanager target of every Prometheus. Skips an
+/// `alerting.alertmanagers` entry if it relabels its targets.
 void forEachAlertDestination(const DeploymentView& view, const std::function<void(const AlertDestination&)>& visit)
 {
     for (const DeployedServer& server : view.deployment().servers) {

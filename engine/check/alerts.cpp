@@ -78,7 +78,8 @@ Duration scrapeIntervalOf(const PrometheusSetup& setup, const ScrapeJob& job)
     return job.interval.value_or(setup.scrapeInterval);
 }
 
-/// Returns the shortest scrape interval of the jobs that `selector` may match, or zero if it is unknown.
+/// Returns the shortest scrape interval among the jobs that the PromQL `selector` may match. Returns zero if the
+/// interval is unknown.
 Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSelector& selector)
 {
     std::optional<Duration> out;

@@ -14,8 +14,8 @@ namespace halab::deploy::lint {
 
 namespace {
 
-/// Collects the gaps of one server: facts that rules need but that the deployment model lacks. The rules report nothing
-/// in those cases.
+/// Collects the facts about one server that lint rules need but that are unknown. Each is recorded as a Gap. A lint
+/// rule that lacks a fact reports no finding about it.
 class ServerGapCollector {
 public:
     ServerGapCollector(const DeploymentView& view, const DeployedServer& server)
@@ -40,10 +40,10 @@ public:
     }
 
 private:
-    /// Records an unknown fact as a Gap, unless it is a duplicate. It is a duplicate if an existing Gap has the same
-    /// aspect and either:
-    /// - the same key (this does not apply to ServerAspect::Other), or
-    /// - no key and the same location (this does not apply if `key` is "pair").
+    /// Records a missing fact about the server as a Gap, unless the fact is already recorded. An existing Gap with the
+    /// same `aspect` counts as the same fact in two cases:
+    /// - It has the same key, and `aspect` is not ServerAspect::Other.
+    /// - It has an empty key and the same location, and `key` is not "pair".
     void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
         const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {

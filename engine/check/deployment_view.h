@@ -23,15 +23,19 @@ namespace halab::deploy::lint {
 struct ReplicaGroup {
     ServerKind kind = ServerKind::Other;
     std::vector<const DeployedServer*> servers;
-    bool isSizeKnown = true; ///< false if the real number of replicas may differ
+    /// True if the number of replicas is known. False if the real number may differ from servers.size().
+    bool isSizeKnown = true;
 };
 
 /// The servers that an address leads to.
 struct ResolvedAddress {
     std::vector<const DeployedServer*> servers;
-    const ServiceFrontend* frontend = nullptr; ///< the Service or proxy that owns the name, or nullptr
+    /// The Service or proxy that the address refers to, or nullptr if there is none.
+    const ServiceFrontend* frontend = nullptr;
     std::uint16_t port = 0; ///< the servers' own port, after port mapping; 0 if the address has none
-    bool isKnown = true; ///< false if the address may belong to a host that the files do not define
+    /// True if the deployment's files determine where the address leads. False if the address may belong to a host that
+    /// the files do not define.
+    bool isKnown = true;
 
     bool resolvesToNothing() const { return isKnown && servers.empty() && frontend == nullptr; }
     bool includes(const DeployedServer& server) const;
@@ -60,7 +64,8 @@ public:
     ResolvedAddress resolveAddress(const DeployedServer& from, const SourceValue& address, ServerKind wantedKind) const;
     /// Returns true if the server certainly does not listen at this host and port.
     bool isKnownNotToListen(const DeployedServer& server, const std::string& host, std::uint16_t port) const;
-    /// Returns true if the address could not be resolved but has a port that fits the server.
+    /// Returns true if an unresolved address may refer to `server`, judging by its port. The port matches if the server
+    /// listens on it or publishes it. A missing or unknown port matches too.
     static bool mayReferTo(const ResolvedAddress& resolved, const DeployedServer& server);
 
     const edit::SourceFiles& files() const { return m_files; }
@@ -89,7 +94,8 @@ private:
     std::map<std::string_view, const DeployedServer*> m_serversByName;
     std::multimap<std::string_view, const DeployedServer*> m_serversBySite;
     std::map<SiteAndName, const WorkloadResource*> m_resources;
-    /// results of mayBeExternalHost(), by site and host
+    /// Caches the results of mayBeExternalHost(). The key is the site (a scope of host names, such as a Compose
+    /// project) and the host name.
     mutable std::map<std::pair<std::string, std::string>, bool> m_externalHostCache;
     std::vector<ReplicaGroup> m_groups;
     std::map<const DeployedServer*, std::size_t> m_groupIndexByServer;

@@ -13,15 +13,17 @@ using promql::Expr;
 using promql::Token;
 using promql::VectorSelector;
 
-/// Returns true if `expr` calls a function whose name starts with `namePrefix`.
+/// Returns true if `expr` itself is a call of a PromQL function whose name starts with `namePrefix`. Subexpressions are
+/// not searched.
 bool isCallOf(const Expr& expr, std::string_view namePrefix)
 {
     const auto* call = expr.as<promql::Call>();
     return call != nullptr && call->function->name.starts_with(namePrefix);
 }
 
-/// Appends the selectors that read only the newest sample. Skips ranges, subqueries, the arguments of absent() and
-/// recording rules (names with a colon).
+/// Appends the instant vector selectors in `expr` to `out`. These selectors read only the newest sample. Skips range
+/// selectors, subqueries and the arguments of absent(). Also skips metrics from recording rules, which are recognized
+/// by a colon in the name.
 void collectInstantSelectors(const Expr& expr, std::vector<const VectorSelector*>& out)
 {
     if (const auto* selector = expr.as<VectorSelector>()) {
@@ -49,7 +51,8 @@ void collectAllSelectors(const Expr& expr, std::vector<const VectorSelector*>& o
             collectAllSelectors(**child, out);
 }
 
-/// Appends the selectors whose missing series `expr` detects, with absent() or a comparison such as count(…) < 2.
+/// Finds the places where `expr` tests for missing series, with absent() or a comparison such as count(…) < 2. Appends
+/// the selectors inside these tests to `out`.
 void collectAbsenceSelectors(const Expr& expr, std::vector<const VectorSelector*>& out)
 {
     const auto* binary = expr.as<promql::Binary>();
@@ -87,8 +90,8 @@ struct TargetLossEffect {
     bool falls = false, rises = false;
 };
 
-/// Returns how `expr` reacts when targets of the job disappear. count(up …) and sum(up …) fall. An expression that
-/// subtracts them or divides by them rises.
+/// Returns whether the value of `expr` falls or rises when scrape targets of `job` disappear. The values of count(up …)
+/// and sum(up …) fall. An expression rises if it subtracts such a value or divides by it.
 TargetLossEffect effectOfTargetLoss(const Expr& expr, const ScrapeJob& job)
 {
     const auto* aggregate = expr.as<promql::Aggregate>();

@@ -12,8 +12,8 @@ namespace halab::deploy::lint {
 /// Returns the selector if `expr` tests for `up == 0`, `up != 1` or `up < 1`, otherwise nullptr.
 const promql::VectorSelector* findTargetDownSelector(const promql::Expr& expr);
 
-/// Returns the selectors whose latest scraped sample decides the result. Excludes range selectors, recorded series, and
-/// selectors within absent().
+/// Returns the instant vector selectors in `expr`, which read only the latest scraped sample. Excludes range selectors,
+/// selectors for the output of recording rules, and selectors within absent().
 std::vector<const promql::VectorSelector*> instantSelectors(const promql::Expr& expr);
 
 /// Returns all selectors, including range selectors and those within absent().

@@ -9,7 +9,9 @@
 namespace halab::deploy::lint {
 
 enum class ExternalGossipAccess {
-    NotNeeded, ///< as far as the files show, no peer needs a published port
+    /// The Alertmanager's gossip port need not be published. As far as the deployment files show, no peer depends on
+    /// that.
+    NotNeeded,
     Closed, ///< peers on other machines need the gossip port, but it is not published
     /// Peers on other machines connect through a published gossip port.
     Published,

@@ -23,7 +23,8 @@ constexpr std::size_t rejectionsMax = 10; ///< Maximum number of errors reported
 /// Marks a YAML key for deletion by removeMarkedKeys(). The marker is stored in the key node's `part` field.
 constexpr int removalMarker = -1;
 
-/// A value of the user's YAML tree, with its position in the text that was passed to the loader.
+/// A value in the user's YAML tree. Its line and column refer to the text that was passed to the server's configuration
+/// loader for validation.
 struct LocatedValue {
     yaml::Node* key; ///< The map key under which the value is stored. nullptr for a list element or the root.
     yaml::Node* value;
@@ -106,7 +107,8 @@ bool isCausedByPlaceholder(
         });
 }
 
-/// Returns a valid value to substitute for a placeholder under this key, or std::nullopt if there is none.
+/// Returns a valid dummy value for the configuration key `key`, or std::nullopt if none is known. The dummy replaces an
+/// unexpanded placeholder, so that validation can continue.
 std::optional<std::string> dummyValueFor(std::string_view key)
 {
     if (key.ends_with("url"))
@@ -118,10 +120,10 @@ std::optional<std::string> dummyValueFor(std::string_view key)
     return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
-/// Replaces placeholders in the YAML tree with dummy values, so that validation can continue. Only keys known to
-/// dummyValueFor() get a dummy value.
-/// `offending` is the value that caused `error`. If it is a duration or boolean without a dummy value, its key is
-/// marked for removal, so that the default applies.
+/// Replaces placeholders in a configuration's YAML tree with values from dummyValueFor(), so that validation can
+/// continue.
+/// `offending` is the value that caused `error`. If there is no dummy value for it and a duration or boolean is
+/// expected, marks its key for removal. The setting's default then applies.
 /// Returns true if `offending` was replaced or marked.
 bool replacePlaceholders(
     const std::vector<LocatedValue>& locatedValues, const LocatedValue* offending, const LoaderError& error)

@@ -17,16 +17,23 @@ struct FileRejection {
     enum class Uncertainty {
         None,
         Placeholder, ///< the value may be substituted before deployment
-        LaterRelease, ///< a newer release may know the key or function
-        CompletedAtDeployment, ///< a wrapper script or additional Helm values may add what is missing
+        /// The error may not occur in the real deployment, because a newer release may support the configuration key or
+        /// function.
+        LaterRelease,
+        /// The error may not occur in the real deployment, because a wrapper script or additional Helm values may add
+        /// what is missing.
+        CompletedAtDeployment,
     };
 
     const DeployedServer* server = nullptr;
     SourceLocation location;
     std::string message; ///< the upstream error message
-    std::string release; ///< the release that produces the message, such as "0.28"
-    bool isKeyError = false; ///< a key is unknown, or two keys are mutually exclusive
-    bool isInRuleResource = false; ///< the error is in a PrometheusRule, which the operator reads
+    /// The Prometheus or Alertmanager release that rejects the file with `message`, such as "0.28".
+    std::string release;
+    /// True if the file was rejected because of an unknown key, or because of two mutually exclusive keys.
+    bool isKeyError = false;
+    /// True if the error is in a PrometheusRule resource, which the Prometheus Operator reads.
+    bool isInRuleResource = false;
     Uncertainty uncertainty = Uncertainty::None;
 };
 

@@ -16,7 +16,7 @@ namespace halab::deploy::lint {
 enum class Severity {
     Error, ///< the deployment is not highly available, or notifies wrongly
     Warning, ///< the deployment works now, but can lose high availability during a failure
-    Hint, ///< informational
+    Hint, ///< The finding is only informational.
 };
 
 /// Returns "error", "warning" or "hint".

@@ -61,7 +61,8 @@ void writeSarifRules(json::Writer& out, const std::vector<const LintRule*>& used
     out.endArray();
 }
 
-/// Escapes text for a workflow command. A line feed would end its data, and a colon or comma would end a property.
+/// Escapes `text` for a GitHub Actions workflow command. Line breaks are escaped because they would end the command. If
+/// `isProperty` is true, colons and commas are escaped too, because they would end the property value.
 std::string escapeGithubCommand(std::string_view text, bool isProperty)
 {
     const std::map<char, std::string_view> escapes{{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}};
@@ -158,7 +159,8 @@ void writeCoverage(json::Writer& out, const CheckCoverage& coverage)
     out.endArray();
 }
 
-/// Writes the notes and skipped items as tool notifications, which do not open alerts in code scanning.
+/// Writes SARIF's `invocations` array. The report's notes and skipped items become toolExecutionNotifications, because
+/// those do not create code scanning alerts.
 void writeSarifInvocation(json::Writer& out, const CiReport& report)
 {
     out.key("invocations").beginArray().beginObject().field("executionSuccessful", report.hasVerdict);

@@ -22,10 +22,13 @@ struct UnreachablePeer {
 
 /// Describes which Alertmanagers of a cluster can connect to each other through --cluster.peer.
 struct GossipConnectivity {
-    /// sets of connected members; a single set means that all are connected
+    /// The cluster's Alertmanagers, split into sets that are connected by gossip. A single set means that all are
+    /// connected.
     std::vector<std::set<const DeployedServer*>> partitions;
     std::vector<UnreachablePeer> unreachablePeers;
-    bool isKnown = true; ///< false if there may be connections that the files do not show
+    /// True if all gossip connections are known. False if there may be connections that the deployment's files do not
+    /// show.
+    bool isKnown = true;
 };
 
 bool isGossipPortOpen(const DeployedServer& from, const DeployedServer& to)
@@ -35,7 +38,8 @@ bool isGossipPortOpen(const DeployedServer& from, const DeployedServer& to)
         std::ranges::any_of(to.gossipIngressPorts, [](const PublishedPort& port) { return port.tcp || port.udp; });
 }
 
-/// Merges the partitions that contain `a` and `b`.
+/// Merges the two sets in `partitions` that contain `a` and `b`. Each set holds Alertmanagers that are connected by
+/// gossip.
 void mergePartitions(
     std::vector<std::set<const DeployedServer*>>& partitions, const DeployedServer* a, const DeployedServer* b)
 {
@@ -111,7 +115,8 @@ void checkGossipPortUnpublished(const DeploymentView& view, RuleReporter& report
     }
 }
 
-/// Returns a pod of the group whose gossip port is closed to a peer by a NetworkPolicy, or nullptr.
+/// Returns an Alertmanager pod in `group` that a peer cannot reach, because a NetworkPolicy blocks the pod's gossip
+/// port. Returns nullptr if there is no such pod.
 const DeployedServer* findPodBlockedByPolicy(const DeploymentView& view, const ReplicaGroup& group)
 {
     const auto found = std::ranges::find_if(group.servers, [&](const DeployedServer* member) {

@@ -66,9 +66,11 @@ const std::string* configTextOf(const DeployedServer& server)
 struct ScrapedTargets {
     /// The addresses of the scrape targets, plus a placeholder for each job that uses service discovery.
     std::set<std::string> allTargets;
-    /// targets listed in the files, except Alertmanagers, which several sites may share
+    /// The scrape targets that are listed explicitly in the files. Alertmanagers are left out, because several sites
+    /// may share the same Alertmanagers.
     std::set<std::string> explicitTargets;
-    bool isKnown = true; ///< false if service discovery supplies some targets
+    /// True if the list of scrape targets is complete. False if service discovery supplies some targets.
+    bool isKnown = true;
 };
 
 ScrapedTargets scrapedTargetsOf(const DeploymentView& view, const DeployedServer& server)
@@ -104,8 +106,8 @@ bool isShard(const DeployedServer& server)
     return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isSharded);
 }
 
-/// Returns true if the common targets make up more than half of the larger set. Exactly half is enough if `areReplicas`
-/// is true.
+/// Returns true if more than half of the scrape targets in the larger set are also in the other set. If `areReplicas`
+/// is true, exactly half is enough.
 bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::string>& b, bool areReplicas)
 {
     std::vector<std::string> common;
@@ -140,8 +142,8 @@ bool isReplicaLabelName(std::string_view label)
     return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
 }
 
-/// Returns the external labels that identify the server's site. The values of known environment variables are appended
-/// to the labels that use them.
+/// Returns the external labels of a Prometheus without the replica labels. The remaining labels identify its site. If a
+/// label's value refers to a known environment variable, "|" and the variable's value are appended.
 std::map<std::string, std::string> siteLabelsOf(const DeployedServer& server)
 {
     std::map<std::string, std::string> out;
@@ -178,8 +180,8 @@ bool areEqualIgnoringDigits(std::string a, std::string b)
     return a == b;
 }
 
-/// Returns true if the servers scrape the same hosts and differ in a replica label. All targets must have qualified
-/// names, because "app:80" is a different host in each network.
+/// Returns true if two Prometheus servers scrape the same hosts and differ in a replica label. Returns false if any
+/// target's name has no dot, because a name such as "app:80" means a different host in each network.
 bool scrapeSameHosts(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
     const auto isQualifiedName = [](const std::string& target) { return target.find('.') != std::string::npos; };
@@ -206,8 +208,8 @@ bool mayBePair(const ReplicaCandidate& a, const ReplicaCandidate& b)
             scrapeSameHosts(a, b));
 }
 
-/// Decides whether two servers belong to the same replica group. `areNamedTogether` is true for running servers that
-/// the user passed to one check.
+/// Returns true if two servers are probably replicas of each other. `areNamedTogether` is true if both are running
+/// servers and the user listed them in the same check.
 bool areLikelyReplicas(const ReplicaCandidate& a, const ReplicaCandidate& b, bool areNamedTogether)
 {
     if (!a.server->resource.empty() && a.server->resource == b.server->resource)

@@ -10,8 +10,9 @@
 
 namespace halab::deploy::lint {
 
-/// Returns the findings of all rules. Errors that prevent a server from starting come first, then the rest by file and
-/// line. In any kind of file, a comment "halab: allow RULE" on a finding's line or the line above suppresses it.
+/// Runs all lint rules and returns their findings. Errors that prevent a server from starting come first. The other
+/// findings follow, sorted by file and line. A finding is suppressed by a comment "halab: allow RULE" on its line or
+/// the line above, in any kind of file.
 std::vector<CheckFinding> checkDeployment(const DeploymentInput& input);
 
 /// Returns true if the finding is an error from a configuration loader. An editor that runs the loaders itself omits

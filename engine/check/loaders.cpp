@@ -29,8 +29,10 @@ int parseLeadingNumber(std::string_view text)
     return number;
 }
 
-/// Parses one line of a loader's message, such as "  line 3: field x not found in type config.plain" or "4:11: group
-/// "a", rule 1, …". The first line falls back to the position in `error`.
+/// Parses one line of a configuration loader's error message. If `isFirst` is true and the line has no position, uses
+/// the position in `error`. Examples:
+/// line 3: field x not found in type config.plain
+/// 4:11: group "a", rule 1, …
 LoaderError parseLoaderError(std::string_view line, const Error& error, bool isFirst)
 {
     static const Regex yamlLinePrefix = *Regex::compile(R"(^\s*(yaml: )?line (\d+): )");

@@ -12,10 +12,11 @@
 
 namespace halab::deploy::lint {
 
-/// Selects the loader for a text. RuleResource is the spec of a PrometheusRule resource.
+/// The kind of file to validate, which determines the parser to use. RuleResource is the spec of a PrometheusRule
+/// resource.
 enum class ValidatedFileKind { Configuration, ScrapeConfigs, Rules, RuleResource, Template };
 
-/// One error that a loader reports for a file.
+/// One error that Prometheus or Alertmanager would report when loading a configuration, rule or template file.
 struct LoaderError {
     int line = 0, column = 0; ///< position in the validated text; 0 if unknown
     std::string message; ///< the upstream error message, without file and line
@@ -26,8 +27,8 @@ struct LoaderError {
 /// Validates the files of one server as its release and feature flags would.
 class ServerFileValidator {
 public:
-    /// `mainConfigText` is the server's main configuration, from which its other files inherit. Both arguments must
-    /// outlive this object.
+    /// Creates a validator for the files of `server`. `mainConfigText` is the text of its main configuration file, from
+    /// which the server's other files inherit settings. Both arguments must outlive this object.
     ServerFileValidator(const DeployedServer& server, const std::string& mainConfigText);
 
     std::vector<LoaderError> validate(const std::string& text, ValidatedFileKind fileKind) const;

@@ -107,7 +107,7 @@ bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group
         });
 }
 
-/// Returns true if the published `port` is, or may be, forwarded to the member's gossip port.
+/// Returns true if the host port `port` is, or may be, forwarded to the gossip port of the Alertmanager `member`.
 bool mayForwardToGossipPort(const DeployedServer& member, std::uint16_t port)
 {
     return std::ranges::any_of(member.publishedPorts, [&](const PublishedPort& mapping) {
@@ -116,8 +116,8 @@ bool mayForwardToGossipPort(const DeployedServer& member, std::uint16_t port)
     });
 }
 
-/// Returns true if a --cluster.peer flag in `group` names `host` together with the gossip port of `member`. This
-/// implies that no port forwarding is in use.
+/// Returns true if any server in `group` has the flag --cluster.peer=HOST:PORT, where HOST is `host` and PORT is the
+/// gossip port of `member`. Such a flag implies that no port forwarding is in use.
 bool isListedAsPeerAtGossipPort(const ReplicaGroup& group, const DeployedServer& member, const std::string& host)
 {
     return std::ranges::any_of(group.servers, [&](const DeployedServer* other) {

@@ -30,8 +30,8 @@ std::vector<std::string> sorted(std::vector<std::string> texts)
     return texts;
 }
 
-/// Returns the sorted integration types of the route's receiver. Their types and positions are part of the notification
-/// log keys that members exchange.
+/// Returns the sorted integration types of the route's receiver. An integration's type and index are part of the
+/// notification log keys that Alertmanagers exchange.
 std::vector<std::string> integrationTypesOf(const AlertmanagerSetup& setup, const DeployedRoute& route)
 {
     std::vector<std::string> out;
@@ -61,7 +61,7 @@ const SourceLocation* findRouteDifference(const AlertmanagerSetup& a, const Depl
     return nullptr;
 }
 
-/// A timing setting, such as group_wait, that has different values in the same route of two members.
+/// A route timing setting, such as group_wait, that differs between two Alertmanagers for the same route.
 struct RouteTimingDifference {
     std::string_view key;
     Duration valueA{}, valueB{};

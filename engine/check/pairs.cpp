@@ -22,13 +22,15 @@ namespace {
 /// The rules and scrape jobs of one Prometheus, in a form that can be compared with those of its replicas.
 struct PrometheusWorkload {
     const DeployedServer& server;
-    /// canonical definition and location, by alert name
+    /// The server's alerting rules, by alert name. Each value holds the rule's definition, normalized for comparison,
+    /// and its source location.
     std::map<std::string, std::pair<std::string, SourceLocation>> alerts;
     std::set<std::string> recordingRules;
     std::map<std::string, std::string> settingsByJob;
     /// The scrape targets of each job, by job name. Targets that are the Prometheus replicas themselves are left out.
     std::map<std::string, std::set<std::string>> targetsByJob;
-    /// jobs that scrape only the replicas, such as "prom-a" with localhost:9090
+    /// The names of the scrape jobs whose only targets are the Prometheus replicas themselves. An example is a job
+    /// "prom-a" that scrapes localhost:9090.
     std::set<std::string> selfMonitoringJobs;
 };
 
@@ -48,7 +50,8 @@ std::string maskServerNames(std::string text, const DeployedServer& a, const Dep
     return text;
 }
 
-/// Compares two texts, ignoring the names of both servers. These legitimately differ in addresses, sidecars and labels.
+/// Returns true if the texts `a` and `b` are equal apart from the names of the two servers. Each server may
+/// legitimately use its own name in addresses, sidecars and labels.
 bool areEqualIgnoringServerNames(
     const std::string& a, const DeployedServer& first, const std::string& b, const DeployedServer& other)
 {
@@ -306,8 +309,8 @@ public:
     }
 
 private:
-    /// A compact summary of a set of scraping Prometheus servers. It can answer only containsOtherThan(), which is used
-    /// to ignore self-scrapes.
+    /// Summarizes which Prometheus servers scrape a target: the first scraper, and whether there are others. That is
+    /// enough for containsOtherThan(), which is used to ignore self-scrapes.
     struct ScraperSet {
         const DeployedServer* first = nullptr;
         bool hasMultiple = false;
@@ -335,7 +338,8 @@ private:
     std::set<const DeployedServer*> m_scrapedServers;
     /// The Prometheus servers whose targets are not all known. They may scrape any server.
     ScraperSet m_scrapersWithUnknownTargets;
-    /// Scrapers that have a target whose host cannot be resolved, by server kind and target port.
+    /// The Prometheus servers that have a scrape target with an unresolved host. The key is the kind of server that the
+    /// target might be, and the target's port.
     std::map<std::pair<ServerKind, std::uint16_t>, ScraperSet> m_scrapersByUnresolvedPort;
 };
 
@@ -398,7 +402,9 @@ bool isAlertmanagerLossMetric(ServerKind kind, std::string_view series)
 struct ScrapePath {
     const ScrapeJob* job;
     const SourceValue* target;
-    bool isCertain; ///< false if the address may belong to another server
+    /// True if the target's address definitely refers to the scraped server. False if it may refer to another server,
+    /// and for service discovery.
+    bool isCertain;
 };
 
 std::vector<ScrapePath> findScrapePaths(
@@ -416,7 +422,8 @@ std::vector<ScrapePath> findScrapePaths(
     return out;
 }
 
-/// Returns true if the selector's job and instance matchers may match the target of `path`.
+/// Returns true if a PromQL selector may match the scrape target in `path`. Considers only the selector's `job` and
+/// `instance` matchers.
 bool maySelectScrapePath(const promql::VectorSelector& selector, const ScrapePath& path)
 {
     const auto mentionsLabel = [&](std::string_view label) {

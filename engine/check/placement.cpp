@@ -52,9 +52,10 @@ struct ColocatedServers {
     std::vector<std::string> descriptions = {};
 };
 
-/// Finds the failure domains that hold all of a site's Prometheus servers or all of its Alertmanagers. A single server
-/// does not count. The result is keyed by `domainOf`, which returns a server's machine or zone. Servers that also share
-/// a `narrowerDomainOf` are skipped, because another rule reports them.
+/// Finds each machine or zone that hosts all Prometheus servers or all Alertmanagers of a site, such as a Compose
+/// project. At least two servers are required. `domainOf` returns a server's machine or zone, which becomes the key in
+/// the result. Servers are skipped if `narrowerDomainOf` is also the same for all of them, because another lint rule
+/// reports that case.
 std::map<std::string, ColocatedServers> findColocatedServers(
     const DeploymentView& view, FailureDomainGetter domainOf, FailureDomainGetter narrowerDomainOf = nullptr)
 {

@@ -21,7 +21,7 @@ namespace {
 /// stands for the image tag "latest", which is newer than every known release
 constexpr Version latestTagVersion{.major = 999};
 
-/// Flags that both Prometheus and Alertmanager have.
+/// The help, version and shell completion flags. Both Prometheus and Alertmanager have them.
 constexpr std::array<std::string_view, 7> helpFlags{
     "completion-bash", "completion-script-bash", "completion-script-zsh", "help", "help-long", "help-man", "version"};
 
@@ -52,8 +52,8 @@ Version newestKnownVersion(ServerKind kind)
     return out;
 }
 
-/// Returns our flag parser's error for an invalid duration, or an empty string. Other errors are ignored, because
-/// upstream may accept values that we do not.
+/// Parses `flag` with HA Lab's flag parser, and returns the error if the value is an invalid duration. Otherwise
+/// returns an empty string. Other errors are ignored, because the real server may accept values that HA Lab rejects.
 std::string durationFlagError(const DeployedServer& server, const Version& version, const ServerFlag& flag)
 {
     if (!flag.value.known || flag.value.value.empty())
@@ -81,7 +81,7 @@ std::string durationFlagError(const DeployedServer& server, const Version& versi
                                                                                          : std::string();
 }
 
-/// Keys that are invalid at the top level of the file in any release.
+/// Keys that no Prometheus release accepts at the top level of prometheus.yml.
 constexpr std::array<std::string_view, 9> misplacedInPrometheus{"cluster", "external_labels", "groups", "inhibit_rules",
     "job_name", "receivers", "route", "scrape_interval", "static_configs"};
 constexpr std::array<std::string_view, 8> misplacedInAlertmanager{

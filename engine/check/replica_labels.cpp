@@ -48,8 +48,8 @@ std::string findDifferingLabel(const model::Labels& a, const model::Labels& b)
     return {};
 }
 
-/// A label in which the alerts of two replicas differ, and a server that sends it. `sender` is nullptr if there is no
-/// such label.
+/// A label that makes the alerts of two Prometheus replicas differ. `sender` is a replica whose alerts carry the label,
+/// or nullptr if no such label was found.
 struct LeakedReplicaLabel {
     std::string name;
     const DeployedServer* sender = nullptr;
@@ -120,9 +120,11 @@ bool federatesFrom(const DeploymentView& view, const DeployedServer& server, con
     return sources.size() > 1;
 }
 
-/// Returns true if the samples of the group's servers probably end up in one store. This is assumed if several of the
-/// servers use remote write; the destinations are not compared. Thanos in the same site also counts, and so does
-/// federation from several of the servers.
+/// Returns true if the Prometheus replicas in `group` probably have their samples stored in one place. Any of these is
+/// enough:
+/// - Several replicas use remote write. The destinations are not compared.
+/// - Thanos runs in the same site, such as the same Compose project or Kubernetes cluster.
+/// - A Prometheus in that site federates from several replicas.
 bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& group)
 {
     const auto sends = [](const DeployedServer* server) {
@@ -136,7 +138,8 @@ bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& gr
     });
 }
 
-/// Returns true if the scrape job settings differ, in which case target labels may distinguish the servers.
+/// Returns true if the two Prometheus servers have different scrape job settings. Their target labels may then tell the
+/// servers apart.
 bool doJobsDiffer(const DeployedServer& a, const DeployedServer& b)
 {
     const auto settings = [](const DeployedServer& server) {

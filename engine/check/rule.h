@@ -27,8 +27,8 @@ public:
 
     /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
     CheckFinding& add(const SourceLocation& location, std::string message);
-    /// Adds a finding that is based only on `servers`, so that missing information about other servers does not make it
-    /// uncertain (see rule_requirements.h).
+    /// Adds a finding that depends only on `servers`. Missing information about other servers does not mark this
+    /// finding as uncertain (see rule_requirements.h).
     CheckFinding& add(
         const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message);
 
@@ -46,13 +46,14 @@ struct LintRule {
     Severity severity = Severity::Warning;
     std::string_view description; ///< the problem that the rule detects
     std::string_view consequence; ///< what goes wrong if it is not fixed
-    /// True if the consequence was reproduced with the real programs, false if it comes from their documentation or
-    /// source.
+    /// True if the effect described in `consequence` was reproduced with real Prometheus or Alertmanager servers. False
+    /// if it is known only from their documentation or source code.
     bool isMeasured = false;
     /// The default advice for findings, untranslated.
     std::string_view fix;
     std::string_view evidence; ///< space-separated references, such as "AM#2210 P#9218 https://…"; see evidenceUrls()
-    /// Reports the violations of the rule. nullptr if another module checks it.
+    /// The function that checks a deployment and reports this rule's violations. nullptr if the rule is implemented in
+    /// another module.
     void (*check)(const DeploymentView& view, RuleReporter& report) = nullptr;
 };
 

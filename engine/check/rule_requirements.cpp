@@ -9,7 +9,7 @@ namespace halab::deploy::lint {
 
 namespace {
 
-/// One aspect of a server that a rule must know in order to be applied.
+/// A part of a server's setup, such as its flags, that must be known before a lint rule can be applied.
 struct RuleRequirement {
     /// The kind of server that the requirement applies to. `Other` means both Prometheus and Alertmanager.
     ServerKind kind;
@@ -153,8 +153,9 @@ bool wordListContains(std::string_view words, const std::string& word)
     return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
 }
 
-/// Returns true if `test` accepts any requirement of `rule` that is unmet because of `gap` (an unknown or assumed
-/// fact). A rule without an entry in requirementsByRule() is assumed to need every ServerAspect except Other.
+/// Finds the requirements of the lint rule `rule` that `gap` (an unknown or assumed fact) leaves unmet. Returns true if
+/// the predicate `test` is true for any of them. A rule without an entry in requirementsByRule() is assumed to need
+/// every ServerAspect except Other.
 template <class Test> bool anyUnmetRequirement(const LintRule& rule, ServerKind kind, const Gap& gap, Test test)
 {
     const auto entry = requirementsByRule().find(rule.id);

@@ -11,8 +11,8 @@
 
 namespace halab::deploy::lint {
 
-/// Returns true if the facts that `rule` depends on are listed in requirementsByRule(). An unlisted rule is assumed to
-/// depend on all facts.
+/// Returns true if requirementsByRule() lists which deployment facts the lint rule needs. A rule without such an entry
+/// is assumed to need all facts.
 bool hasDeclaredRequirements(const LintRule& rule);
 
 /// Returns true if the lint rule needs a fact that `gap` marks as unknown or assumed. `kind` is the kind of server that

@@ -11,8 +11,9 @@ namespace halab::deploy::lint {
 
 namespace {
 
-/// Returns true if `server` sends alerts to the Alertmanager `scraped` with the wrong path prefix. A wrong scrape path
-/// then has the same cause, which the rule path-prefix-missing already reports.
+/// Returns true if the Prometheus `server` uses the wrong path prefix when sending alerts to the Alertmanager
+/// `scraped`. The lint rule path-prefix-missing already reports that. A wrong scrape path for this Alertmanager has the
+/// same cause, so it needs no second finding.
 bool sendsAlertsToWrongPath(const DeploymentView& view, const DeployedServer& server, const DeployedServer& scraped)
 {
     return std::ranges::any_of(server.prometheus->alertmanagers, [&](const AlertmanagerTargets& entry) {

@@ -48,13 +48,15 @@ public:
     ClassClient(const ClassClient&) = delete;
     ClassClient& operator=(const ClassClient&) = delete;
 
-    /// Sets the progress to report. When the student leaves an exercise, its final state may not have been acknowledged
-    /// yet. That state is then queued and delivered first, up to queuedProgressMax entries.
+    /// Sets the student's progress, to be reported to the class server. When the student leaves an exercise, the server
+    /// may not have acknowledged that exercise's final progress yet. The final progress is then queued and sent first.
+    /// The queue holds at most queuedProgressMax entries.
     void setProgress(const StudentProgress& progress);
     void setTaskBlocker(TaskBlocker blocker) { m_taskBlocker = blocker; }
     /// Changes the student's name without leaving the class, and calls `onJoined` again.
     void rename(const std::string& name);
-    /// Downloads the task's lab, cancelling any download in progress. With an empty `done`, it only cancels.
+    /// Downloads the lab that the teacher assigned in `task`, cancelling any download in progress. If the callback
+    /// `done` is empty, no new download starts.
     void downloadLab(const ClassTask& task, LabDownload::DoneCallback done);
     /// Notifies the class that the student is leaving. Calls `done` once, even if the server does not respond.
     void leave(std::function<void()> done);
@@ -80,7 +82,9 @@ private:
     std::unique_ptr<LabDownload> m_labDownload;
     StudentProgress m_progress;
     StudentProgress m_sentProgress, m_acknowledgedProgress;
-    std::deque<StudentProgress> m_queuedProgress; ///< final states of earlier exercises, reported before m_progress
+    /// The student's final progress in earlier exercises, waiting to be reported to the teacher. It is sent before
+    /// m_progress.
+    std::deque<StudentProgress> m_queuedProgress;
     TaskBlocker m_taskBlocker = TaskBlocker::None;
     std::uint64_t m_lastCommandNumber = 0;
     Duration m_reportedAt{}, m_retryDelay = reportIntervalMin;

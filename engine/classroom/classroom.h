@@ -21,7 +21,8 @@ namespace halab::classroom {
 
 class Classroom {
 public:
-    /// Rate limits, in requests per second. The size limits are in messages.h.
+    /// Rate limits, in requests per second: progress reports per student, downloads of lab chunks per student, and
+    /// requests to join the class. The size limits are in messages.h.
     static constexpr std::size_t reportsPerSeatMax = 10, chunksPerSeatMax = 20, joinsMax = 60;
 
     /// Starts the server. Port 0 selects a free port. `webAppFolder` contains the browser build; without it, browsers

@@ -14,8 +14,8 @@ namespace halab::classroom {
 class LabDownload {
 public:
     static constexpr std::chrono::seconds retryDelay{1};
-    /// Receives the lab, verified against the task's size and digest. Called once, asynchronously. It may destroy the
-    /// LabDownload.
+    /// Callback that receives the downloaded lab or an error. The lab has been verified against the size and digest in
+    /// the ClassTask. The callback is called once, asynchronously, and may destroy the LabDownload.
     using DoneCallback = std::function<void(const Result<std::string>&)>;
 
     LabDownload(ClassTransport transport, std::string ticket, ClassTask task, DoneCallback done);

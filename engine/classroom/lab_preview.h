@@ -36,7 +36,7 @@ struct PreviewLink {
     bool operator==(const PreviewLink&) const = default;
 };
 
-/// A check of the student's current step.
+/// The status of one check (pass condition) of a student's current step, as shown in the preview of the student's lab.
 struct PreviewCheck {
     std::string title = {};
     std::string verdict = {}; ///< The name of the check's current result, such as "pass".
@@ -57,7 +57,8 @@ struct LabPreview {
 };
 
 void writeJson(json::Writer& out, const LabPreview& preview);
-/// Parses a preview and applies the size limits. Drops links whose nodes are missing.
+/// Parses the preview of a student's lab that is sent to the teacher. Truncates texts and lists that exceed the size
+/// limits. Drops links that refer to a missing node.
 LabPreview parseLabPreview(const json::Value& value);
 
 } // namespace halab::classroom

@@ -30,7 +30,8 @@ inline constexpr std::size_t answersMax = 40, commandsMax = 20, courseBytesMax =
 /// The maximum size of a packed lab that students download. The lab is transferred in chunks of bodyBytesMax.
 inline constexpr std::size_t labBytesMax = 1024 * 1024;
 inline constexpr int stepsMax = 100, pointsMax = 1000;
-inline constexpr std::chrono::seconds responseTimeout{5}; ///< the request is retried after this time
+/// How long a student's client waits for the class server's response. After this time, the request is retried.
+inline constexpr std::chrono::seconds responseTimeout{5};
 
 /// A student's latest answer to one question.
 struct StudentAnswer {
@@ -51,7 +52,9 @@ struct StudentProgress {
     int points = 0;
     int checksPassed = 0; ///< Number of passed checks, summed over all steps.
     int hintsTaken = 0;
-    bool isWaiting = false; ///< the student can only wait for a check to finish
+    /// True if the student can only wait. Either a check needs time to pass, or the lab is acting on its own, for
+    /// example to solve or replay steps.
+    bool isWaiting = false;
     /// The student's answers, by question ID.
     std::map<std::string, StudentAnswer> answers = {};
 
@@ -70,7 +73,9 @@ struct ClassTask {
     std::string course = {}; ///< the teacher's name for the course, shown on the student's certificate
     std::string labDigest = {}; ///< SHA-256 of the lab that students can download; empty if none is offered
     std::size_t labSizeBytes = 0;
-    bool isTeachersOwnLab = false; ///< if true, a student's local lab with the same ID is a different lab
+    /// True if the assigned lab is the teacher's own and not part of the course. A student's local lab with the same ID
+    /// then counts as a different lab.
+    bool isTeachersOwnLab = false;
 
     bool operator==(const ClassTask&) const = default;
 };
@@ -78,8 +83,8 @@ struct ClassTask {
 /// A message or instruction from the teacher to a student.
 struct TeacherCommand {
     enum class Kind {
-        Hint, ///< a text for this student
-        Explanation, ///< the reason for the correct answer, sent to everyone
+        Hint, ///< Shows the teacher's hint to a single student.
+        Explanation, ///< A text that explains the correct answer to a question. It is sent to all students.
         OpenTask, ///< opens an exercise, possibly at a later step
     };
 

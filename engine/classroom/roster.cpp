@@ -264,8 +264,9 @@ void Roster::watch(int seat)
     ++m_previewRevision;
 }
 
-/// Stores the report's lab preview, or counts it as missing. A few missing previews are normal: the first report after
-/// the teacher starts watching has no preview, and the response that requests one may be lost.
+/// Stores the preview of the watched student's lab from `report`, or counts a report without a preview. A few such
+/// reports are normal. The first report after the teacher starts watching has no preview, and the teacher's request for
+/// a preview may be lost.
 void Roster::updatePreview(const StudentReport& report)
 {
     m_reportsWithoutPreview = report.labPreview ? 0 : std::min(m_reportsWithoutPreview + 1, missingPreviewsMax);

@@ -35,7 +35,8 @@ struct SeatActivity {
     Time at = zeroTime;
     Kind kind = Kind::Joined;
     int step = -1;
-    /// The question ID and the student's answer. For HintSent, `value` is the hint's text.
+    /// `question` is the ID of the answered question, and `value` is the student's answer. For Kind::HintSent, `value`
+    /// is the hint's text.
     std::string question = {}, value = {};
     std::string lab = {}; ///< the ID of the lab that `step` belongs to
 
@@ -70,8 +71,11 @@ struct Seat {
     /// True if the student's client can download labs from the teacher. Older clients cannot.
     bool canDownloadLabs = true;
 
-    /// Returns the progress that counts for the exercise `lab`, or nullptr if the student never began it. A completed
-    /// run takes precedence. Next comes the open run, once it has started. Otherwise the best earlier run counts.
+    /// Returns the student's progress in the exercise `lab`, or nullptr if the student never began it. If there are
+    /// several attempts, the order of preference is:
+    /// 1. A completed attempt.
+    /// 2. The current attempt, once its lab has started.
+    /// 3. The best earlier attempt.
     const StudentProgress* effectiveProgressIn(const std::string& lab) const;
     /// Returns this student's answer to `question` in the exercise `lab`, or nullptr if there is none.
     const StudentAnswer* answerTo(const std::string& lab, const std::string& question) const;
@@ -96,10 +100,11 @@ public:
     explicit Roster(ClassTask task, std::function<std::string()> makeTicket);
 
     // The students' side.
-    /// Adds a student to the class. A known ticket or a repeated request gets the existing Seat, possibly with a
-    /// corrected name. Fails with Limit if the class is full. Fails with Timeout if the student's previous window may
-    /// still be active; the client should then retry. Fails with Unsupported if the previous window is known to be
-    /// active.
+    /// Adds a student to the class. If the request is a repeat or has a known session token (ticket), the student keeps
+    /// their existing record, possibly with a corrected name. Errors:
+    /// - Limit: the class is full.
+    /// - Timeout: the student's previous window may still be active. The client should retry.
+    /// - Unsupported: the student's previous window is known to be active.
     Result<JoinResponse> join(const JoinRequest& request, Time now);
     /// Records a student's progress report and returns the teacher's pending commands. Errors:
     /// - NotFound: the ticket (session token) is unknown.
@@ -141,8 +146,8 @@ public:
     /// student.
     std::string ticketOf(int seat) const;
     std::uint64_t lastCommandNumber() const { return m_lastCommandNumber; }
-    /// Restores a saved class (see saved_class.h). Call it before anyone joins. The seats are disconnected until their
-    /// students return.
+    /// Restores a saved class (see saved_class.h). Call it before anyone joins. Each restored student counts as
+    /// disconnected until they return.
     void restore(const SavedClass& saved);
     std::vector<int> seatNumbers() const;
     /// Returns a counter that increases whenever the roster has something new to display.
@@ -174,7 +179,7 @@ private:
     static void storeBestResult(Seat& seat, Time now);
     std::string uniqueName(const std::string& wanted, int seat) const;
     void rename(Seat& seat, const std::string& enteredName);
-    /// Appends to the seat's activity log, and drops the oldest entry if the log is full.
+    /// Appends `logEntry` to the activity log of the student `seat`. Drops the oldest entry if the log is full.
     void appendLogEntry(Seat& seat, SeatActivity logEntry);
     void logProgressChanges(Seat& seat, const StudentProgress& current, Time at);
 

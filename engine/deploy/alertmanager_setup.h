@@ -57,7 +57,8 @@ struct AlertmanagerSetup {
     std::vector<const DeployedRoute*> matchingRoutes(const std::map<std::string, std::string>& labels) const;
 };
 
-/// Reads the routes with the parser of `release`, but tolerates placeholders and mistakes.
+/// Reads the routes and receivers of an alertmanager.yml. Parses the routes as `release` would, but tolerates
+/// unexpanded placeholders and configuration errors.
 AlertmanagerSetup readAlertmanagerSetup(
     const SourceDocument& document, const alertmanager::Traits& release = alertmanager::newestRelease());
 

@@ -22,7 +22,8 @@ constexpr std::size_t fileBytesMax = 16 * 1024 * 1024;
 constexpr std::size_t totalBytesMax = 256 * 1024 * 1024;
 constexpr std::size_t folderDepthMax = 32;
 
-/// Source code, images and archives, which are numerous and irrelevant to a deployment. Sorted for binary search.
+/// The extensions of files to skip: source code, images and archives. Such files are numerous and irrelevant to a
+/// deployment. Sorted for binary search.
 constexpr std::array<std::string_view, 41> ignoredExtensions{"7z", "a", "bz2", "c", "cc", "class", "cpp", "css", "deb",
     "gif", "go", "gz", "h", "htm", "html", "ico", "jar", "java", "jpeg", "jpg", "js", "jsx", "lock", "map", "md", "o",
     "pdf", "png", "pyc", "rpm", "rs", "rst", "so", "sum", "svg", "tar", "tgz", "ts", "tsx", "xz", "zip"};

@@ -31,7 +31,8 @@ struct Version {
 struct ServerFlag {
     std::string name; ///< The flag's name without leading dashes, such as "cluster.peer".
     SourceValue value;
-    bool hasOneDash = false; ///< written like "-config.file", which only the oldest releases accept
+    /// True if the flag is written with a single dash, as in "-config.file". Only the oldest releases accept this form.
+    bool hasOneDash = false;
 };
 
 /// A file at the path where the server sees it.
@@ -48,7 +49,7 @@ struct ServerFile {
 struct PublishedPort {
     std::uint16_t port = 0; ///< the port on which the server listens
     std::string address; ///< the external bind address; empty means every address of the machine
-    std::uint16_t hostPort = 0; ///< the external port; 0 if unknown
+    std::uint16_t hostPort = 0; ///< The port to which clients outside the server's network connect. 0 if unknown.
     bool tcp = true, udp = false;
     SourceLocation location;
 };
@@ -72,8 +73,8 @@ struct ServerPlacement {
     /// How the placement was determined.
     enum class Source {
         Files, ///< The deployment's files state where the server runs.
-        /// A scheduler chooses the machine. The placement is one of those that the files allow, and its names are
-        /// invented.
+        /// A scheduler chooses the machine at run time. HA Lab assumes one placement that the deployment's files allow,
+        /// and invents the machine and zone names.
         Scheduler,
         /// The machine was inferred from the address at which the server was queried. Different addresses may still
         /// belong to the same machine.
@@ -108,39 +109,48 @@ struct DeployedServer {
     std::optional<Version> version;
 
     std::vector<ServerFlag> flags;
-    bool areFlagsKnown = true; ///< false if an image, a wrapper or a template adds flags
+    /// True if `flags` is known to list all of the server's command-line flags. False if the flags could not be read,
+    /// or if an image, a wrapper or a template may add more.
+    bool areFlagsKnown = true;
     bool receivesFlagsDirectly = true; ///< false if `flags` go to a wrapper, which may not pass them on unchanged
     std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;
     std::vector<ServerFile> files;
-    bool areFilesKnown = true; ///< false if a mount refers to files that are not available
+    /// True if `files` is complete, so that a path which is not in it does not exist on the server.
+    bool areFilesKnown = true;
     bool isOperatorManaged = false; ///< an operator starts the server and adds its own flags
-    /// the files that the operator would write, needed to run the server elsewhere
+    /// The files that the Prometheus Operator would generate for this server. They are needed to run the server without
+    /// the operator.
     std::vector<ServerFile> operatorGeneratedFiles = {};
 
     ServerStorage storage;
     std::vector<PublishedPort> publishedPorts;
-    /// The ports that let peers reach the gossip listener through a NetworkPolicy or a port mapping. Empty if access is
-    /// not restricted.
+    /// The ports through which peers can reach this Alertmanager's gossip listener, as set by a NetworkPolicy, a
+    /// Service or a port mapping. Empty if access is not restricted.
     std::vector<PublishedPort> gossipIngressPorts;
     /// Whether the server can detect its own gossip address without --cluster.advertise-address. Only an address that
     /// its peers can reach counts.
     Tristate detectsOwnAddress = Tristate::Unknown;
     bool needsPublishedPorts =
-        false; ///< a container on a machine-local network, which other machines reach only through published ports
-    bool areNamesKnown = true; ///< false if the files do not state its host names, so that `names` may be incomplete
-    /// Used only for labs. True if an alert must fire when this server stops; false if the lab has only the alerts that
-    /// its lesson needs.
+        false; ///< True for a container on a machine-local network. Other machines reach only its published ports.
+    /// True if the deployment's files state the server's host names. If false, `names` may be incomplete.
+    bool areNamesKnown = true;
+    /// True if an alert is expected to fire when this server stops. False only in labs that define just the alerts
+    /// needed for their lesson.
     bool expectsDownAlert = true;
 
-    std::string machine; ///< the machine that hosts the server's network; empty if a scheduler places the server
+    /// The name of the machine that hosts the server and its network. Empty if a scheduler, such as Kubernetes, chooses
+    /// the machine.
+    std::string machine;
     ServerPlacement placement = {};
     std::optional<StartupDeadline> startupDeadline = {};
     std::string site; ///< the scope in which names resolve: a Compose project, a cluster or a set of machines
     /// This server's host names, without ports. They resolve within `site`, such as a Compose project or a Kubernetes
     /// cluster. Servers on one machine may share names and differ by port.
     std::vector<std::string> names;
-    std::string resource; ///< the name of its entry in Deployment::resources; empty for a standalone server
+    /// The name of the workload resource that this server belongs to (see Deployment::resources). Empty for a
+    /// standalone server.
+    std::string resource;
     /// Identifies which shard of the targets this server scrapes. Servers of different shards are not replicas.
     std::string shard;
 
@@ -172,7 +182,9 @@ struct WorkloadResource {
     SourceLocation location;
     std::optional<int> replicas;
     AntiAffinity antiAffinity = AntiAffinity::Unknown; ///< whether the pods are kept on separate nodes
-    Tristate mayBeDrainedTogether = Tristate::Unknown; ///< no disruption budget prevents evicting all pods at once
+    /// Whether draining Kubernetes nodes may evict all of the workload's pods at once. No if a PodDisruptionBudget
+    /// prevents that, or if the workload is a DaemonSet.
+    Tristate mayBeDrainedTogether = Tristate::Unknown;
     bool isKubernetes = false;
     int pendingPods = 0; ///< The number of pods for which the placement rules leave no node.
     std::optional<SourceLocation> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
@@ -181,14 +193,16 @@ struct WorkloadResource {
 
 /// A Service, proxy or DNS name in front of several servers.
 struct ServiceFrontend {
-    /// a load balancer, or a name that resolves to every server's address
+    /// How clients reach the servers: through a load balancer, or through a DNS name that resolves to every server's
+    /// address.
     enum class Routing { LoadBalanced, AddressPerServer };
 
     std::vector<std::string> names;
     std::string site;
     Routing routing = Routing::LoadBalanced;
     Tristate hasSessionAffinity = Tristate::Unknown; ///< whether a client always reaches the same server
-    /// Whether the name also resolves to servers that are not ready yet. Starting servers need this to find each other.
+    /// Whether the Service's DNS name also resolves to servers that are not ready yet. Servers need this to find each
+    /// other during startup.
     Tristate publishesNotReadyAddresses = Tristate::Unknown;
     std::vector<std::string> servers; ///< the names of the backends
     std::map<std::uint16_t, std::uint16_t> ports; ///< maps frontend ports to server ports; empty if they are the same
@@ -200,8 +214,8 @@ struct ServiceFrontend {
 struct KnownDnsDomain {
     std::string name; ///< The domain name. An empty name stands for all host names without a dot.
     std::string site;
-    /// If true, only pod names, which end in a number, are fully known in this domain. Another name such as
-    /// "x.alertmanager" may still exist, as the Service x in the namespace "alertmanager".
+    /// True if the list of known host names in this domain is complete only for pod names, which end in a number. Other
+    /// names may still exist. For example, "x.alertmanager" may be the Service x in the namespace "alertmanager".
     bool coversOnlyPodNames = false;
 };
 

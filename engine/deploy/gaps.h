@@ -34,20 +34,23 @@ enum class ServerAspect {
 
 struct Gap {
     enum class Reason {
-        Unknown, ///< no input provides the fact
-        Unreadable, ///< the input exists but could not be opened, fetched or parsed
-        Skipped, ///< the reader does not understand the input
-        Truncated, ///< reading stopped at a limit, which `text` states
-        Assumed, ///< the reader used a likely value, which `text` states
+        Unknown, ///< The information is not in any of the inputs that describe the deployment.
+        Unreadable, ///< An input that describes the deployment exists, but could not be opened, fetched or parsed.
+        Skipped, ///< The input was skipped, because HA Lab does not understand it.
+        Truncated, ///< The input was read only partly because a limit was reached. Gap::text names the limit.
+        Assumed, ///< The fact is not known for certain, so HA Lab assumed a likely value. Gap::text states that value.
     };
 
     Reason reason = Reason::Unknown;
     ServerAspect aspect = ServerAspect::Other;
     SourceLocation location = {}; ///< Where the unknown or assumed fact arises: a file and line, or a server's address.
-    /// The explanation in complete sentences: "The number of replicas is ${REPLICAS}, which has no value here. HA Lab
-    /// assumes 1." It omits the location and the server's name, because replicas share it. It must not contain secrets.
+    /// Tells the user what is unknown or assumed, in complete sentences: "The number of replicas is ${REPLICAS}, which
+    /// has no value here. HA Lab assumes 1." The text omits the location and the server's name, so that replicas can
+    /// share the same text. It must not contain secrets.
     std::string text = {};
-    std::string key = {}; ///< the affected flag or key, such as "cluster.peer"; empty for the entire aspect
+    /// The flag or configuration key that is unknown or assumed, such as "cluster.peer". Empty if the whole area of the
+    /// setup named by `aspect` is affected.
+    std::string key = {};
 
     auto operator<=>(const Gap&) const = default;
 };

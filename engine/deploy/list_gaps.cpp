@@ -32,7 +32,8 @@ public:
                 {.reason = Gap::Reason::Unknown, .aspect = aspect, .location = location, .text = std::move(text)});
     }
 
-    /// Adds a gap if the value is assumed or unknown. `displayName` appears in the message, such as "--cluster.peer".
+    /// Records missing information (a Gap) if the value `text` is assumed or unknown. `displayName` names the setting
+    /// in the message, for example "--cluster.peer".
     void addIfValueUncertain(
         const SourceValue& text, ServerAspect aspect, const std::string& key, const std::string& displayName)
     {

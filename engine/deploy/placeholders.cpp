@@ -39,9 +39,10 @@ bool hasMapAsKey(const yaml::Node& node)
 
 using YamlKeyPath = std::vector<std::string_view>; ///< The YAML keys from the root down to a value.
 
-/// Returns the category of server facts that becomes unknown if the value at `path` is a placeholder. `path` is in a
-/// Compose service or a manifest. Covers keys that hold lists or that link objects by name. Returns std::nullopt for
-/// keys such as `args`, because the deployment readers handle individual flags and variables.
+/// Returns which part of a server's setup is unknown if the YAML value at `path` is an unexpanded placeholder. `path`
+/// is in a Compose service or a Kubernetes manifest. Covers keys that hold lists, such as `ports`, and keys that refer
+/// to other objects by name. Returns std::nullopt for keys such as `args`, because the deployment readers handle
+/// individual flags and variables.
 std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
 {
     static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
@@ -110,9 +111,9 @@ std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path,
     return path.front().starts_with("scrape_config") || isBelow("global") ? ServerAspect::Jobs : ServerAspect::Other;
 }
 
-/// Returns which setting becomes unknown (Gap::key) if the value at `path` is an unexpanded placeholder. Returns
-/// "alertmanagers" for a path in the Alertmanager targets, because those cannot affect alert labels. Otherwise returns
-/// an empty string, which stands for the whole configuration.
+/// Returns the name of the setting (Gap::key) that is unknown if the YAML value at `path` is an unexpanded placeholder.
+/// The name is "alertmanagers" inside an `alerting.alertmanagers` entry, except under alert_relabel_configs, because
+/// such a value cannot affect alert labels. Otherwise it is an empty string, which stands for the whole configuration.
 std::string_view gapKeyAt(const YamlKeyPath& path)
 {
     const bool isInAlertmanagerEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";
@@ -131,7 +132,8 @@ struct PlaceholderMatches {
 /// optionally one setting in it (Gap::key).
 using PlaceholdersByAspect = std::map<std::pair<ServerAspect, std::string_view>, PlaceholderMatches>;
 
-/// Records all placeholders under `node`, which is at `path`, in `matches`.
+/// Searches the YAML tree `node` for unexpanded template placeholders and adds them to `matches`. `path` is the key
+/// path of `node`.
 void collectPlaceholders(
     const yaml::Node& node, FileRole role, const std::string& file, YamlKeyPath& path, PlaceholdersByAspect& matches)
 {

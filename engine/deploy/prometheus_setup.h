@@ -71,18 +71,24 @@ struct PrometheusSetup {
     std::map<std::string, SourceValue> externalLabels;
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
-    /// Location of the `alerting` map, for inserting `alert_relabel_configs`. The line is 0 if the map is missing or
-    /// already has that key.
+    /// The location of the `alerting` map in prometheus.yml, used for inserting `alert_relabel_configs`. Its line
+    /// number is 0 if the map is missing or already has `alert_relabel_configs`.
     SourceLocation alertingLocation;
     std::vector<AlertmanagerTargets> alertmanagers;
     std::vector<SourceValue> ruleFiles;
-    /// Entries of `ruleFiles` that match no file although their folder was read.
+    /// The `rule_files` entries that are known to match no file. An entry is listed only if the folder that it points
+    /// into was read.
     std::vector<SourceValue> missingRuleFiles;
     std::vector<AlertRule> alerts;
-    std::set<std::string> recordingRules; ///< One string per rule, made of its name, expression and labels.
-    bool areRulesKnown = true; ///< False if a rule file is not available.
+    /// The server's recording rules. Each rule is encoded as one string of its name, expression and labels.
+    std::set<std::string> recordingRules;
+    /// True if all of the server's rules are known. False if some may be missing, for example because a rule file is
+    /// unreadable or the selected PrometheusRule resources are uncertain.
+    bool areRulesKnown = true;
     std::vector<ScrapeJob> jobs;
-    bool areJobsKnown = true; ///< False if some jobs are in files that are not available.
+    /// True if `jobs` is complete. False if there may be more scrape jobs, for example in unavailable files or operator
+    /// resources.
+    bool areJobsKnown = true;
     std::vector<SourceLocation> remoteWriteLocations; ///< The source location of each remote_write entry.
     std::vector<SourceDocument> ruleResources = {}; ///< Operator resources that take the place of rule files.
 };

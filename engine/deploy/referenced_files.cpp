@@ -43,7 +43,7 @@ void addPathCandidates(const std::string& scalar, std::vector<std::string>& out)
     }
 }
 
-/// Appends the possible paths in all scalar values under `node` to `out`.
+/// Searches all YAML scalar values under `node` for text that could be a file path, and appends each match to `out`.
 void collectPathCandidates(const yaml::Node& node, std::vector<std::string>& out)
 {
     addPathCandidates(node.scalar, out);

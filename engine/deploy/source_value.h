@@ -13,7 +13,7 @@ namespace halab::deploy {
 /// Where a value comes from, ordered from most to least certain.
 enum class ValueOrigin {
     Read, ///< Read from a file or from a running server.
-    Default, ///< Not specified; the default of the release or chart.
+    Default, ///< The user did not set the value, so it is the default of the server's release or of the Helm chart.
     Assumed, ///< HA Lab guessed the likely value.
     Unknown,
 };
@@ -34,11 +34,12 @@ enum class Tristate { Unknown, No, Yes };
 /// The content of a file as a server sees it. It may be embedded in another file, such as a ConfigMap or Helm values.
 struct SourceDocument {
     std::string text; ///< The content that the server reads.
-    SourceLocation location; ///< Location of the first line.
+    SourceLocation location; ///< The position in the user's files at which this document begins.
     /// The parsed YAML, or nullptr if the text is not valid YAML. Node positions refer to `location.file`.
     std::shared_ptr<const yaml::Node> root;
     bool known = true; ///< False if the file is referenced but its content is not available.
-    std::string originalText = {}; ///< The user's own lines if a chart generated `text` from them; otherwise empty.
+    /// If a Helm chart generated `text`, the user's lines from which it was generated. Otherwise empty.
+    std::string originalText = {};
 };
 
 } // namespace halab::deploy

@@ -14,7 +14,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns true if the file name suggests that the file describes how a server is started, or its environment.
+/// Returns true if `path` looks like a file that may define a server's start command or environment, such as a YAML
+/// file, a script or a systemd unit.
 bool mayDescribeDeployment(std::string_view path)
 {
     constexpr std::array<std::string_view, 10> suffixes{
@@ -31,10 +32,10 @@ bool isNearServer(const std::string& path, const DeployedServer& server)
             path.starts_with(server.location.file.substr(0, server.location.file.find("etc/") + 4)));
 }
 
-/// Returns true if `path` appears to be a server's configuration or rule file that was already reported as unreadable.
-/// Such a file does not affect how the server is started.
-/// The heuristic looks for a server with an unparsed file of the same name. That server must also have a
-/// Gap::Reason::Unreadable record whose aspect is not ServerAspect::All.
+/// Returns true if `path` appears to be a configuration or rule file that a server loads, and was already reported as
+/// unreadable. Such a file does not affect how the server is started. The heuristic looks for a server that has both:
+/// - An unparsed file with the same name.
+/// - A Gap::Reason::Unreadable record for one part of its setup, rather than for ServerAspect::All.
 bool isReadByServer(const Deployment& deployment, const std::string& path)
 {
     return std::ranges::any_of(deployment.servers, [&](const DeployedServer& server) {
@@ -91,8 +92,8 @@ void addServicePlaceholderGaps(
     }
 }
 
-/// Records the placeholders in a manifest or in Helm values as missing information (a Gap) on the servers that the
-/// document defines or may affect.
+/// Finds unexpanded template placeholders in a Kubernetes manifest or in Helm values. Records them as missing
+/// information (a Gap) on each server that the document defines or may affect.
 void addManifestPlaceholderGaps(const SourceDocument& document, const std::vector<DeployedServer*>& nearbyServers)
 {
     const auto gaps = findPlaceholderGaps(document, FileRole::Manifest);

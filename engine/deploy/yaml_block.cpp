@@ -24,8 +24,8 @@ bool isYamlSuperset(const yaml::Node& node, const yaml::Node& subset)
     });
 }
 
-/// Returns the unindented block that starts at the 1-based `line` and `column`, or std::nullopt if no block-style value
-/// starts there.
+/// Returns the text of the block-style YAML value that starts at the 1-based `line` and `column`, with its indentation
+/// removed. Returns std::nullopt if no such value starts at that position.
 std::optional<std::string> extractBlockAt(std::string_view fileText, int line, int column)
 {
     const auto lines = edit::splitLines(fileText);

@@ -25,8 +25,8 @@ public:
     /// Returns true if the selector may match a series of a target with these labels.
     bool mayMatchTarget(const model::Labels& target) const;
 
-    /// Returns the labels of an example series for `target`. Labels that `target` lacks are taken from the selector's
-    /// equality matchers, and then from `extraLabels`.
+    /// Returns the labels of an example series from a scrape target with the labels `target`. Missing labels are filled
+    /// in from the equality matchers of the alert's PromQL selector, and then from `extraLabels`.
     model::Labels seriesOf(const model::Labels& target, const model::Labels& extraLabels) const;
     /// Returns the labels of `series` that survive the expression's aggregations.
     model::Labels retainedLabels(const model::Labels& series) const;
@@ -40,7 +40,8 @@ private:
 
     bool m_selectsSeries = false;
     std::string m_metric;
-    /// The matchers of the first selector, except for the metric name.
+    /// The label matchers of the first series selector in the alert's PromQL expression. The matcher for the metric
+    /// name is excluded.
     std::vector<model::Matcher> m_matchers;
     std::vector<Grouping> m_groupings;
 };

@@ -16,7 +16,9 @@ namespace halab::lab::drill {
 
 namespace {
 
-constexpr std::size_t labelSetsMax = 16; ///< Limit on the label sets derived from route matchers.
+/// Maximum number of label sets that are derived from Alertmanager's route matchers, to find the routes that an alert
+/// can take.
+constexpr std::size_t labelSetsMax = 16;
 constexpr std::size_t combinationsMax = 20'000; ///< Limit on the combinations of rule, target and labels to try.
 constexpr Duration lookbackDelta = std::chrono::minutes{5}; ///< Queries do not find samples older than this.
 
@@ -71,8 +73,9 @@ bool storesMetric(
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
 
-/// Groups the matching targets of a rule by their `instance` label. Each group has one source per Prometheus that
-/// scrapes the instance. Only targets accepted by `isCandidate` count.
+/// Groups the scrape targets that match an alerting rule by their `instance` label. `rule` holds the rule's copies on
+/// the Prometheus servers. Each returned group has one AlertSource per Prometheus that scrapes the instance. Skips
+/// targets that `isCandidate` rejects.
 std::vector<Sources> groupSourcesByInstance(
     const Sources& rule, const std::function<bool(const ServerInventory::Target&)>& isCandidate)
 {
@@ -103,9 +106,9 @@ struct RuleTargets {
     bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
-/// Selects the instances to test a rule with. If the expression names no targets, uses the jobs whose name contains the
-/// metric's prefix, such as "node". If nothing matches, the rule is tested without a target, because a wrong guess
-/// could produce a false finding.
+/// Selects the scrape targets with which the drill tests an alerting rule. If the rule's expression names no targets,
+/// uses each job whose name contains the metric's prefix, such as "node" for node_load1. If no job matches, the rule is
+/// tested without a target, because a wrong guess could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
     const AlertCondition condition(rule.front().rule->expr);
@@ -134,7 +137,8 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
         .isSelfMonitoring = true};
 }
 
-/// Sets `source.series` and `source.sentLabels` as the server's rule evaluation and notifier would.
+/// Computes an alert's labels as Prometheus would. Sets `source.series` to the labels that the rule's expression
+/// returns, and `source.sentLabels` to the labels sent to the Alertmanagers.
 void computeSentLabels(AlertSource& source, const AlertCondition& condition, const model::Labels& extraLabels)
 {
     const prometheus::Config& config = source.server->config;
@@ -163,7 +167,9 @@ void computeSentLabels(AlertSource& source, const AlertCondition& condition, con
             source.sentLabels.push_back(std::move(relabelled));
 }
 
-/// Adds the matching routes of `server` to `path`. Returns a key that encodes which routes and inhibit rules match.
+/// Routes an alert with `labels` through the Alertmanager `server`. Adds the matching routes to `path`, except routes
+/// whose receiver has no integration. Returns a signature string that encodes which routes and inhibit rules match the
+/// alert.
 std::string matchRoutes(AlertPath& path, const model::Labels& labels, const ServerInventory::Alertmanager& server)
 {
     std::string out;
@@ -181,7 +187,8 @@ std::string matchRoutes(AlertPath& path, const model::Labels& labels, const Serv
     return out + ";";
 }
 
-/// Fills in the labels and routes of `path`. Returns a key that is equal for equivalent paths.
+/// Computes the labels with which the alert of `path` is sent, and the Alertmanager routes that it matches. Stores both
+/// in `path`. Returns a key that is equal for alerts with the same senders, relative timing and routing.
 std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
 {
     std::string out;
@@ -215,9 +222,9 @@ void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
         addRouteLabelSets(*child, labels, knownNames, out);
 }
 
-/// Returns the extra label sets that test alerts need to reach further routes. Routes may match on labels that no rule,
-/// target or external label supplies. In production, such labels can only come from the series themselves. The first
-/// set is empty.
+/// Returns extra label sets that let test alerts reach more Alertmanager routes. A route may match on a label that no
+/// rule, target or external label supplies. In production, such a label can only come from the time series itself. The
+/// first returned set is always empty.
 std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
 {
     std::set<std::string_view> knownNames{model::alertNameLabel, "severity", "job", "instance"};

@@ -11,15 +11,17 @@
 
 namespace halab::lab::drill {
 
-/// An alerting rule and one of its targets on one Prometheus.
+/// The origin of an alert: a Prometheus server, one of its alerting rules, and the scrape target that the alert is
+/// about.
 struct AlertSource {
     const ServerInventory::Prometheus* server = nullptr;
     const prometheus::RuleGroupConfig* group = nullptr;
     const prometheus::RuleConfig* rule = nullptr;
     /// The scrape target that the alert is about, or nullptr if no server has a target for the rule.
     const ServerInventory::Target* target = nullptr;
-    model::Labels series = {}; ///< Labels of the series that the expression returns.
-    /// The alert's final labels, for each `alertmanagers` entry that does not drop it.
+    model::Labels series = {}; ///< The labels of the series that the alerting rule's PromQL expression returns.
+    /// The alert's labels as they are sent, after relabelling. There is one label set for each `alertmanagers` entry in
+    /// prometheus.yml, except for entries that drop the alert.
     std::vector<model::Labels> sentLabels = {};
 
     Duration evaluationInterval() const;
@@ -37,13 +39,14 @@ struct AlertPath {
     /// The routes that match the alert, across all Alertmanagers. A route is omitted if its receiver has no
     /// integration.
     std::vector<const alertmanager::Route*> routes = {};
-    /// Keys of the alert's aggregation groups that other alerts can join, because the route does not group by
-    /// alertname.
+    /// The keys of the aggregation groups that this alert may share with alerts of other names. A group can be shared
+    /// if its route does not group by alertname.
     std::vector<std::string> sharedGroupKeys = {};
-    /// Names of other rules whose alerts take the same path.
+    /// The names of other alerting rules whose alerts reach the receivers by this same path.
     std::vector<std::string> equivalentRules = {};
 
-    Duration holdDuration() const; ///< Returns the shortest `for` among the sources.
+    /// Returns the shortest `for` duration that the alerting rule has on any Prometheus in `sources`.
+    Duration holdDuration() const;
 };
 
 struct AlertPaths {

@@ -24,7 +24,8 @@ constexpr std::size_t pairsMax = 20'000;
 
 using PromiseSet = std::bitset<promises.size()>;
 
-/// One row of the report: a combination of failures and the promises to evaluate for it.
+/// One planned row of the drill report: the failures to inject together, and the alerting guarantees (promises) to
+/// check.
 struct PlannedRow {
     std::vector<DrillFailure> failures;
     PromiseSet promisesToCheck;
@@ -86,10 +87,11 @@ struct Drill::State {
     std::size_t nextTrial = 0; ///< The index in `trials` of the next run to simulate. All earlier runs have finished.
     std::size_t completedRuns = 0;
     std::size_t estimatedPairs = 0; ///< Upper estimate of the number of failure pairs; 0 once they are planned.
-    /// Failure pairs skipped because of pairsMax.
+    /// The number of failure pairs that are not simulated because they exceed the limit pairsMax.
     std::size_t skippedPairs = 0;
     std::vector<std::string> failedRuns = {}; ///< Descriptions of failures that could not be run or gave no result.
-    std::unique_ptr<RunSimulator> player = {}; ///< Plays the trial at `nextTrial`; nullptr between trials.
+    /// The simulator of the drill run in progress, `trials[nextTrial]`. nullptr between runs.
+    std::unique_ptr<RunSimulator> player = {};
 
     RequestedPromises requestedPromises() const;
     /// Returns true if the drill is done or cancelled. Cancels it if the time budget is used up.
@@ -113,9 +115,9 @@ struct Drill::State {
     /// Checks `result`, the outcome of a finished run, against the drill's guarantees (DrillPromise). Stores the
     /// verdicts in `trial`.
     void recordResult(PlannedRun& trial, const RunResult& result);
-    /// Does one short step of work on the calling thread.
+    /// Advances the drill's simulation by one short increment, on the calling thread.
     void playStep();
-    /// Plays all remaining trials of the current phase in parallel.
+    /// Simulates all remaining runs of the drill's current phase in parallel.
     void playRemaining(const std::function<void()>& progress, const std::function<bool()>& shouldStop);
     /// Lists in `report` what was not tried because of options, limits, errors or cancellation.
     void reportUntried(DrillReport& report) const;
@@ -180,8 +182,9 @@ void Drill::State::planSingles()
     estimatedPairs = wantsPairs() ? std::min(candidatePairs().size(), pairsMax) : 0;
 }
 
-/// Returns the failure pairs of this shard, each with the promises to check. A promise is skipped if the baseline run
-/// or either failure alone already breaks it. Unavoidable violations do not count.
+/// Returns the pairs of simultaneous failures that this shard of the drill should test, each with the alerting
+/// guarantees to check. A guarantee is skipped if it is already violated without any failure, or by either failure
+/// alone. An unavoidable violation does not cause a skip.
 std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
     std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());

@@ -32,12 +32,14 @@ struct DrillOptions {
     /// The alerting guarantees that the drill evaluates. An empty list means all.
     std::vector<DrillPromise> promises = {};
     std::vector<DrillFailure::Kind> kinds = {}; ///< The failure kinds to try; empty means all.
-    /// Tries only failures of these nodes, machines or zones; empty means all.
+    /// The names of the nodes, machines or zones whose failures the drill tests. Empty means all.
     std::vector<std::string> targetNames = {};
     /// If not empty, exactly these failure combinations are tried, and `kinds`, `targetNames` and
     /// `simultaneousFailures` are ignored. Used to verify a repair against the failures of a finding.
     std::vector<std::vector<DrillFailure>> explicitFailures = {};
-    bool isBrief = false; ///< Tries each failure at only one start time, and does not check the recovery from it.
+    /// If true, the drill is shortened: it injects each failure at only one start time, and does not check the recovery
+    /// afterwards.
+    bool isBrief = false;
     /// Splits the drill's failures into `shards` parts, of which only part `shard` (1-based) is run. If pairs of
     /// failures are tried, every part also runs all single failures.
     std::size_t shard = 1, shards = 1;
@@ -45,7 +47,8 @@ struct DrillOptions {
     std::size_t cores = 0; ///< Number of cores that finish() uses; 0 means all.
 };
 
-/// Plans and executes the runs of a drill, and builds its report.
+/// A failure drill, which injects failures into a simulated cluster and checks that alerting still works. This class
+/// plans and executes the simulation runs, and builds the report.
 class Drill {
 public:
     /// Creates a drill without running anything yet. If `cluster` turns out to be untestable, the report's outcome and
@@ -55,7 +58,8 @@ public:
     Drill(const Drill&) = delete;
     Drill& operator=(const Drill&) = delete;
 
-    /// Works for a few tens of milliseconds on the calling thread. Returns true when the drill has ended.
+    /// Runs the next part of the failure drill on the calling thread, which takes a few tens of milliseconds. Returns
+    /// true once the drill has ended.
     bool advance();
     /// Executes the remaining runs in parallel. `progress` is called after each run and may call report().
     /// `isCancelled` is polled often; true ends the drill with the results so far. Both are called on the calling
@@ -65,7 +69,8 @@ public:
     std::size_t runs() const; ///< Returns the number of planned runs. This is cheaper than calling report().
     std::size_t runsDone() const;
     DrillReport report() const;
-    /// Returns the scenario, or nullptr before the first step or if the cluster cannot be drilled.
+    /// Returns the cluster and test alerts that all runs of this drill share. Returns nullptr if the drill has not
+    /// started yet, or if it cannot test the cluster.
     std::shared_ptr<const Scenario> scenario() const;
 
 private:

@@ -12,8 +12,8 @@ namespace {
 
 /// The time allowed for a gossip update to reach the other Alertmanagers: five default gossip intervals.
 constexpr Duration gossipPropagationTime = std::chrono::seconds{1};
-/// A cut link counts as unused if nothing is sent over it within this time. A later first send might not leave an
-/// alerting rule enough time to report the cut within deliveryDeadline.
+/// A failure drill treats a cut network link as unused if no node tries to send over it within this time. If the first
+/// attempt comes later, an alerting rule may be unable to report the cut within deliveryDeadline.
 constexpr Duration linkFirstUseMax = std::chrono::minutes{5};
 
 } // namespace
@@ -35,8 +35,9 @@ bool Exemptions::hasFailure(DrillFailure::Kind kind) const
     return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
 }
 
-/// Returns true if one failed machine hosts all Prometheus servers and Alertmanagers. Returns false if any of them has
-/// NodeSpec::mayShareMachine, because an anti-affinity rule would prevent that outage.
+/// Returns true if the run switches off a machine that hosts all Prometheus servers and Alertmanagers. Returns false if
+/// any of these servers only happens to share the machine (NodeSpec::mayShareMachine). An anti-affinity rule could
+/// prevent that outage.
 bool Exemptions::isOnlyMachineDown() const
 {
     return std::ranges::any_of(m_run.failures, [&](const DrillFailure& failure) {
@@ -57,8 +58,8 @@ bool Exemptions::receivesAlerts(const std::string& alertmanager) const
     });
 }
 
-/// Returns true if the run has several failures and some Alertmanager gets alerts from no Prometheus. Returns false for
-/// a run with a single failure, because a second Prometheus would avoid the problem.
+/// Returns true if the run has several failures and at least one Alertmanager is cut off from all running Prometheus
+/// servers. Always false for a run with a single failure, because adding a second Prometheus would avoid that outcome.
 bool Exemptions::anyAlertmanagerWithoutAlerts() const
 {
     return m_run.failures.size() > 1 &&
@@ -101,8 +102,9 @@ bool Exemptions::isSenderLost(const DrillNotification& first) const
         isNearSendTime(m_run.failureStart);
 }
 
-/// Returns true if a duplicate can be explained by two peer waits that ended together. This can happen if one sender
-/// receives its alerts late, after a restart or while it is cut off from a Prometheus.
+/// Returns true if a duplicate notification can be explained by two Alertmanagers finishing their peer waits at almost
+/// the same time. This can happen if one of them receives its alerts late, because it restarted or is cut off from a
+/// Prometheus.
 bool Exemptions::peerWaitsCoincide(const PromiseViolation& violation) const
 {
     const auto receivesAlertsLate = [&](const std::string& sender) {
@@ -143,12 +145,12 @@ Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
                                                                               : Exemption::None;
 }
 
-/// Returns the reason to excuse a violation of `promise` that occurred after the injected failures ended, or
-/// Exemption::None.
-/// If no server was killed or stopped, the violation is excused, because running servers cannot know what they missed.
-/// Restarted servers must rejoin cleanly, with two exceptions:
+/// Decides whether to excuse a violation of the guarantee `promise` that occurred after the injected failures ended.
+/// Returns the reason for excusing it, or Exemption::None. Restarted servers must normally rejoin cleanly, so a
+/// violation is excused only in these cases:
+/// - No server was killed or stopped. Servers that kept running cannot know what they missed.
 /// - The cluster's only machine was down.
-/// - All Alertmanagers were killed, and `promise` is not Truthful.
+/// - All Alertmanagers were killed, and `promise` is not DrillPromise::Truthful.
 Exemption Exemptions::forRecovery(DrillPromise promise) const
 {
     const auto isKilled = [&](const std::string& node) { return m_effects.killed.contains(node); };

@@ -18,24 +18,30 @@ public:
     Exemptions(
         const Scenario& scenario, const DrillRun& run, const RunResult& result, const DrillNodeNames& activeReceivers);
 
-    /// Returns the exemption that covers this violation of `promise`, or Exemption::None.
+    /// Returns the reason why the drill excuses this violation of the alerting guarantee `promise`, or Exemption::None
+    /// if the violation is not excused.
     Exemption find(DrillPromise promise, const PromiseViolation& violation) const;
 
 private:
     Exemption forLostNotification(const PromiseViolation& violation) const;
     Exemption forDuplicate(const PromiseViolation& violation) const;
-    /// Returns the exemption for a violation that occurred after the failures ended.
+    /// Classifies a violation of the guarantee `promise` that occurred after the injected failures ended. Returns the
+    /// reason why no configuration could have prevented it, or Exemption::None if it was avoidable.
     Exemption forRecovery(DrillPromise promise) const;
-    Exemption forUnnoticedFailure() const; ///< Returns the exemption for a failure that nobody was notified about.
+    /// Called when nobody was notified about an injected failure. Returns the reason why the drill excuses this, or
+    /// Exemption::None.
+    Exemption forUnnoticedFailure() const;
 
     bool hasFailure(DrillFailure::Kind kind) const;
     /// Returns true if a failed machine hosts all Prometheus servers and Alertmanagers.
     bool isOnlyMachineDown() const;
     /// Returns true if at least one Prometheus stays up and connected to `alertmanager`.
     bool receivesAlerts(const std::string& alertmanager) const;
-    /// Returns true if the run has several failures and they leave some Alertmanager without any Prometheus.
+    /// Returns true if the run injects several failures, and as a result some Alertmanager receives alerts from no
+    /// Prometheus.
     bool anyAlertmanagerWithoutAlerts() const;
-    /// Returns true if an Alertmanager that receives alerts stays connected to `receiver`.
+    /// Returns true if alerts can still reach `receiver` despite the injected failures. At least one Alertmanager must
+    /// stay connected both to a Prometheus and to the receiver.
     bool hasPathTo(const std::string& receiver) const;
     bool isGossipCut() const;
     /// Returns true if the Alertmanager that sent `first` failed around the time of sending. Failing means going down

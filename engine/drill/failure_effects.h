@@ -25,8 +25,10 @@ struct FailureEffects {
     FailureEffects(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);
 
     std::set<std::string> interrupted; ///< Nodes that are down at any time, including those that only restart.
-    std::set<std::string> down; ///< The subset of `interrupted` that stays down until the failures end.
-    std::set<std::string> killed; ///< The subset of `down` that had no chance to save its state.
+    /// The nodes that stay down until the injected failures end. This is a subset of `interrupted`.
+    std::set<std::string> down;
+    /// The nodes that the failures kill without a chance to save their state. A subset of `down`.
+    std::set<std::string> killed;
     std::set<std::string> failingReceivers; ///< Receivers that respond with an error.
     /// The network links that the failures cut. Each link is a pair of node names in sorted order.
     std::set<std::pair<std::string, std::string>> cutLinks;
@@ -35,7 +37,7 @@ struct FailureEffects {
     {
         return cutLinks.contains(std::minmax(node, other));
     }
-    /// Returns true if both nodes and the link between them stay up throughout.
+    /// Returns true if the injected failures neither interrupt one of the two nodes nor cut the link between them.
     bool stayConnected(const std::string& node, const std::string& other) const
     {
         return !interrupted.contains(node) && !interrupted.contains(other) && !isCut(node, other);

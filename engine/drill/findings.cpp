@@ -14,7 +14,8 @@ namespace {
 using CellVerdict = DrillCell::Verdict;
 using AffectedAlerts = std::set<std::pair<std::string, std::string>>; ///< Pairs of alert name and receiver.
 
-/// The properties that decide whether two violations have the same cause.
+/// The properties by which the failure drill decides whether two violations of an alerting guarantee have the same
+/// cause.
 struct CauseSignature {
     AffectedAlerts affectedAlerts;
     std::set<std::pair<std::size_t, std::string>> affectedTestAlerts; ///< Pairs of test alert index and receiver.
@@ -87,7 +88,8 @@ auto violationRank(
         std::chrono::round<std::chrono::seconds>(delay), isSimpleExample, -violation.offending.at);
 }
 
-/// Fills the cells of a report, merging violations with the same cause into one finding.
+/// Fills the table of a drill report, which has one cell for each tested failure and alerting guarantee. Violations
+/// with the same cause are merged into one finding.
 class FindingCollector {
 public:
     FindingCollector(const Scenario& scenario, DrillReport& report)

@@ -13,7 +13,7 @@
 
 namespace halab::lab::drill {
 
-/// A planned run and, once it has finished, its evaluation.
+/// One simulation run that the failure drill has planned. Also holds the run's results once the run has finished.
 struct PlannedRun {
     /// The report row that this run belongs to, as an index into DrillReport::rows.
     std::size_t row = 0;

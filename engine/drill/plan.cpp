@@ -19,9 +19,11 @@ using FailureKind = DrillFailure::Kind;
 /// The minimum duration of an injected failure. It is long enough for an alert to expire (4 minutes) and for the
 /// alert's group to flush (5 minutes by default).
 constexpr Duration failureDurationMin = minutes{11};
-/// How long a run continues after the failures end, so that all alerts are resent and their new groups flush.
+/// How long a drill run continues after the injected failures end. This gives Prometheus time to resend all alerts, and
+/// Alertmanager time to flush the resulting new alert groups.
 constexpr Duration recoveryTime = std::chrono::seconds{150};
-/// Long enough for a restarted Alertmanager to receive its alerts again.
+/// The time between two restarts in a rolling restart. It is long enough for a restarted Alertmanager to receive its
+/// alerts again.
 constexpr Duration rollingRestartInterval = std::chrono::seconds{90};
 /// Response times of a slow receiver: one shorter and one longer than the default peer timeout.
 constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDelay = std::chrono::seconds{20};

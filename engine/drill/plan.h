@@ -9,14 +9,16 @@
 
 namespace halab::lab::drill {
 
-/// Returns the run without a failure, with which all other runs are compared.
+/// Plans the failure drill's baseline run, in which nothing fails. All other runs are compared with the baseline.
 DrillRun planBaselineRun(const Scenario& scenario);
 
-/// Returns the failures to test one at a time, in table order. Equivalent failures are listed only once.
+/// Returns the failures that the drill injects one at a time, in the order of the report's rows. Equivalent failures
+/// are listed only once.
 std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const PromiseEvaluator& evaluator);
 
-/// Returns true if the failure should also be tested together with a second failure. Rolling restarts are excluded. So
-/// are Stop and the short receiver delay, because similar failures already cover them.
+/// Returns true if the drill should also test `failure` together with a second failure. Returns false for a rolling
+/// restart. Also returns false for a graceful stop and for the shorter slow-receiver delay, because similar failures
+/// cover these two cases.
 bool isTestedInPairs(const DrillFailure& failure);
 /// Returns true if the two failures are worth testing together. Returns false if one failure already interrupts every
 /// node, or cuts every link, that the other does. Also returns false for two failures of the same receiver.
@@ -29,7 +31,7 @@ DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);
 std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
     const std::vector<DrillFailure>& failures, bool isBrief);
 
-/// Adds the plan's assumptions, and the cases that it does not test, to `report`.
+/// Adds notes to `report` that say what the drill assumes and which cases it does not test.
 void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report);
 
 } // namespace halab::lab::drill

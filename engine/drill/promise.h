@@ -11,7 +11,8 @@
 namespace halab::lab::drill {
 
 enum class DrillPromise {
-    Notified, ///< Each alert reaches every receiver that gets it in the baseline run.
+    /// Despite the injected failure, each alert reaches all the receivers that it reaches in the run without failures.
+    Notified,
     InTime, ///< No alert is delayed by more than the drill's limit.
     Once, ///< Each alert is delivered only once.
     Truthful, ///< No "resolved" notification arrives while the alert is still active.
@@ -34,19 +35,21 @@ std::string describePromise(DrillPromise promise);
 /// The reason why no configuration could have prevented a violation.
 enum class Exemption {
     None, ///< No exemption applies: a better configuration could have prevented the violation.
-    OnlyMachine, ///< All servers run on the machine that failed.
+    OnlyMachine, ///< All Prometheus servers and Alertmanagers run on one machine, and that machine failed.
     NoPathLeft, ///< Two failures leave no path from a Prometheus to the receiver.
-    NoAlertsLeft, ///< Two failures leave an Alertmanager without any Prometheus.
+    NoAlertsLeft, ///< Two simultaneous failures leave an Alertmanager with no Prometheus that can send it alerts.
     ReceiverRejects,
-    NoReceiverLeft, ///< No working receiver can be reached to report the failure.
+    NoReceiverLeft, ///< The injected failure cannot be reported, because no working receiver is reachable.
     GossipCut,
-    SenderLost, ///< The sender failed after notifying, but before gossiping the log entry.
+    /// An Alertmanager failed after sending a notification, but before gossiping the notification log entry to its
+    /// peers.
+    SenderLost,
     SlowReceiver, ///< The receiver needs at least the default peer timeout to respond.
     NotSavedYet, ///< All Alertmanagers were killed before they saved their state.
     LinkUnused, ///< Nothing was sent over the cut link, so the cut could not be detected.
     HiddenByTcp, ///< Blocked UDP goes unnoticed because the peers fall back to TCP.
-    /// A pause, a cut link or a failing receiver delayed some work. After the recovery, that work continued with
-    /// outdated state.
+    /// A paused node, a cut link or a failing receiver held up a server's work. When the failure ended, the server
+    /// continued that work with outdated state.
     StaleAfterRecovery,
     PeerWaitsCoincide, ///< The Alertmanagers got the alert at different times, so their peer waits ended together.
 };

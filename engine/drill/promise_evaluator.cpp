@@ -209,7 +209,7 @@ PromiseResult PromiseEvaluator::checkOnce(const DrillRun& run, const RunResult& 
 }
 
 /// Checks that no test alert is reported as resolved. A test alert stays active until the run ends, so every delivered
-/// "resolved" is false. The promise holds trivially if no receiver is sent resolved notifications.
+/// "resolved" notification is wrong. The check passes trivially if no receiver gets resolved notifications.
 PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResult& result) const
 {
     PromiseResult out{.isEvaluated = true};

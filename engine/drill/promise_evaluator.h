@@ -14,21 +14,26 @@
 
 namespace halab::lab::drill {
 
-/// After this delay, an alert counts as lost and a failure as unnoticed.
+/// How long a drill waits for a notification. An alert counts as lost if its notification is overdue by more than this.
+/// An injected failure counts as unnoticed if nobody is notified of it within this time.
 inline constexpr Duration deliveryDeadline = std::chrono::minutes{15};
 /// A heartbeat counts as missing once it is overdue by this much.
 inline constexpr Duration heartbeatGrace = std::chrono::minutes{2};
 
-/// One violation of a promise in a run.
+/// One violation of an alerting guarantee (promise) in a run of the failure drill, such as a lost or duplicate
+/// notification.
 struct PromiseViolation {
     /// The affected test alert, as an index into Scenario::alerts. std::nullopt if the violation is that a failure went
     /// unreported (DrillPromise::Noticed).
     std::optional<std::size_t> alertIndex = {};
-    /// The late, duplicate, falsely resolved or silenced notification. For a lost alert, the expected notification.
+    /// The notification that violates the guarantee: it was late, a duplicate, falsely "resolved", or sent despite a
+    /// silence. If the alert was lost, this is the notification that should have arrived.
     DrillNotification offending = {};
-    /// For a late notification, its counterpart in the baseline run. For a duplicate, the first copy.
+    /// The notification that the offending notification is compared with. For a late notification, this is its
+    /// counterpart in the failure-free run. For a duplicate, this is the first copy.
     DrillNotification reference = {};
-    int copies = 0; ///< For DrillPromise::Once: how many times the alert was delivered.
+    /// How many times the alert was delivered. Set only if the violation is a duplicate (DrillPromise::Once).
+    int copies = 0;
     /// The number of notifications that carried copies of the duplicated alert. One notification can carry several
     /// copies.
     int notificationCount = 0;
@@ -37,13 +42,16 @@ struct PromiseViolation {
     Exemption exemption = Exemption::None;
 };
 
-/// The result of checking one promise in one run.
+/// The result of checking one alerting guarantee (promise) in one run of the failure drill.
 struct PromiseResult {
     /// True if the promise (a guarantee that the failure drill tests) was checked. False if the promise does not apply
     /// to this run.
     bool isEvaluated = false;
     std::vector<PromiseViolation> violations = {};
-    Duration delay{}; ///< Delay of the alerts, or time until the failure was noticed. See DrillCell::delay.
+    /// The measured delay, whose meaning depends on the tested guarantee. For DrillPromise::InTime, it is the delay of
+    /// the test alerts' notifications. For DrillPromise::Noticed, it is the time until the failure was noticed. See
+    /// DrillCell::delay.
+    Duration delay{};
     /// For DrillPromise::Noticed: alerts that fired because of the failure but reached no receiver.
     std::vector<std::string> undeliveredAlerts = {};
 };
@@ -54,12 +62,14 @@ using PromiseResults = std::array<PromiseResult, promises.size()>;
 /// run without failures.
 class PromiseEvaluator {
 public:
-    /// `baseline` is the result of the run without a failure, and `delayMax` the limit for DrillPromise::InTime.
-    /// `scenario` must outlive the evaluator.
+    /// Creates an evaluator that compares drill runs with `baseline`, the result of the failure-free run. `delayMax` is
+    /// the longest notification delay that still counts as in time (DrillPromise::InTime). `scenario` must outlive the
+    /// evaluator.
     PromiseEvaluator(const Scenario& scenario, RunResult baseline, Duration delayMax);
 
     PromiseResults evaluate(const DrillRun& run, const RunResult& result) const;
-    /// Returns true if a longer run could still deliver a missing alert or reveal the failure.
+    /// Returns true if the run was too short to judge the guarantee `promise`. In a longer run, a missing test alert or
+    /// an alert about the injected failure could still be delivered in time.
     bool isUndecided(DrillPromise promise, const DrillRun& run, const RunResult& result) const;
 
     const RunResult& baseline() const { return m_baseline; }
@@ -98,7 +108,8 @@ private:
     /// concern the user's own alerts. Compared with the failure-free run, its group must have a new alert name or more
     /// firing alerts.
     bool revealsFailure(const DrillNotification& notification) const;
-    /// Returns when the heartbeat first counts as missing, or std::nullopt if the node that monitors it is down.
+    /// Returns the time at which the heartbeat monitor would raise an alarm because a heartbeat notification is
+    /// overdue. Returns std::nullopt if the monitor's own node is down.
     std::optional<Duration> heartbeatAlarmTime(
         const HeartbeatSchedule& heartbeat, const DrillRun& run, const RunResult& result) const;
 

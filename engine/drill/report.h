@@ -15,12 +15,14 @@
 
 namespace halab::lab::drill {
 
-/// The worst result for one promise over all runs of a table row.
+/// One cell of the drill's result table. It holds the result for one alerting guarantee (promise) under one combination
+/// of failures. If that combination was simulated several times, the worst result counts.
 struct DrillCell {
     /// The result of testing one alerting guarantee (DrillPromise). The values are in order of increasing severity.
     enum class Verdict {
-        Waiting, ///< No run of this row has finished.
-        NotEvaluated, ///< The promise was not selected, or does not apply to this failure.
+        Waiting, ///< There is no result yet, because no simulation of this table row's failures has finished.
+        /// The drill did not test this guarantee, because it was not selected or does not apply to this failure.
+        NotEvaluated,
         Kept,
         Unavoidable,
         Broken,
@@ -30,9 +32,10 @@ struct DrillCell {
     /// A short result text for the report cell, such as "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is
     /// enough.
     std::string text = {};
-    /// For DrillPromise::InTime, this is the added delay compared with the baseline run. The baseline row instead has
-    /// the time from an alert's cause to its delivery. For DrillPromise::Noticed, this is the time until the failure
-    /// was noticed.
+    /// The duration measured for this report cell. Its meaning depends on the tested guarantee:
+    /// - DrillPromise::InTime: the added delay compared with the baseline run, which has no failure.
+    /// - DrillPromise::InTime in the baseline row: the time from an alert's cause to its delivery.
+    /// - DrillPromise::Noticed: the time until the failure was noticed.
     Duration delay{};
     /// Index of the cell's finding in DrillReport::findings. Set only if the verdict is Broken or Unavoidable.
     std::optional<std::size_t> findingIndex = {};
@@ -49,7 +52,9 @@ struct DrillRow {
     std::string title = {}; ///< Display text for the row's failures, such as "prometheus-1 is killed".
     /// The row's result for each tested guarantee, indexed by indexOf(DrillPromise).
     std::array<DrillCell, promises.size()> cells = {};
-    std::size_t runs = 0, runsDone = 0; ///< Planned and finished runs. There is one run per failure start time.
+    /// The numbers of planned and finished simulation runs for this row. Each run injects the row's failures at a
+    /// different time.
+    std::size_t runs = 0, runsDone = 0;
 };
 
 /// Returns the heading of a drill report section, such as "Network and receivers". Returns an empty string for
@@ -58,7 +63,9 @@ std::string titleOf(DrillRow::Section section);
 
 /// One event in the timeline of a finding.
 struct DrillStoryLine {
-    Duration at{}; ///< Time since DrillFinding::storyStart, rounded to seconds. The failures start on a full minute.
+    /// The event's time since DrillFinding::storyStart, rounded to seconds. That origin is chosen so that the injected
+    /// failures start on a full minute.
+    Duration at{};
     std::string text;
     bool isViolation = false;
 };
@@ -77,10 +84,11 @@ struct DrillFinding {
     /// A one-sentence summary of the finding, such as "The receiver pager does not get the alert DiskFull."
     std::string headline = {};
     std::vector<DrillStoryLine> story = {};
-    /// When the account of events in `story` begins, relative to the start of the run. The times in `story` count from
-    /// here.
+    /// The start of this finding's timeline (`story`), relative to the start of the run. The times in `story` are
+    /// relative to this value.
     Duration storyStart{};
-    /// When the offending notification arrived or the missing one was due, relative to the start of the run.
+    /// When the alerting guarantee was violated, relative to the start of the run. This is the arrival time of the
+    /// offending notification, or the due time of a missing notification.
     Duration violationAt{};
     /// The index in Scenario::alerts of the test alert that illustrates this finding. std::nullopt if the finding is
     /// that the failure itself went unreported (DrillPromise::Noticed).
@@ -88,8 +96,9 @@ struct DrillFinding {
     /// The receiver that the finding's account of events (`story`) is about, as named in alertmanager.yml.
     std::string receiver = {};
     std::string sender = {}; ///< The Alertmanager that sent the offending notification. Empty if none arrived.
-    /// All alerts and receivers affected in `run`. For DrillPromise::Noticed, the alerts that fired because of the
-    /// failure but reached no receiver.
+    /// The names of all alerts and receivers that the violation affects in `run`. If the violation is an unnoticed
+    /// failure (DrillPromise::Noticed), `alerts` holds the alerts that the failure triggered but that reached no
+    /// receiver.
     std::vector<std::string> alerts = {}, receivers = {};
     std::vector<std::size_t> rows = {}; ///< Indexes of all DrillReport::rows that show this finding.
 
@@ -97,7 +106,8 @@ struct DrillFinding {
 };
 
 struct DrillReport {
-    /// The overall result. The values correspond to exit codes 0, 1 and 2.
+    /// The overall result of the failure drill. NothingFound gives exit code 0, Broken gives 1, and NotEvaluated gives
+    /// 2.
     enum class Outcome { NothingFound, Broken, NotEvaluated };
 
     Outcome outcome = Outcome::NotEvaluated;
@@ -114,7 +124,7 @@ struct DrillReport {
     /// The numbers of planned and finished simulation runs. If pairs of failures are tested, `runs` may shrink once the
     /// single failures are done.
     std::size_t runs = 0, runsDone = 0;
-    bool isComplete = false; ///< All runs have finished.
+    bool isComplete = false; ///< True if all of the drill's simulation runs have finished and produced a result.
     /// True if no test alert reached a receiver even in the baseline run. The first finding then reports this, and no
     /// failures are tested.
     bool notifiesNobody = false;

@@ -19,17 +19,17 @@ namespace halab::lab::drill {
 
 /// One attempt by an Alertmanager to send a notification.
 struct DrillNotification {
-    Duration at{}; ///< The time of delivery, or of sending if it was not delivered.
+    Duration at{}; ///< When the notification was delivered. For an undelivered notification, when it was sent.
     std::string sender, receiver, integration;
     /// The name of the lab node that accepted the notification. Empty if the notification did not arrive or was
     /// rejected.
     std::string receiverNode = {};
-    /// Index into Scenario::alerts if the notification is for a test alert that has a group of its own, otherwise
-    /// std::nullopt.
+    /// The test alert that this notification is about, as an index into Scenario::alerts. std::nullopt if the
+    /// notification is not for a test alert, or if that alert has no alert group of its own.
     std::optional<std::size_t> alertIndex = {};
     std::string groupKey = {}; ///< The key of the notification's alert group. Empty if `alertIndex` is set.
-    /// Names of the firing alerts. Filled in when the sender gets a successful response, and only if `alertIndex` is
-    /// std::nullopt.
+    /// The names of the notification's firing alerts. Filled in when the sending Alertmanager gets a successful
+    /// response. Stays empty for a test alert that has its own group (`alertIndex` is set).
     std::vector<std::string> firingNames = {};
     /// Numbers of alerts in the notification.
     int firing = 0, resolved = 0;
@@ -41,7 +41,9 @@ struct RunResult {
     /// When each of the user's own alerts last started firing, by alert name.
     std::map<std::string, Duration> lastFiredAt;
     std::vector<std::string> silenceComments; ///< Comments of the silences that an Alertmanager accepted.
-    Duration failureEnd{}, end{}; ///< When the failures and the run ended, including any extension.
+    /// `failureEnd` is when the injected failures ended, and `end` is when the run ended. Both are later than planned
+    /// if the run was extended.
+    Duration failureEnd{}, end{};
 };
 
 std::string serializeRunResult(const RunResult& result);

@@ -13,7 +13,8 @@ namespace halab::lab::drill {
 
 class RunSimulator {
 public:
-    /// Called when the failures are due to end. Return true to extend them by one minute.
+    /// Callback that is called when the injected failures are due to end. Return true to keep them in place for one
+    /// more minute.
     using ShouldExtend = std::function<bool(const DrillRun& run, const RunResult& result)>;
 
     /// Starts the simulated cluster of `scenario`, which must outlive the simulator. `listener` receives every trace
@@ -24,7 +25,9 @@ public:
     const Status& startStatus() const { return m_startStatus; }
     /// Advances the simulation to `time`, performing the actions scheduled before it.
     void runUntil(const DrillRun& run, Duration time);
-    /// Simulates up to 30 more seconds, and may postpone the end times in `run`. Returns true once the run has ended.
+    /// Simulates up to 30 more seconds of `run`, and returns true once the run has ended. When the injected failures
+    /// are due to end, calls `shouldExtend`. If that returns true, both the failures and the run are extended by a
+    /// minute.
     bool advance(DrillRun& run, const ShouldExtend& shouldExtend);
     const RunResult& result() { return m_recorder.result(); }
 

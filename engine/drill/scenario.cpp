@@ -17,12 +17,13 @@ using std::chrono::minutes;
 using Part = DrillTestAlert::Role;
 
 constexpr std::size_t alertPathsMax = 12;
-/// The cap on a test alert's `for` duration. If the shortest `for` among the servers exceeds the cap, the excess is
-/// subtracted from `for` on every server.
+/// The failure drill shortens a test alert's `for` duration to this limit. If the Prometheus servers have different
+/// values, the limit applies to the shortest value. The other values are reduced by the same amount.
 constexpr Duration holdDurationMax = minutes{2};
 /// Limit on the time that an alert may need to cause its first notification. The drill does not test slower alerts.
 constexpr Duration timeToNotifyMax = minutes{30};
-/// The earliest start of a test alert. By this time the Alertmanagers have formed a cluster and have the first silence.
+/// The earliest time in a drill run at which a test alert starts. By then, the Alertmanagers have formed a cluster and
+/// have received the drill's first silence.
 constexpr Duration firstAlertStart = std::chrono::seconds{30};
 /// The time between the delivery of the first test alerts and the start of the injected failures.
 constexpr Duration notifiedAlertAge = std::chrono::seconds{90};
@@ -34,7 +35,7 @@ constexpr Duration lateAlertOffset = minutes{3};
 /// holdDurationMax, or zero.
 Duration holdReduction(const AlertPath& path) { return std::max(path.holdDuration() - holdDurationMax, Duration{}); }
 
-/// Returns the worst-case time from the start of the condition until the fastest server fires.
+/// Returns the worst-case time from when the alert's condition becomes true until the first Prometheus fires the alert.
 Duration timeToFire(const AlertPath& path)
 {
     Duration out = Duration::max();
@@ -43,7 +44,7 @@ Duration timeToFire(const AlertPath& path)
     return out;
 }
 
-/// Returns the worst-case time from the start of the condition until all receivers are notified.
+/// Returns the worst-case time from when an alerting rule's condition becomes true until all receivers are notified.
 Duration timeToNotify(const AlertPath& path)
 {
     Duration wait{};

@@ -19,20 +19,20 @@ namespace halab::lab::drill {
 
 /// The label that marks test alerts. An alert with this label never inhibits other alerts.
 inline constexpr char testLabel[] = "halab_drill";
-/// The label that holds a test alert's index in Scenario::alerts. Routes also group by it, so that no test alert waits
-/// for another.
+/// The label that holds a test alert's index in Scenario::alerts. The drill adds it to the routes' group_by, so that
+/// test alerts get separate groups and do not delay each other.
 inline constexpr char alertIndexLabel[] = "halab_drill_alert";
 
 struct DrillTestAlert {
     /// The situation that the alert tests.
     enum class Role {
-        /// An unsilenced alert in a group of its own.
+        /// An ordinary test alert: it is not silenced, and is the only alert in its Alertmanager group.
         Plain,
         DueAtFailure, ///< A test alert whose first notification is due just as the injected failures start.
-        /// A test alert that shares its group with alerts of other names. It lacks alertIndexLabel, the label that
-        /// gives other test alerts a group of their own.
+        /// A test alert that shares its Alertmanager group with differently named alerts. Other test alerts each get
+        /// their own group through the label alertIndexLabel, which this alert lacks.
         SharedGroup,
-        Silenced, ///< Silenced before the failures start.
+        Silenced, ///< A test alert that is silenced before the injected failures start.
         SilencedLater, ///< The test alert's silence is created while the injected failures are active.
     };
 
@@ -44,8 +44,11 @@ struct DrillTestAlert {
     /// The job and instance labels of the scrape target that the alert is about. Empty if no server has a target for
     /// the rule.
     std::string job = {}, instance = {};
-    std::vector<std::string> servers = {}; ///< the Prometheus nodes that have both the rule and the target
-    std::vector<std::string> equivalentRules = {}; ///< Names of other rules whose alerts take the same path.
+    /// The Prometheus nodes that have this alert's rule and also scrape the target that the alert is about.
+    std::vector<std::string> servers = {};
+    /// The names of other alerting rules that this test alert also covers, because their alerts take the same path to
+    /// the receivers.
+    std::vector<std::string> equivalentRules = {};
     Duration repeatInterval{}; ///< The shortest repeat_interval of its routes.
 };
 

@@ -13,7 +13,8 @@ namespace halab::lab::drill {
 namespace {
 
 constexpr Duration initialSilenceTime = std::chrono::seconds{20};
-/// Time from the start of the failures until the silence for the SilencedLater test alert is posted.
+/// How long after the start of the injected failures the drill silences one of its test alerts (the alert with the role
+/// SilencedLater).
 constexpr Duration laterSilenceDelay = std::chrono::minutes{1};
 constexpr int failingReceiverStatus = 503;
 

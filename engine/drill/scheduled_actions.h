@@ -16,10 +16,11 @@ inline constexpr Duration restartDuration = std::chrono::seconds{10};
 /// A timed action in a drill run: it either injects a fault or posts a silence to `command.node`. A silence's comment
 /// field holds the index of the test alert to mute.
 struct ScheduledAction {
-    /// Time since the cluster started.
+    /// When the action is performed, measured from the start of the cluster.
     Duration at{};
     LabCommand command;
-    std::string silenceJson = {}; ///< The silence as JSON; empty for a fault.
+    /// The silence that this action creates, as JSON. Empty if the action is a fault command instead.
+    std::string silenceJson = {};
 };
 
 /// Returns the actions of `run` in chronological order. All runs have the same actions until their failures start.

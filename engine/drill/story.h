@@ -7,10 +7,12 @@
 
 namespace halab::lab::drill {
 
-/// Returns the text of a table cell, such as "lost" or "2 times". `violation` is nullptr if there is none.
+/// Returns the text of a cell in the failure drill's result table, such as "lost" or "2 times". `violation` is nullptr
+/// if the guarantee `promise` was not violated.
 std::string formatCellText(DrillPromise promise, const PromiseResult& result, const PromiseViolation* violation);
 
-/// Builds the finding for a violation. The caller fills in DrillFinding::rows.
+/// Builds the drill report's finding for one violation of the alerting guarantee `promise`. The caller fills in
+/// DrillFinding::rows.
 DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const DrillRun& run,
     const PromiseResult& result, const PromiseViolation& violation);
 

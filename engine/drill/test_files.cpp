@@ -83,8 +83,9 @@ Status editYamlFile(NodeSpec& node, const std::string& file, const std::function
     return {};
 }
 
-/// Returns the PromQL expression of a test rule. The expression yields 1 once the target has been scraped at or after
-/// `rule.startsAt`. Without a target, the evaluation time decides. The result has the labels of AlertSource::series.
+/// Returns the PromQL expression that fires a test alert of the failure drill. The expression yields 1 once the alert's
+/// target has been scraped at or after `rule.startsAt`. If there is no scrape target, it yields 1 from `rule.startsAt`
+/// on. The result has the labels of AlertSource::series.
 std::string testRuleExpression(const TestRule& rule)
 {
     const AlertSource& source = *rule.source;

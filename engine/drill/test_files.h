@@ -13,7 +13,9 @@ namespace halab::lab::drill {
 /// The copy of a user's rule that fires one test alert on one Prometheus.
 struct TestRule {
     const AlertSource* source = nullptr;
-    std::optional<std::size_t> alertIndex; ///< The value of alertIndexLabel, or std::nullopt to omit the label.
+    /// The test alert's index in Scenario::alerts. It becomes the value of the rule's `halab_drill_alert` label.
+    /// std::nullopt omits that label.
+    std::optional<std::size_t> alertIndex;
     Time startsAt = zeroTime;
     Duration holdDuration{};
 };
@@ -22,8 +24,9 @@ struct TestRule {
 /// `server`.
 Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules);
 
-/// Edits the Alertmanager configuration so that routes also group by alertIndexLabel and test alerts inhibit nothing.
-/// Other alerts are unaffected.
+/// Edits the Alertmanager configuration to isolate the drill's test alerts. Routes additionally group by
+/// alertIndexLabel, the label that numbers the test alerts. Inhibit rules no longer accept a test alert as their
+/// source. Other alerts are unaffected.
 Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server);
 
 } // namespace halab::lab::drill

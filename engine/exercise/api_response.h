@@ -14,7 +14,8 @@ namespace halab::lab {
 
 /// One HTTP response from a node.
 struct ApiResponse {
-    Time requestedAt = zeroTime; ///< The response reflects the node's state at this time or later.
+    /// When the request was sent. The response reflects the node's state at this time or later.
+    Time requestedAt = zeroTime;
     int status = 0;
     json::Value json; ///< The parsed body, if it is JSON.
     /// The response body.

@@ -15,7 +15,8 @@ struct ChoiceLocation {
     std::string path; ///< YAML path of the value, e.g. "alerting.alertmanagers.0".
 };
 
-/// Returns the 1-based line of the value in the file's current text, or 0 if it is not found.
+/// Returns the 1-based line number of the YAML value that `location` points to, or 0 if the value is not found. Uses
+/// the current text of the node's file.
 int lineOf(const ChoiceLocation& location, const Exercise& exercise);
 
 } // namespace halab::lab

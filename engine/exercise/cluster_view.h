@@ -17,7 +17,9 @@ namespace halab::lab {
 /// The state of a node's Kubernetes pod, as `kubectl get pods` reports it.
 struct PodView {
     std::string statefulSet;
-    std::string status; ///< "Running", "Pending", "Terminating", "CrashLoopBackOff" or "Unknown".
+    /// The pod's status as `kubectl get pods` shows it: "Running", "Pending", "Terminating", "CrashLoopBackOff" or
+    /// "Unknown".
+    std::string status;
     bool isReady = false;
     int restarts = 0; ///< Restarts of the container since the pod was created.
 
@@ -31,11 +33,14 @@ struct NodeView {
     std::string name;
     NodeKind kind = NodeKind::Target;
     NodeState state = NodeState::Stopped;
-    bool isGuest = false; ///< A real program that joined from outside, not a node of the lab.
+    /// True if the node is displayed although HA Lab neither runs nor polls it. Examples are an external Alertmanager
+    /// that joined the lab's gossip, and a scrape target or receiver of a watched cluster.
+    bool isGuest = false;
     /// The node's status for display, e.g. "ready, 2 of 2 peers", "stopped by you, 01:48" or "3 of 4 targets up".
     std::string stateText;
     Time stateSince = zeroTime;
-    std::string address; ///< Address of its HTTP API from this machine, e.g. "127.0.0.1:9093".
+    /// The address at which the user's computer reaches the node's HTTP API, e.g. "127.0.0.1:9093".
+    std::string address;
     std::string ownAddress; ///< the node's own IP address, without a port
     /// A note for the user that explains why `address` differs from the address in the workshop text, such as
     /// "simulated: not reachable from outside". Empty if the addresses are the same.
@@ -57,12 +62,14 @@ struct NodeView {
     std::string badge;
     /// The category of the status text in `badge`: "notification", "pending", "alert", "gossip", or empty.
     std::string badgeKind;
-    double waitFraction = -1; ///< Progress of the current wait, from 0 to 1, or -1 if not waiting.
+    /// The elapsed fraction, from 0 to 1, of the time that this Alertmanager waits for its peers before notifying. -1
+    /// if it is not waiting.
+    double waitFraction = -1;
     Duration clockSkew{};
     /// The external host that this node imitates in the lab, e.g. "hooks.slack.com". Empty if the node imitates no
     /// host.
     std::string standsInFor = {};
-    std::string machine = {}; ///< The machine that it runs on. Empty if the lab does not specify one.
+    std::string machine = {}; ///< The machine that the node runs on. Empty if the lab does not specify a machine.
     bool hasVolume = true; ///< True if the node's data survives a restart.
     /// True if nothing prevents a scheduler from placing this node on the same machine as another node of its kind.
     bool mayShareMachine = false;
@@ -77,7 +84,9 @@ struct MachineView {
     std::string name;
     std::string zone = {}; ///< The name of the machine's availability zone. Empty if unspecified.
     bool isOff = false;
-    bool isCutOff = false; ///< The machine itself is isolated from the network, regardless of its zone.
+    /// True if this machine was individually isolated from the network. Isolating the machine's zone does not set this
+    /// flag.
+    bool isCutOff = false;
     bool isCordoned = false; ///< True if the machine is cordoned, so Kubernetes schedules no new pods on it.
 
     bool operator==(const MachineView&) const = default;
@@ -91,7 +100,8 @@ struct ZoneView {
     bool operator==(const ZoneView&) const = default;
 };
 
-/// The failure domains, in the lab's order. Includes every machine and zone that a node or machine refers to.
+/// The cluster's machines and zones, in the order in which the lab defines them. Includes every machine and zone that a
+/// node or machine refers to.
 struct SiteView {
     std::vector<MachineView> machines = {};
     std::vector<ZoneView> zones = {};
@@ -119,7 +129,9 @@ struct LinkView {
     /// sets neither flag.
     std::string blockedTraffic = {};
     std::string job = {}; ///< The job of a scrape link. Empty if it is unknown or there are several.
-    int addressCount = 1; ///< Number of addresses at which `to` is scraped. A stand-in can serve many targets.
+    /// The number of addresses at which the node `to` is scraped. It can exceed 1, because one lab node can stand in
+    /// for many scrape targets.
+    int addressCount = 1;
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;
@@ -137,7 +149,7 @@ struct FiredAlert {
     std::map<std::string, std::string> labels;
     std::vector<std::string> nodes; ///< The Alertmanagers that the alert is sent to.
     Time since = zeroTime;
-    Time until = zeroTime; ///< When it ends automatically, or zeroTime if it must be resolved manually.
+    Time until = zeroTime; ///< When the alert resolves automatically, or zeroTime if it must be resolved manually.
 };
 
 } // namespace halab::lab

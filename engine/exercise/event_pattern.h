@@ -10,8 +10,8 @@ struct EventPattern {
     std::string kind; ///< An event kind from host/vocabulary.h.
     std::string node; ///< The name or role of the node on which the event happened.
     std::string reason;
-    /// Required event fields, such as from, to, by or node_kind. "matchers" and "labels" must contain the value; other
-    /// fields must equal it.
+    /// The values that a matching event must have, keyed by field name, such as "from", "to", "by" or "node_kind". The
+    /// event's "matchers" and "labels" fields need only contain the given value. Other fields must equal the value.
     std::map<std::string, std::string> fields;
 };
 

@@ -16,13 +16,15 @@
 
 namespace halab::lab {
 
-/// One phase in the breakdown of a measured time.
+/// One phase of a measured latency, such as the time that an alert spends pending before it fires.
 struct LatencyPart {
     std::string text; ///< Names the phase, e.g. "the rule holds".
     /// The name of the colour in which the phase is drawn: "scrape", "pending", "alert", "notification" or "gossip".
     std::string colorRole;
-    Duration duration{}; ///< Rounded to tenths of a second, so that the parts add up exactly to the total.
-    EventId from = 0, to = 0; ///< The events that start and end the phase.
+    /// The length of this phase of the measured delay. It is rounded to tenths of a second, such that all phases add up
+    /// exactly to the total.
+    Duration duration{};
+    EventId from = 0, to = 0; ///< The IDs of the events that start and end this phase of the measured delay.
     /// Display text that describes the events at which this phase of the delay starts and ends.
     std::string boundsText;
 };
@@ -43,13 +45,18 @@ struct GuideQuestionView {
     std::vector<std::string> choices;
     double min = 0, max = 0;
     std::string answer; ///< The student's answer. Empty if the student has not answered.
-    std::string name = {}; ///< A short label for what is asked.
+    std::string name = {}; ///< A short label that names the subject of the question.
     std::string feedback = {}; ///< The feedback on `answer`, if it is wrong.
     std::string actualAnswer = {}; ///< The measured outcome of a prediction. Empty if not known yet or not measured.
     bool isTime = false; ///< True if the question asks for a time. Its numbers are then in seconds.
-    std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the measured time, if the trace provides one.
-    std::string explanation = {}; ///< Explains `actualAnswer` when there are no `latencyParts`.
-    bool requiresAllCorrect = false; ///< Several choices are correct, and each must be submitted separately.
+    /// The phases that make up the measured time, such as the group wait. Empty if they cannot be derived from the
+    /// lab's event trace.
+    std::vector<LatencyPart> latencyParts = {};
+    /// A text that explains the measured outcome (`actualAnswer`) of a prediction question. Used if there is no
+    /// breakdown of the measured time (`latencyParts`).
+    std::string explanation = {};
+    /// True if the question has several correct choices and the student must submit all of them, one at a time.
+    bool requiresAllCorrect = false;
     /// The correct and the wrong choices that the student has submitted so far. Used only if `requiresAllCorrect` is
     /// true.
     std::vector<std::string> correctChoices = {}, wrongChoices = {};
@@ -58,8 +65,9 @@ struct GuideQuestionView {
     /// The text to display for each choice. Only choices with an id or a translation have an entry.
     std::map<std::string, std::string> displayTexts = {};
 
-    /// Returns the display text of `choice`. Also accepts the values of the members `answer` and `actualAnswer`. To
-    /// submit an answer, use `choice` itself, not the display text.
+    /// Returns the display text of the answer choice `choice`, or `choice` itself if it has no separate text. The
+    /// fields `answer` and `actualAnswer` are also valid arguments. To submit an answer, use `choice`, not the display
+    /// text.
     const std::string& displayText(const std::string& choice) const
     {
         const auto found = displayTexts.find(choice);
@@ -75,15 +83,19 @@ struct CheckView {
     int points = 0;
     Duration elapsed{}; ///< Time since the event that started the step's timer. Frozen once the check passes.
     Duration windowFrom{}; ///< Start of the expected time window, relative to the event that started the step's timer.
-    Duration windowTo{}; ///< End of the expected time window, or 0 if there is none.
+    /// End of the time window in which the check is expected to pass, relative to the start of the step's timer. 0 if
+    /// there is no such window.
+    Duration windowTo{};
     /// The check's progress from 0 to 1. For a timed check, this is the elapsed fraction of its time limit.
     double progress = 0;
     bool running = false; ///< The check's timer is running.
     std::vector<GuideQuestionView> questions;
     int earned = 0; ///< Points earned, out of `points`.
     int wrongAnswers = 0; ///< Number of wrong answers before the correct one.
-    bool mustHoldThroughout = false; ///< The condition must hold for the entire window, not just once.
-    Duration remaining{}; ///< Time until the verdict, while the check is only waiting for time to pass.
+    /// True if the check's condition must hold during its entire time window, not just once.
+    bool mustHoldThroughout = false;
+    /// The time left until the check passes or fails. Set only while the check is waiting for nothing but time to pass.
+    Duration remaining{};
     /// The name of the check's round. A step can repeat its checks in several rounds, each under different conditions.
     /// Empty if the step has no rounds.
     std::string round = {};
@@ -98,9 +110,11 @@ struct RoundView {
     std::string name;
     /// The round's display title, which names the failure being tested, such as "prometheus-1 stopped".
     std::string title;
-    ExerciseVerdict verdict = ExerciseVerdict::Unknown; ///< The combined verdict of the round's checks.
+    /// The combined verdict of all checks in this round (one failure experiment of an exercise step).
+    ExerciseVerdict verdict = ExerciseVerdict::Unknown;
     bool running = false;
-    /// The number of notifications counted in this round, or -1 if the round has not started.
+    /// The number of notifications counted in this round (one failure experiment of a step), or -1 if the round has not
+    /// started.
     int notificationCount = -1;
     Duration timeToFirstNotification{};
     std::string text = {}; ///< Describes what went wrong in the round.
@@ -138,7 +152,7 @@ struct Obstacle {
 /// A variation that the student can try in a new run after finishing the exercise.
 struct ForkView {
     std::string title, description;
-    std::string stepId; ///< The step at which the new run diverges.
+    std::string stepId; ///< The ID of the exercise step at which this what-if variation diverges from the normal run.
 };
 
 /// A setting for which the student can try other values, each in a separate run.
@@ -152,7 +166,9 @@ struct SliderView {
 struct MovesView {
     int count = 0;
     std::string text; ///< The summary line for the student, such as "Actions: 2. Fewest known: 1."
-    std::string names; ///< The latest actions, e.g. "Stop (alertmanager-1), Cut (prometheus-1 – app)".
+    /// The student's latest actions in the challenge, as display text: "Stop (alertmanager-1), Cut (prometheus-1 –
+    /// app)".
+    std::string names;
 };
 
 enum class StepState { Waiting, Current, Passed, Skipped };
@@ -166,7 +182,7 @@ struct StepView {
     /// Label of the button that runs the step's scripted actions. Empty if there is no button.
     std::string playButtonText = {};
     StepState state = StepState::Waiting;
-    bool solved = false; ///< The step was completed with "Solve this step".
+    bool solved = false; ///< True if the lab solved the step for the student, for example through "Solve this step".
     std::vector<CheckView> checks;
     /// The step's rounds, in order. Each round repeats an experiment with a different failure. If there are rounds,
     /// every check belongs to a round.
@@ -179,14 +195,16 @@ struct StepView {
     TopologyDisplayOptions topologyOptions = {};
     /// The student's earlier predictions whose outcome this step revealed.
     std::vector<GuideQuestionView> predictions = {};
-    /// The step was replayed to resume a session, so its times and names are not from the student's own run.
+    /// True if the lab replayed this step automatically to resume a saved session. The step's times and names then come
+    /// from the replay, not from the student's own run.
     bool isReplayed = false;
     std::optional<SliderView> slider = {};
     std::optional<MovesView> moves = {}; ///< A summary of the student's actions. Set only if the step is a challenge.
     std::vector<StepChart> charts = {};
 };
 
-/// A configuration line or flag of a node that a step refers to.
+/// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration
+/// file or a node's command-line flag.
 struct SettingView {
     std::string node;
     std::string file = {}; ///< The configuration file that contains the setting. Empty if the setting is a flag.

@@ -18,7 +18,8 @@ public:
     /// "course/labs/NAME" may also read "course/conf". Symlinks are resolved before a path is checked.
     LabFiles(const Disk& disk, std::string folder);
 
-    /// Reads a path chosen by the program, not by a lab. Checks the file's type and size, but not its folder.
+    /// Reads the file at `path` after checking its type and size. The file may be in any folder, so use this only for
+    /// paths that HA Lab itself chooses, never for paths from a lab.
     static Result<std::string> readRegularFile(const Disk& disk, const std::string& path);
 
     /// Reads lab.yaml.

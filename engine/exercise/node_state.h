@@ -9,6 +9,6 @@ namespace halab::lab {
 enum class NodeKind { Prometheus, Alertmanager, Receiver, Target, Balancer, Store, Kubernetes };
 enum class NodeState { Starting, Settling, Running, Stopping, Stopped, Killed, Paused, Failed };
 
-std::string_view nodeStateName(NodeState state); ///< Returns e.g. "settling".
+std::string_view nodeStateName(NodeState state); ///< Returns the lower-case name of `state`, such as "settling".
 
 } // namespace halab::lab

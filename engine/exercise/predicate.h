@@ -26,12 +26,13 @@ enum class Truth { Unknown, False, True };
 /// The result of evaluating a Predicate.
 struct PredicateResult {
     Truth truth = Truth::Unknown;
-    /// When the predicate became true. If the trace does not show that time, when the result was observed.
+    /// The time at which the predicate became true. If the event trace does not show that time, this is the time at
+    /// which the result was observed.
     Time at = zeroTime;
     /// Values for {{placeholders}} in the lab's texts, such as `from` and `count`.
     std::map<std::string, std::string> templateValues;
     // The next fields are for long-running predicates. Only checks without a timer use them.
-    std::string message = {}; ///< The predicate's own status text.
+    std::string message = {}; ///< The status text that a long-running predicate supplies for its check.
     double progress = 0; ///< The progress of a long-running predicate, from 0 to 1.
     bool isFinal = false; ///< True if the predicate does not hold and further waiting cannot change that.
 
@@ -45,10 +46,10 @@ struct PredicateResult {
     static PredicateResult yes(Time at) { return {.truth = Truth::True, .at = at, .templateValues = {}}; }
 };
 
-/// Limits an evaluation to recent events and API responses.
+/// Limits which trace events and API responses an exercise's predicate considers. Older data is ignored.
 struct EvidenceScope {
     EventId since = 0; ///< The ID of the first trace event that the evaluation considers.
-    Time notBefore = zeroTime; ///< Only responses requested at or after this time count.
+    Time notBefore = zeroTime; ///< The evaluation ignores API responses that were requested before this time.
 };
 
 /// The events that can start a step's timer. Predicate::expectedWindow() is calculated relative to such an event.

@@ -16,9 +16,13 @@ struct PredictionOutcome {
     enum class Kind {
         None,
         Time, ///< Seconds from the event that started the step's timer until the check's condition was met.
-        Count, ///< The number of events that the checks matched.
-        Interval, ///< Seconds between the first and the last event that the check counted.
-        Choice, ///< The prediction's correct answer is the `choice` member, provided that the measuring check passes.
+        Count, ///< The prediction's correct answer is a count: the number of events that the measuring checks matched.
+        /// The measured outcome is the number of seconds between the first and the last event that the measuring check
+        /// counted.
+        Interval,
+        /// The outcome is a fixed answer choice. PredictionOutcome::choice is the correct prediction if the check named
+        /// in `checks` passes.
+        Choice,
     };
     Kind kind = Kind::None;
     /// Ids of the checks that measure the outcome.

@@ -8,7 +8,8 @@ namespace halab::lab {
 
 /// A request to change the machines or zones of a cluster.
 struct SiteEdit {
-    /// Moves the node or machine `name` to the machine or zone `to`. An empty `to` unassigns it.
+    /// The edit that moves a node to a machine, or a machine to a zone. `name` is what moves, and `to` is the
+    /// destination. An empty `to` leaves the node without a machine, or the machine without a zone.
     static constexpr char move[] = "move";
     /// Adds a machine to the zone `to` or, if `to` is empty, to the zone with the fewest machines.
     static constexpr char addMachine[] = "add-machine";

@@ -20,10 +20,13 @@ struct PauseView {
     std::uint64_t number = 0; ///< Sequence number of the pause, or 0 if there has been none.
     EventId event = 0; ///< The event that triggered the pause.
     std::string text; ///< Describes the event, or gives the exercise's comment on it.
-    std::string textTemplate = {}; ///< The exercise's comment before names are substituted. Empty if it has none.
+    /// The exercise's comment on this pause, before names are substituted for its placeholders. Empty if the exercise
+    /// has no comment.
+    std::string textTemplate = {};
     bool byLab = false; ///< True if the exercise defines this pause, false if the user requested it.
     std::string questionId = {}; ///< The question that the automatic solution answers next, if any.
-    /// Index of the step that must be shown before time resumes, or -1 if the pause has another reason.
+    /// If the lab paused so that the student can see a step before its clock starts, the index of that step. -1 for any
+    /// other pause.
     int beforeStep = -1;
 };
 
@@ -39,7 +42,7 @@ struct Snapshot {
     double actualSpeed = 1;
     Duration clockBehind{}; ///< How far the lab's clock is behind the system clock. Negative if it is ahead.
     Time startedAt = zeroTime;
-    Time now = zeroTime; ///< the world's time
+    Time now = zeroTime; ///< The lab time at which the snapshot was taken.
     std::vector<NodeView> nodes;
     std::vector<LinkView> links;
     SiteView site;

@@ -8,7 +8,8 @@
 
 namespace halab::lab {
 
-/// The page below the topology view that shows what a step is about. Parsed from the `evidence` key of lab.yaml.
+/// Selects what the pane below the topology view shows during an exercise step: the event timeline (Story), the scraped
+/// samples or the Kubernetes pods. Parsed from the `evidence` key of lab.yaml.
 enum class StepEvidence { Story, Samples, Pods };
 
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.

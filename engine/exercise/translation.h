@@ -21,7 +21,7 @@ struct SourceText {
     int line = 0;
 };
 
-/// The contents of one translation file.
+/// The translation of a lab's texts into one language, as read from a translation file.
 class LabTranslation {
 public:
     /// An original text (`source`) and its translation (`text`).
@@ -43,7 +43,8 @@ public:
     std::vector<const Pair*> pairs() const; ///< Returns all pairs of source text and translation, in file order.
 
 private:
-    std::map<std::string, Pair, std::less<>> m_pairs; ///< Keyed by the source text with normalized whitespace.
+    /// All pairs of source text and translation. The key is the source text with normalized whitespace.
+    std::map<std::string, Pair, std::less<>> m_pairs;
 };
 
 using TranslationPtr = std::shared_ptr<const LabTranslation>;

@@ -4,7 +4,8 @@
 
 namespace halab::kind {
 
-inline constexpr char roundStarted[] = "round.started"; ///< Fields: round, title.
+/// Event kind: an exercise step has started one of its failure experiments (a round). Event fields: round, title.
+inline constexpr char roundStarted[] = "round.started";
 
 // Events of the simulated Kubernetes (nodes/kubernetes). Their reason is a Kubernetes event reason, such as
 // FailedScheduling. The following are recorded on a pod.
@@ -13,13 +14,14 @@ inline constexpr char probeFailed[] = "probe.failed";
 /// Event: a container is being killed because a probe reached its failure threshold. Fields: probe, failures
 /// (consecutive), error.
 inline constexpr char containerKilling[] = "container.killing";
-/// The restart of a container is delayed. Field: wait.
+/// Event kind: Kubernetes delays the restart of a failed container (CrashLoopBackOff). The event field `wait` is the
+/// delay in seconds.
 inline constexpr char containerBackOff[] = "container.back_off";
 inline constexpr char podReady[] = "pod.ready";
 inline constexpr char podUnready[] = "pod.unready";
 inline constexpr char podReplaced[] = "pod.replaced"; ///< The pod was deleted for a rolling update. Field: machine.
 inline constexpr char podEvicted[] = "pod.evicted"; ///< Event kind: a pod was evicted. Event field: `machine`.
-/// A disruption budget blocked an eviction. Fields: budget, needed, ready.
+/// Event kind: a PodDisruptionBudget blocked a pod's eviction. Event fields: budget, needed, ready.
 inline constexpr char evictionRefused[] = "eviction.refused";
 /// The pod cannot be scheduled. Fields: closed (machines that are cordoned or off), taken (machines ruled out by pod
 /// anti-affinity or topology spread constraints).

@@ -13,7 +13,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Lists up to three other groups that the failures may belong to, e.g. `{job="a"}, {job="b"}`.
+/// Lists up to three other alert groups that the failed sends in `history.ambiguousFailures` may belong to, e.g.
+/// `{job="a"}, {job="b"}`.
 std::string formatOtherCandidateGroups(const GroupHistory& history)
 {
     static constexpr std::size_t shownMax = 3;

@@ -24,7 +24,7 @@ bool containsAnyPhrase(std::string_view text, const Phrases& phrases)
         phrases, [&](std::string_view phrase) { return text.find(phrase) != std::string_view::npos; });
 }
 
-/// How far a failed attempt got, judging by its error.
+/// Whether a failed attempt to send a notification reached the receiver, judging by the attempt's error message.
 enum class AttemptReach { NotDelivered, MaybeDelivered, ErrorResponse };
 
 AttemptReach classifyFailure(const HistoryEvent& failure)
@@ -48,7 +48,8 @@ std::string stripRetryPrefix(const std::string& text)
     return at == std::string::npos ? text : text.substr(at + marker.size());
 }
 
-/// Collects the failed attempts of one notification. Logs omit an attempt whose error equals the previous one.
+/// Collects the failed attempts to send one notification. The list may have gaps, because Alertmanager does not log an
+/// attempt that fails with the same error as the previous attempt.
 class FailedAttempts {
 public:
     void add(const HistoryEvent& failure)
@@ -56,9 +57,9 @@ public:
         m_failures.emplace_back(
             std::max(failure.number, m_failures.empty() ? 1 : m_failures.back().first + 1), &failure);
     }
-    /// Records the event with which the sender gave up after `attempts` attempts. Stores the event in only two cases:
-    /// - No failure is known yet.
-    /// - The event reports a later attempt with a new error, as when an attempt is in flight at the deadline.
+    /// Records `finalFailure`, the event in which an Alertmanager gave up on a notification after `attempts` attempts.
+    /// The event is stored if no failed attempt is known yet. It is also stored if it reports a later attempt with a
+    /// different error, which happens if an attempt is in flight at the deadline. Otherwise it is ignored.
     void recordFinalFailure(const HistoryEvent& finalFailure, int attempts)
     {
         if (m_failures.empty())
@@ -70,8 +71,8 @@ public:
     const HistoryEvent& last() const { return *m_failures.back().second; }
     int attempts() const { return isEmpty() ? 0 : m_failures.back().first; }
 
-    /// Classifies `failedCount` attempts as unanswered or rejected, and stores the counts and the last error in
-    /// `outcome`.
+    /// Counts how many of the `failedCount` failed send attempts got no response, and how many got an error response.
+    /// Stores both counts and the last error in `outcome`.
     void countInto(int failedCount, SendOutcome& outcome) const
     {
         if (isEmpty())
@@ -126,7 +127,8 @@ std::string formatAttemptCounts(const std::vector<SendOutcome>& outcomes)
     return out;
 }
 
-/// Returns the last error, preferring sends that were not interrupted because their errors are more informative.
+/// Returns the last error message in `outcomes`, or an empty string. Prefers the errors of uninterrupted send attempts,
+/// because they are more informative.
 std::string lastError(const std::vector<SendOutcome>& outcomes)
 {
     std::string out;

@@ -35,7 +35,8 @@ bool mayHaveArrived(const HistoryEvent& failure);
 /// Returns the error of a failed attempt without Alertmanager's retry prefix.
 std::string errorOf(const HistoryEvent& failure);
 
-/// Returns the group's sends that had a failed or interrupted attempt, sorted by time.
+/// Returns the outcome of each notification that had a failed or interrupted send attempt, sorted by time. Covers only
+/// the alert group in `history`.
 std::vector<SendOutcome> findFailedSends(
     const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history);
 

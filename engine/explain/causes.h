@@ -35,19 +35,21 @@ struct RepeatedNotification {
 struct InferredEvent {
     Time at = zeroTime;
     std::string member = {}, description = {}, evidence = {};
-    bool isObserved = false; ///< True if a trace confirms the event directly.
+    /// True if a lab's event trace recorded this event directly, so that it did not have to be deduced.
+    bool isObserved = false;
 };
 
 /// The settings needed to reproduce a duplicate notification in a lab.
 struct ReproductionSettings {
     std::size_t memberCount = 2;
     Duration peerTimeout{}; ///< The --cluster.peer-timeout that caused the duplicate.
-    Duration sufficientPeerTimeout{}; ///< A peer timeout that avoids the duplicate.
+    /// A value of --cluster.peer-timeout that is long enough to avoid the duplicate notification.
+    Duration sufficientPeerTimeout{};
     Duration responseTime{}; ///< How long the receiver takes to respond.
     std::string alertName = {}; ///< Name of the alert in the duplicate notification. Empty if unknown.
 };
 
-/// The result of testing one possible cause.
+/// The result of testing whether one possible cause explains a notification problem, such as a duplicate.
 struct Diagnosis {
     Certainty applies = Certainty::Unknown;
     /// A remark on a cause that was not confirmed. If `applies` is No, it says what rules the cause out. If `applies`
@@ -59,7 +61,9 @@ struct Diagnosis {
     /// may be empty.
     std::string brief = {};
     std::string advice = {}; ///< How to prevent the problem.
-    bool isExpected = false; ///< The behavior is normal, as for an update or a reminder.
+    /// True if the diagnosed behavior is normal, such as a notification sent for changed alerts or after
+    /// repeat_interval.
+    bool isExpected = false;
     std::vector<InferredEvent> inferredEvents = {};
     std::optional<ReproductionSettings> reproduction = {};
     std::vector<const HistoryEvent*> events = {}; ///< Supporting evidence, in addition to the notifications' flushes.

@@ -40,13 +40,15 @@ struct AlertRef {
     auto operator<=>(const AlertRef&) const = default;
 };
 
-/// A notification log entry: which alerts were last sent to a target, and when by the writer's clock.
+/// An entry of Alertmanager's notification log. It records which alerts of a group were last sent to a receiver's
+/// integration, and when. Its times use the clock of the Alertmanager that wrote the entry.
 struct NflogEntry {
     NotificationTarget target = {};
     Time at = zeroTime;
     /// When the entry expires. This is normally twice the repeat_interval after the notification was sent.
     Time expires = zeroTime;
-    std::vector<double> firing = {}, resolved = {}; ///< Alert hashes, rounded to the precision of JSON numbers.
+    /// The hashes of the notification's firing and resolved alerts, rounded to the precision of JSON numbers.
+    std::vector<double> firing = {}, resolved = {};
     std::string writer = {}; ///< The Alertmanager that sent the notification. Empty if unknown.
 
     bool operator==(const NflogEntry&) const = default;
@@ -60,7 +62,8 @@ enum class HistoryEventKind {
     Wiped, ///< The Alertmanager's disk was erased. Occurs only in a lab's event trace, never in logs.
     ConfigLoaded,
     JoinFailed, ///< Joining the address `peer` failed with the error `text`.
-    ClusterLabelRejected, ///< Gossip arrived with a different cluster label, `text`.
+    /// The Alertmanager rejected gossip that carried a different cluster label. The event's `text` holds that label.
+    ClusterLabelRejected,
     /// While gossip was settling, the Alertmanager logged the size of its cluster. The event's `number` holds that
     /// size.
     MembersCounted,
@@ -69,16 +72,19 @@ enum class HistoryEventKind {
     PeerConnected,
     /// `peer` joined the cluster. In the first such event after a start, `peer` is the started Alertmanager itself.
     PeerJoined,
-    PeerLeft, ///< `peer` left or failed.
+    PeerLeft, ///< The Alertmanager in the event's `peer` field left the gossip cluster or failed.
     PeerSuspected, ///< `peer` did not respond to a probe.
     UdpBlocked, ///< `peer` responds over TCP but not over UDP.
     Paused, ///< The process was suspended for `duration`, ending at `at`.
-    /// The member received `alerts`. Three more fields are set if known. `peer` is the sending Prometheus. `startedAt`
-    /// is when the alert began firing on that Prometheus. `duration` is the time from this event until the alert ended
-    /// on that Prometheus.
+    /// The Alertmanager received the alerts in HistoryEvent::alerts. These fields of the event are set if known:
+    /// - `peer`: the sending Prometheus.
+    /// - `startedAt`: when the alert began firing on that Prometheus.
+    /// - `duration`: the time from this event until the alert ended on that Prometheus.
     AlertReceived,
     Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
-    PeerWaitStarted, ///< The member began to wait `duration` for earlier peers.
+    /// An Alertmanager began to wait, so that peers with a lower cluster position can notify first. The event's
+    /// `duration` is the length of the wait.
+    PeerWaitStarted,
     /// An Alertmanager checked its notification log after waiting for its peers. This event is always inferred, because
     /// it is never logged.
     NflogChecked,
@@ -92,7 +98,7 @@ enum class HistoryEventKind {
     AttemptFailed, ///< One notification attempt failed with the error `text`.
     GaveUp, ///< The member stopped retrying a notification. `text` is the error.
     EntryReceived, ///< The notification log `entry` arrived by gossip.
-    SnapshotEntry, ///< `entry` was read from an nflog snapshot.
+    SnapshotEntry, ///< The notification log entry in `entry` was read from an nflog snapshot file.
     SaveFailed, ///< Writing a snapshot of the silences or the notification log failed. `text` is the error.
     AlertsNotSent, ///< A Prometheus failed to send `number` alerts to the URL `peer`. `text` is the error.
     /// A Prometheus dropped `number` alerts from its queue. `peer` is set if each Alertmanager has its own queue.
@@ -104,7 +110,8 @@ inline bool isPrometheusEvent(HistoryEventKind kind)
     return kind == HistoryEventKind::AlertsNotSent || kind == HistoryEventKind::AlertsDropped;
 }
 
-/// Returns true for process events, which any kind of node can have.
+/// Returns true for events in the lifecycle of a process: start, stop, kill, pause, disk wipe and configuration load.
+/// Any kind of node can have these events.
 inline bool isLifecycleEvent(HistoryEventKind kind)
 {
     return kind == HistoryEventKind::Started || kind == HistoryEventKind::Stopping ||
@@ -112,7 +119,8 @@ inline bool isLifecycleEvent(HistoryEventKind kind)
         kind == HistoryEventKind::Paused;
 }
 
-/// Returns true for events with a lasting effect on which members are running or in the cluster.
+/// Returns true if events of this kind have a lasting effect on which Alertmanagers are running, or on which belong to
+/// the gossip cluster.
 inline bool affectsMembership(HistoryEventKind kind)
 {
     return isLifecycleEvent(kind) || kind == HistoryEventKind::PeerJoined || kind == HistoryEventKind::PeerLeft ||
@@ -145,7 +153,7 @@ struct HistoryEvent {
     std::string peer = {};
     /// An error, reason or label text, depending on `kind`.
     std::string text = {};
-    /// A count of alerts, attempts or members, depending on `kind`.
+    /// A count of alerts, send attempts or Alertmanagers in the cluster, depending on `kind`.
     int number = 0;
     std::optional<int> position = {}; ///< The member's position in its cluster, if known.
     std::optional<Duration> duration = {};
@@ -156,7 +164,8 @@ struct HistoryEvent {
     std::optional<NflogEntry> entry = {};
     HistoryEventSource source = {};
 
-    /// Returns true for a delivered notification without a response yet. Only traces show this state.
+    /// Returns true if this notification has reached the receiver, but the receiver has not responded yet. Only a lab's
+    /// event trace shows this state; log files do not.
     bool isAwaitingResponse() const
     {
         return kind == HistoryEventKind::Sent && number == 0 && source.traceEventId != 0;
@@ -171,7 +180,8 @@ struct HistoryMember {
     bool hasLog = false;
     /// True if the Alertmanager's name comes from the user or from the metadata of its log lines, not from a file name.
     bool isNamed = false;
-    /// True if several members share one log stream, and a heuristic assigned the lines to this member.
+    /// True if one log mixes the lines of several Alertmanagers, and this Alertmanager's lines were picked out by a
+    /// heuristic.
     bool isFromInterleavedLog = false;
     Time from = zeroTime, until = zeroTime; ///< The time range that this Alertmanager's log covers.
     /// How far this Alertmanager's clock is ahead of the first Alertmanager's clock. The offset has already been

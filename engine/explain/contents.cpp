@@ -42,9 +42,10 @@ std::pair<NotificationContent, NotificationContent> contentsOf(const RepeatedNot
     return {contentFromFingerprints(previous), contentFromFingerprints(current)};
 }
 
-/// Returns the alerts that fire again after being reported as resolved. The previous notification may be known only
-/// from its notification log entry. If that entry has only resolved alerts, every firing alert with a fingerprint
-/// counts.
+/// Returns the alerts that were resolved in the previous notification and are firing in the current notification. Omits
+/// alerts without a fingerprint.
+/// Sometimes only the previous notification's log entry is known. If that entry lists only resolved alerts, all
+/// currently firing alerts count as firing again.
 std::vector<AlertRef> alertsFiringAgain(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

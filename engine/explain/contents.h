@@ -18,8 +18,9 @@ struct NotificationContent {
     bool operator==(const NotificationContent&) const = default;
 };
 
-/// Returns the contents of the previous and the current notification, from their notification log entries or else from
-/// fingerprints. A content is empty if it is unknown.
+/// Returns the firing and resolved alerts of `repeat.previous` and of `repeat.current`. They are taken from the
+/// notification log entries if possible, otherwise from the alerts' fingerprints. An element of the pair is empty if
+/// that notification's alerts are unknown.
 std::pair<NotificationContent, NotificationContent> contentsOf(const RepeatedNotification& repeat);
 
 /// Returns the alerts that are resolved in the previous notification and firing in the current one. Omits alerts

@@ -20,7 +20,8 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// Smaller clock offsets are ignored, because gossip latency could explain them.
+/// The smallest clock offset between Alertmanagers that is treated as real. Smaller offsets are ignored, because gossip
+/// latency could explain them.
 constexpr Duration clockOffsetMin = milliseconds{500};
 
 /// Fills in the missing group of each flush from a notification with the same alerts. Alertmanager 0.28 omits the group
@@ -37,9 +38,9 @@ void inferFlushGroups(ClusterHistory& clusterHistory)
             event.target.group = found->second;
 }
 
-/// Recovers the fingerprints and states of flushed alerts from the member's AlertReceived events. Alertmanager 0.33
-/// logs only a count per alert name. A flush is left unchanged if the number of recovered alerts differs from the
-/// logged total.
+/// Fills in the fingerprints and states of flushed alerts, because Alertmanager 0.33 logs only a count per alert name.
+/// Takes them from the AlertReceived events of the same Alertmanager. A flush is left unchanged if the number of
+/// recovered alerts differs from the logged total.
 void inferFlushedAlerts(ClusterHistory& clusterHistory)
 {
     struct AlertUpdate {
@@ -105,9 +106,9 @@ public:
         }
     }
 
-    /// Returns how far the clock of `member` is ahead of the clock of `other`, or std::nullopt if they exchanged no
-    /// entries. Only an entry that seems to arrive before it was written proves an offset. A late arrival proves
-    /// nothing, because a member may have been paused.
+    /// Estimates how far the clock of the Alertmanager `member` is ahead of the clock of `other`. Returns std::nullopt
+    /// if the two exchanged no notification log entries. Only an entry that seems to arrive before it was written
+    /// proves an offset. A late arrival proves nothing, because an Alertmanager may have been paused.
     std::optional<Duration> offset(const std::string& member, const std::string& other) const
     {
         const auto inbound = m_minTransitTimes.find({member, other});

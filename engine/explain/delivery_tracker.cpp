@@ -28,7 +28,8 @@ std::string unescapeReceiverName(std::string_view name)
     return out;
 }
 
-/// Returns true for the event kinds of a group's notification pipeline, from creation to decision.
+/// Returns true for the kinds of events in Alertmanager's notification pipeline: group creation, flush, peer wait,
+/// sending and its result, and the decision whether to notify.
 bool isPipelineEvent(std::string_view kind)
 {
     static constexpr std::array<std::string_view, 8> kinds{kind::groupCreated, kind::groupFlush, kind::notifyWait,

@@ -16,7 +16,9 @@ namespace halab::explain {
 
 /// The trace events of one attempt to notify a receiver.
 struct DeliveryAttempt {
-    Event begin; ///< The notification.send event, or notification.request if the trace starts after it.
+    /// The attempt's first event, normally notification.send. If the event trace starts too late to contain that event,
+    /// this is notification.request.
+    Event begin;
     std::optional<Event> request = {}; ///< The notification.request event, with the rendered payload.
     std::optional<Event> arrival = {}; ///< The notification.received event, which the receiver records.
     std::optional<Event> outcome = {}; ///< The event that ended the attempt: notification.sent or notification.failed.
@@ -30,7 +32,8 @@ using AttemptPtr = std::shared_ptr<const DeliveryAttempt>;
 struct IntegrationDelivery {
     /// The events for the peer wait and for the final decision (sent, skipped or failed).
     std::optional<Event> wait, decision;
-    std::deque<std::shared_ptr<DeliveryAttempt>> attempts; ///< The most recent attempts, oldest first.
+    /// The most recent attempts to send the notification, oldest first.
+    std::deque<std::shared_ptr<DeliveryAttempt>> attempts;
 };
 
 /// The delivery state of one alert group for one receiver.
@@ -42,20 +45,23 @@ struct GroupDeliveryState {
     std::optional<Event> created, flush;
     /// The group's delivery state for each integration, keyed by a name such as "webhook[0]".
     std::map<std::string, IntegrationDelivery> deliveries;
-    /// The group's state at the end of an earlier flush, or nullptr. This is the most recent earlier flush that decided
-    /// whether to notify.
+    /// The alert group's state at the end of its previous flush, or nullptr. A flush counts here only if it got as far
+    /// as deciding whether to notify.
     std::shared_ptr<const GroupDeliveryState> previous;
 };
 
-/// The delivery state of one Alertmanager.
+/// The notification state of one Alertmanager, including its alert groups and its notification log.
 struct MemberDeliveryState {
     /// The delivery state of each alert group, keyed by group key and receiver.
     std::map<std::string, GroupDeliveryState> groups;
-    std::map<std::string, Event> notificationLog; ///< The latest entry for each group key and receiver.
+    /// The Alertmanager's notification log, as the trace event of the latest entry for each group key and receiver.
+    std::map<std::string, Event> notificationLog;
     /// The notification log entries that were saved to disk, and so survive if the Alertmanager is killed.
     std::map<std::string, Event> savedNotificationLog;
     std::optional<Event> settled; ///< The cluster.settled event, once gossip has settled.
-    std::deque<AttemptPtr> requests; ///< The most recent attempts that sent a request, oldest first.
+    /// The Alertmanager's most recent notification attempts, oldest first. Includes only attempts that got as far as
+    /// sending a request.
+    std::deque<AttemptPtr> requests;
 
     /// Returns the group's notification log entry if it recently came from a peer, and otherwise nullptr. Recently
     /// means during the current flush or up to a second before it. This Alertmanager will find the entry when its peer
@@ -76,7 +82,8 @@ public:
         AttemptPtr attempt = {};
     };
 
-    /// Updates the state. The returned pointers are valid until the next call.
+    /// Updates the tracked notification deliveries with `event`. Returns the alert group, delivery and send attempt
+    /// that the event belongs to, if any. The returned pointers are valid until the next call.
     EventContext onEvent(const Event& event);
     void clear();
 

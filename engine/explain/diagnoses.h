@@ -11,7 +11,8 @@ namespace halab::explain::diagnoses {
 Diagnosis checkServersDisagree(const RepeatedNotification& repeat);
 /// Checks whether the alert was resolved only because Prometheus did not resend it in time.
 Diagnosis checkAlertExpired(const RepeatedNotification& repeat);
-/// Checks whether the sender missed a "resolved" update that another member received.
+/// Checks whether the notifying Alertmanager missed an alert's "resolved" update, while another Alertmanager received
+/// that update.
 Diagnosis checkResolvedMissed(const RepeatedNotification& repeat);
 /// Checks whether the notification is outdated because it was overtaken: it was flushed before the previous
 /// notification, but arrived after it.
@@ -22,22 +23,24 @@ Diagnosis checkContentChanged(const RepeatedNotification& repeat);
 Diagnosis checkReminder(const RepeatedNotification& repeat);
 
 // Causes in routing and grouping (diagnoses_groups.cpp).
-/// Checks whether a reload renamed or replaced the route's receiver.
+/// Checks whether the notification was repeated because a configuration reload renamed or replaced the route's
+/// receiver.
 Diagnosis checkNewReceiver(const RepeatedNotification& repeat);
 Diagnosis checkTwoIntegrations(const RepeatedNotification& repeat);
 Diagnosis checkConfigsDiffer(const RepeatedNotification& repeat);
-/// Checks whether a reload moved the alert to another group.
+/// Checks whether the notification was repeated because a configuration reload moved the alert to another alert group.
 Diagnosis checkRegrouped(const RepeatedNotification& repeat);
 Diagnosis checkLabelsDiffer(const RepeatedNotification& repeat);
 Diagnosis checkTwoRoutes(const RepeatedNotification& repeat);
-/// Checks whether these notifications of one group report an alert twice, because two Prometheus servers label it
-/// differently.
+/// Checks whether `notifications` report the same alert twice because two Prometheus servers give it different labels.
+/// All `notifications` belong to one alert group.
 Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::vector<NotificationRef>& notifications);
 
 // Causes in the cluster (diagnoses_cluster.cpp, diagnoses_gossip.cpp, diagnoses_peer_wait.cpp).
-/// Checks whether the previous notification arrived without its sender getting a confirmation.
+/// Checks one possible cause of a repeated notification: the previous notification reached the receiver, but the
+/// sending Alertmanager got no confirmation.
 Diagnosis checkUnconfirmed(const RepeatedNotification& repeat);
-/// Checks whether a restart lost the notification log entry.
+/// Checks whether the notification was repeated because an Alertmanager lost its notification log entry in a restart.
 Diagnosis checkNflogLost(const RepeatedNotification& repeat);
 Diagnosis checkNotConnected(const RepeatedNotification& repeat);
 Diagnosis checkUdpBlocked(const RepeatedNotification& repeat);
@@ -52,7 +55,7 @@ inline Diagnosis inconclusive(std::string note) { return {.applies = Certainty::
 std::string networkAdvice();
 std::string expectDuplicatesAdvice();
 
-/// Returns the subject of a sentence about the repeat, e.g. "The second notification".
+/// Returns a phrase that names the repeated notification at the start of a sentence, e.g. "The second notification".
 std::string notificationSubject(const RepeatedNotification& repeat);
 
 } // namespace halab::explain::diagnoses

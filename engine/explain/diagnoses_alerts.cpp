@@ -19,7 +19,8 @@ struct AlertStateChange {
     AlertRef alert;
     const HistoryEvent& flush; ///< The flush that led to the "resolved" notification.
     const HistoryEvent& updateBeforeResolved; ///< The last update of the alert before `flush`.
-    const HistoryEvent& latestUpdate; ///< The last update before the flush of the later notification.
+    /// The last update of the alert that was received before the later of the two compared notifications was flushed.
+    const HistoryEvent& latestUpdate;
 };
 
 /// Returns the notification's alerts with corrected states. Newer Alertmanager releases log flushed alerts without a
@@ -33,8 +34,9 @@ std::vector<AlertRef> alertsWithStates(const SentNotification& notification)
     return alerts;
 }
 
-/// Returns the alerts whose state differs between the two notifications. An alert is omitted if no received update is
-/// known for it. With `needsSenders`, the sending Prometheus must be known too. Only traces record the sender.
+/// Returns the alerts that are firing in one of the two notifications and resolved in the other. Omits an alert if
+/// there is no record of the Alertmanager receiving it. If `needsSenders` is true, also omits an alert whose sending
+/// Prometheus is unknown. Only a lab's event trace records that sender.
 std::vector<AlertStateChange> findStateChanges(const RepeatedNotification& repeat, bool needsSenders)
 {
     std::vector<AlertStateChange> out;
@@ -65,9 +67,9 @@ bool wasFiringAt(const HistoryEvent& update, Time at)
     return isFiringUpdate(update) && update.startedAt <= at && (!update.duration || update.at + *update.duration > at);
 }
 
-/// Checks whether two Prometheus servers disagreed when an alert was flushed as resolved. Returns an update that shows
-/// the second server still firing the alert, or nullptr. Only updates received after the first server's "resolved"
-/// count, because servers normally resolve an alert at slightly different times.
+/// Checks whether one Prometheus still fired an alert that another Prometheus had resolved, at the time of the flush in
+/// `change`. Returns the alert update from the still-firing server, or nullptr. Only updates received after the
+/// "resolved" update count, because servers normally resolve an alert at slightly different times.
 const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     const auto& server = change.updateBeforeResolved.peer;
@@ -86,9 +88,9 @@ const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, co
         : nullptr;
 }
 
-/// Returns true if an update that was logged as active may really have been a resolution. Alertmanager logs a resolved
-/// alert as active if the Prometheus clock is slightly ahead. The evidence is the next update: the resend a minute
-/// later is correctly logged as resolved.
+/// Returns true if an alert that Alertmanager logged as active may already have been resolved. This happens if the
+/// Prometheus clock is slightly ahead. It is detected from the alert's next update: the resend a minute later is
+/// correctly logged as resolved.
 bool mayHaveEnded(const RepeatedNotification& repeat, const AlertStateChange& change)
 {
     constexpr Duration twoResends = std::chrono::minutes{2};

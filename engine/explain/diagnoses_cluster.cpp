@@ -23,9 +23,9 @@ bool haveAllRestarted(const RepeatedNotification& repeat)
     });
 }
 
-/// Returns true if the restart `start` appears to follow a crash. That is the case if the member had no clean stop and
-/// no disk wipe since the previous notification. A crash loses recent entries even with a persistent disk, because the
-/// notification log is saved only periodically and at shutdown.
+/// Returns true if the Alertmanager appears to have crashed before the start event `start`. That is the case if it had
+/// neither a clean stop nor a disk wipe since the previous notification. A crash loses recent notification log entries
+/// even with a persistent disk, because that log is saved only periodically and at shutdown.
 bool hasCrashed(const RepeatedNotification& repeat, const HistoryEvent& start)
 {
     const auto happened = [&](HistoryEventKind kind) {

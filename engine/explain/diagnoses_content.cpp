@@ -41,7 +41,8 @@ std::string firingAgainText(std::size_t alerts)
     return formatText(I18n::tr("reports %1 firing again after “resolved”."), {formatCount(alerts, "alert")});
 }
 
-/// Describes what is new in `current`, or returns an empty string.
+/// Describes the newly firing or newly resolved alerts in the notification `current`, compared with `previous`. Returns
+/// an empty string if there are none.
 std::string describeContentChange(const NotificationContent& previous, const NotificationContent& current)
 {
     const auto firing = countAdded(current.firing, previous.firing);
@@ -57,7 +58,8 @@ std::string describeContentChange(const NotificationContent& previous, const Not
                                         {formatCount(resolved, "alert")});
 }
 
-/// Describes the change between notifications whose alerts are not fully known, or returns an empty string.
+/// Describes how the firing or resolved status changed between the two notifications in `repeat`. Used if their alerts
+/// are not fully known. Returns an empty string if no change is found.
 std::string describeStatusChange(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

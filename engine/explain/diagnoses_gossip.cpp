@@ -18,7 +18,7 @@ namespace {
 struct MissedEntry {
     SenderOrder order;
     PeerWaitEstimate wait;
-    /// Time from the first notification until the second Alertmanager checked its notification log.
+    /// The time from the original notification until the sender of the duplicate checked its notification log.
     Duration entryAge{};
 };
 
@@ -54,8 +54,9 @@ std::optional<MissedEntry> findMissedEntry(const RepeatedNotification& repeat)
     return MissedEntry{.order = order, .wait = std::move(wait), .entryAge = checkedAt - first.at};
 }
 
-/// Returns true if either sender warned of blocked UDP around that time. The warning recurs, so a five-minute margin is
-/// enough.
+/// Returns true if either of the two notifying Alertmanagers logged that UDP to the other is blocked. Searches from
+/// five minutes before the first notification to five minutes after the second. That margin is enough because the
+/// warning recurs.
 bool isUdpBlocked(const RepeatedNotification& repeat)
 {
     static constexpr Duration window = std::chrono::minutes{5};

@@ -11,8 +11,8 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if the group of `history` exists in the configuration that `member` had at time `at`. The evidence is a
-/// flush of the group while that configuration was loaded.
+/// Returns true if the Alertmanager `member` had the alert group of `history` in its configuration at time `at`. This
+/// is inferred from a flush of the group while that same configuration was loaded.
 bool hasGroup(const RepeatedNotification& repeat, const GroupHistory& history, const std::string& member, Time at)
 {
     const auto* loaded = repeat.cluster.lastStartOrReload(member, at);
@@ -74,8 +74,9 @@ Diagnosis checkTwoIntegrations(const RepeatedNotification& repeat)
             I18n::tr("If both reach the same people, remove one of them from the receiver %1."), {second.receiver})};
 }
 
-/// Checks whether the two senders have different configurations. A route puts an alert into exactly one group, so
-/// members with the same configuration would have the same groups.
+/// Checks whether a notification was repeated because the two sending Alertmanagers have different configurations. The
+/// evidence is that they put the same alert into different groups. A route puts an alert into exactly one group, so
+/// equal configurations would give equal groups.
 Diagnosis checkConfigsDiffer(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;

@@ -16,10 +16,10 @@ namespace halab::explain::diagnoses {
 
 namespace {
 
-/// Returns true if the sender of `repeat.previous` received a resolved alert before `repeat.current` was flushed.
-/// Checks only the last resolved alert received before `repeat.previous` was sent. This may be any alert, because
-/// flushes are logged without fingerprints since 0.33. Always returns false if fingerprints show that an alert is
-/// firing again.
+/// Returns true if an alert had already resolved when `repeat.current` was flushed. Uses the last resolved alert that
+/// the sender of `repeat.previous` received before sending. That alert may belong to any group, because Alertmanager
+/// logs flushes without fingerprints since 0.33. Always returns false if fingerprints show that an alert is firing
+/// again.
 bool wasResolvedBeforeFlush(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;
@@ -44,8 +44,10 @@ bool firesAfterResolved(const RepeatedNotification& repeat)
     return firesAgain && !wasResolvedBeforeFlush(repeat);
 }
 
-/// Returns true if the current notification contains a stale "resolved". This means that the sender received the alert
-/// as firing between flushing and sending. The previous notification must also show the alert as firing.
+/// Returns true if the current notification reports an alert as resolved although that state was already outdated. Two
+/// conditions must hold:
+/// - The sending Alertmanager received the alert as firing between its flush and its send.
+/// - The previous notification reported the alert as firing.
 bool hasFiredSinceFlush(const RepeatedNotification& repeat)
 {
     const auto& current = repeat.current;
@@ -57,7 +59,8 @@ bool hasFiredSinceFlush(const RepeatedNotification& repeat)
     });
 }
 
-/// Returns the sender's peer wait. Logs omit it, so it is derived from the start of the first attempt.
+/// Returns how long the Alertmanager waited for its peers before sending `notification`. Logs do not record this wait,
+/// so it is estimated from the start of the first send attempt.
 Duration estimateSenderWait(const RepeatedNotification& repeat, const SentNotification& notification)
 {
     if (notification.logCheckedAt)
@@ -74,8 +77,8 @@ bool isResolvedFlush(const HistoryEvent& flush)
         !flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertRef::isFiring));
 }
 
-/// Returns the same member's flush before `flush`, for estimating group_interval. Returns nullptr if there is no
-/// earlier flush, or if the group's timer was reset in between.
+/// Returns the previous flush of the same alert group on the same Alertmanager as `flush`. Used to estimate
+/// group_interval. Returns nullptr if there is no earlier flush, or if the group's timer was reset in between.
 const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush)
 {
     const auto& events = repeat.history.events;
@@ -90,7 +93,8 @@ const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const 
         : *found;
 }
 
-/// Returns the latest start or reload of either sender shortly before its flush, or nullptr.
+/// Looks for an Alertmanager start or configuration reload that reset the alert group's timer shortly before a flush.
+/// Checks the senders of both notifications in `repeat`. Returns the latest such event, or nullptr.
 const HistoryEvent* findGroupTimerReset(const RepeatedNotification& repeat)
 {
     const HistoryEvent* out = nullptr;
@@ -103,8 +107,9 @@ const HistoryEvent* findGroupTimerReset(const RepeatedNotification& repeat)
     return out;
 }
 
-/// Explains why the previous sender flushed while the current sender was still in its peer wait. Writes the details and
-/// any advice to `diagnosis`.
+/// Explains why one Alertmanager flushed the alert group while another was still waiting for its peers. The flushing
+/// Alertmanager sent `repeat.previous`, and the waiting one sent `repeat.current`. Writes the details and any advice to
+/// `diagnosis`.
 void explainFlushDuringWait(const RepeatedNotification& repeat, Duration wait, Diagnosis& diagnosis)
 {
     static constexpr Duration simultaneousWindow = std::chrono::milliseconds{100};

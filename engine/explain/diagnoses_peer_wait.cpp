@@ -49,8 +49,8 @@ std::string describeFailedAttempts(const std::string& receiver, const SenderOrde
     return formatText(I18n::tr("an attempt of %1 to notify %2 failed"), {memberDisplayName(first.member), receiver});
 }
 
-/// Describes the delay of the first notification that made it outlast the peer wait of the duplicate's sender. Examples
-/// are a late flush and a slow receiver.
+/// Describes why the first notification was not finished when a second Alertmanager's peer wait ended, which caused a
+/// duplicate. Examples are a late flush and a slow receiver.
 std::string describeFirstSenderDelay(
     const std::string& receiver, const SenderOrder& order, const PeerWaitEstimate& wait)
 {

@@ -110,7 +110,8 @@ struct ProtoTimestamp {
 
 std::string decodeBytesField(const json::Value& value) { return base64Decode(value.text()).value_or(value.text()); }
 
-/// Parses "2026-12-20T12:40:25Z" or, since 0.33, an object with seconds and nanoseconds.
+/// Parses the timestamp of a notification log entry in a JSON log. It is a string such as "2026-12-20T12:40:25Z" or,
+/// since Alertmanager 0.33, an object with seconds and nanoseconds.
 Time parseEntryTime(const json::Value& value)
 {
     if (value.object() != nullptr)

@@ -14,8 +14,8 @@ namespace halab::explain {
 /// 0.27, and in {} later. Returns std::nullopt if `text` is not such an entry.
 std::optional<NflogEntry> parseNflogEntryText(std::string_view text);
 
-/// Parses the object that 0.28 writes to JSON logs, with bytes in base64. Returns std::nullopt if `value` is not an
-/// entry.
+/// Parses a notification log entry as Alertmanager 0.28 writes it to JSON logs, with byte fields in base64. Returns
+/// std::nullopt if `value` is not such an entry.
 std::optional<NflogEntry> parseNflogEntryJson(const json::Value& value);
 
 /// Joins an integration's type and index into its name, such as "webhook[0]".

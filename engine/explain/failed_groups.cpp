@@ -20,8 +20,8 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// A flush event and its successor. Events are stored in one vector sorted by time, so pointers compare
-/// chronologically.
+/// A flush of an alert group, linked to the next flush of that group on the same Alertmanager. All events are stored in
+/// one vector sorted by time, so comparing event pointers gives their chronological order.
 struct LinkedFlush {
     const HistoryEvent* event = nullptr;
     const HistoryEvent* next = nullptr; ///< The same Alertmanager's next flush of the same alert group, or nullptr.
@@ -34,7 +34,8 @@ bool isAttemptOutcome(const HistoryEvent& event)
         event.kind == HistoryEventKind::GaveUp;
 }
 
-/// An index of the flushes in a history and their outcomes.
+/// Indexes the alert group flushes in a ClusterHistory and the results of their send attempts. Used to find the flush
+/// that a logged send failure belongs to.
 class FlushIndex {
 public:
     explicit FlushIndex(const ClusterHistory& clusterHistory)
@@ -64,7 +65,7 @@ public:
             m_outcomes[keyOf(event, event.target.group)].insert(&event);
     }
 
-    /// Returns the flushes that `failure` may belong to, newest first.
+    /// Returns the alert group flushes that may have started the failed send attempt `failure`, newest first.
     FlushList possibleFlushes(const HistoryEvent& failure) const
     {
         static constexpr std::ptrdiff_t flushesMax = 300;
@@ -135,7 +136,8 @@ private:
             ((*muted)->alerts.empty() || std::cmp_greater_equal((*muted)->alerts.size(), flush.event->number));
     }
 
-    /// Returns the outcomes of `flush` for the integration of `failure`.
+    /// Returns the events that report the results of the delivery attempts of `flush`: sent, attempt failed or gave up.
+    /// Includes only attempts through the same integration as `failure`.
     std::vector<const HistoryEvent*> outcomes(const LinkedFlush& flush, const HistoryEvent& failure) const
     {
         const auto found = m_outcomes.find(keyOf(failure, flush.event->target.group));
@@ -145,8 +147,8 @@ private:
         return {begin, flush.next == nullptr ? found->second.end() : found->second.lower_bound(flush.next)};
     }
 
-    /// Returns true if the flush has a final outcome that is inconsistent with `failure`, such as an earlier end or a
-    /// success on the first attempt.
+    /// Returns true if the failed notification `failure` cannot belong to `flush`, judging by how the flush ended. For
+    /// example, the flush ended before the failure, or its first attempt succeeded.
     bool isRuledOutByOutcome(const LinkedFlush& flush, const HistoryEvent& failure) const
     {
         return std::ranges::any_of(outcomes(flush, failure), [&](const HistoryEvent* outcome) {
@@ -173,9 +175,10 @@ template <class Holds> void preferMatching(FlushList& flushes, Holds predicate)
         std::erase_if(flushes, [&](const LinkedFlush* flush) { return !predicate(flush); });
 }
 
-/// Keeps only the flushes that could have timed out at the time of `failure`. Such a flush began at least about ten
-/// seconds earlier, and its group's next flush follows the failure immediately. Each of these two conditions is skipped
-/// if no flush meets it.
+/// Narrows `flushes` down to those that could have timed out at the time of `failure`. Applies two filters, but skips a
+/// filter that would leave no flush:
+/// - The flush began about ten seconds or more before the failure.
+/// - The alert group's next flush follows the failure immediately.
 void preferTimedOut(FlushList& flushes, const HistoryEvent& failure)
 {
     static constexpr Duration timeoutMin = milliseconds{9500}, nextFlushDelayMax = milliseconds{250};

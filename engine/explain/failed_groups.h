@@ -7,9 +7,9 @@
 
 namespace halab::explain {
 
-/// Fills in the group of each failure that was logged without a group. If several groups are possible, sets
-/// HistoryEvent::candidateGroups instead. A failure without any candidate stays unchanged. All other events must
-/// already have their groups.
+/// Infers the alert group of each failed notification whose log line names no group. If several groups are possible,
+/// stores them in HistoryEvent::candidateGroups instead. If no group is possible, the event stays unchanged. All other
+/// events must already have their groups.
 void inferFailedGroups(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

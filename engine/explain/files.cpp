@@ -50,7 +50,8 @@ void findLogFiles(
     }
 }
 
-/// Splits a "NAME=PATH" argument, unless a file with that literal name exists.
+/// Parses an argument of the form "PATH" or "NAME=PATH", where NAME is the server's name. If the whole argument names
+/// an existing file, it is taken as a path even if it contains "=".
 InputPath parseInputPath(const Disk& disk, const std::string& argument)
 {
     const auto equals = argument.find('=');

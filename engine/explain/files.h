@@ -24,7 +24,8 @@ struct LogReadLimits {
     std::size_t storedLineBytesMax = 1500;
 };
 
-/// Selects log lines by timestamp. Earlier lines about lifecycle and membership are read too.
+/// The time range of the log lines to read. Lines before the range are still read if they concern a server's lifecycle
+/// or cluster membership.
 struct LogTimeRange {
     Time since = Time::min(), until = Time::max();
 };

@@ -9,9 +9,9 @@ namespace halab::explain {
 
 namespace {
 
-/// Returns `alerts`, sorted and with their states at the flush. An alert can expire without an update, so its received
-/// state may be stale. If the flush is entirely firing or entirely resolved, every alert gets that state. A mixed flush
-/// keeps the received states. Returns an empty list if the result does not match the flush's counts.
+/// Returns `alerts` sorted, each with the state (firing or resolved) that it had at `flush`. The states passed in may
+/// be stale, because an alert can expire without an update. They are overwritten if the flush has only firing or only
+/// resolved alerts, and are kept otherwise. Returns an empty list if the result contradicts the flush's alert counts.
 std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event& flush)
 {
     const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");

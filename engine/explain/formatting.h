@@ -17,7 +17,8 @@ std::string formatLongDate(Time at);
 std::string formatOrdinal(std::size_t number);
 /// Returns e.g. "1 alert" or "3 alerts".
 std::string formatCount(std::size_t number, const std::string& noun);
-/// Returns the labels of the group `key`, with its route if that differs from the route of `other`.
+/// Formats the alert group key `key` for comparison with the group key `other`. Returns only the group labels if both
+/// keys have the same route, and otherwise the whole key.
 std::string formatGroup(const std::string& key, const std::string& other);
 /// Returns `member`, or "another Alertmanager" if it is empty because its log is not available.
 std::string memberDisplayName(const std::string& member);

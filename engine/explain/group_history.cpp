@@ -11,10 +11,11 @@ namespace halab::explain {
 
 namespace {
 
-/// The maximum time between a notification and its notification log entry.
+/// A notification is matched to a notification log entry only if their times are at most this far apart.
 constexpr Duration entryMatchTolerance = std::chrono::seconds{1};
 
-/// Distributes the events over one history per group and integration. A flush belongs to all integrations of its group.
+/// Splits the cluster's events into one GroupHistory for each pair of alert group and receiver integration. A flush is
+/// added to every history of its alert group.
 std::vector<GroupHistory> groupEventsByTarget(const ClusterHistory& clusterHistory)
 {
     std::map<NotificationTarget, GroupHistory> histories;
@@ -98,9 +99,10 @@ void addSentNotification(const HistoryEvent& sent, const FlushContext& context, 
     notifications.emplace(at, std::move(notification));
 }
 
-/// Attaches the notification log entry of `event` to the matching notification that is nearest in time. If nothing
-/// matches, the sender's log is probably missing, so a notification is created from the entry. Traces need no such
-/// fallback. An entry that appears in several logs is recognized by its timestamp and attached only once.
+/// Attaches the notification log entry in `event` to the matching notification that is nearest in time. If no
+/// notification matches, the sender's log file is probably missing, so a notification is created from the entry. A
+/// lab's event trace needs no such fallback. An entry that appears in several log files is recognized by its timestamp
+/// and attached only once.
 void attachNflogEntry(const HistoryEvent& event, NotificationsByTime& notifications)
 {
     const auto& entry = *event.entry;

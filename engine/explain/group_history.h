@@ -14,14 +14,16 @@ namespace halab::explain {
 struct SentNotification {
     /// The name of the Alertmanager that sent the notification. Empty if that Alertmanager's log is not available.
     std::string member = {};
-    Time at = zeroTime; ///< When the receiver accepted it.
-    std::optional<Time> arrivedAt = {}; ///< When it reached the receiver.
+    /// When the receiver accepted the notification. If the acceptance is unconfirmed, when the notification arrived.
+    Time at = zeroTime;
+    std::optional<Time> arrivedAt = {}; ///< When the notification reached the receiver, or std::nullopt if unknown.
     std::optional<Time> flushedAt = {}; ///< When the sender flushed the group and began its peer wait.
     std::optional<Time> logCheckedAt = {}; ///< When the sender checked its notification log. Known only from traces.
     std::optional<Duration> peerWait = {}; ///< How long the sender waited for earlier peers.
     std::optional<Duration> responseTime = {}; ///< How long the receiver took to respond.
     int attempts = 1; ///< The number of send attempts, including the successful one.
-    bool isAwaitingResponse = false; ///< The receiver has not responded yet, so `responseTime` is the time so far.
+    /// True if the receiver has not responded yet. `responseTime` then holds how long the sender has waited so far.
+    bool isAwaitingResponse = false;
     std::vector<AlertRef> alerts = {}; ///< The alerts in the notification, sorted by name.
     std::optional<bool> isAllResolved = {};
     /// Set if the notification arrived but the sender got no confirmation. Holds the sender's error, or an empty string
@@ -33,7 +35,8 @@ struct SentNotification {
     HistoryEventSource source = {};
     /// The group flush that led to this notification, or nullptr if the flush was not logged.
     const HistoryEvent* flush = nullptr;
-    const HistoryEvent* sent = nullptr; ///< The send event, or nullptr if not logged.
+    /// The event that reports the sending of this notification, or nullptr if the sending was not logged.
+    const HistoryEvent* sent = nullptr;
 
     /// Returns the best known time of arrival.
     Time deliveryTime() const { return arrivedAt.value_or(at); }
@@ -61,7 +64,8 @@ struct GroupHistory {
     std::optional<Duration> repeatInterval = {};
     /// All events of this group, including sends and log entries, sorted by time.
     std::vector<const HistoryEvent*> events = {};
-    /// Failures that may belong to this group or to another one.
+    /// Failed notification attempts that may belong to this alert group. The log does not identify their group with
+    /// certainty.
     std::vector<const HistoryEvent*> ambiguousFailures = {};
 };
 
@@ -69,7 +73,7 @@ struct GroupHistory {
 /// processed by correlateEvents() and must outlive the result.
 std::vector<GroupHistory> buildGroupHistories(const ClusterHistory& clusterHistory);
 
-/// Points to a notification and the history that contains it.
+/// Points to a sent notification and to the history of its alert group.
 struct NotificationRef {
     const GroupHistory* history = nullptr;
     const SentNotification* notification = nullptr;

@@ -157,7 +157,8 @@ void readGivenUp(const LogLine& line, HistoryEvent& event)
     parseFinalError(event);
 }
 
-/// Returns the offset of the separator before the second integration's error, or npos.
+/// Finds the end of the first error in an Alertmanager log message that joins the errors of several integrations.
+/// Returns the offset of the "; " before the second error, or npos if there is no second error.
 std::size_t findNextError(const std::string& text)
 {
     const auto first = text.find(retryCanceledMarker);
@@ -232,7 +233,9 @@ constexpr std::array logMessagePatterns{
 
 /// Matches a memberlist log line, such as "… [INFO] memberlist: Suspect 01MA8F… has failed, no acks received".
 struct MemberlistPattern {
-    std::string_view prefix, suffix; ///< The text around the peer name or cluster label.
+    /// The texts that come before and after the value to extract from the log line. That value is a peer name or a
+    /// cluster label.
+    std::string_view prefix, suffix;
     HistoryEventKind kind;
     std::string_view displayText;
 };

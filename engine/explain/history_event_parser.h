@@ -11,8 +11,8 @@
 
 namespace halab::explain {
 
-/// Returns the event that `line` reports, or std::nullopt if it is irrelevant, as most lines are. The caller sets the
-/// member and source location.
+/// Returns the event that the log line reports, or std::nullopt if the line is irrelevant, as most lines are. The
+/// caller sets the event's `member` (the Alertmanager's name) and source location.
 std::optional<HistoryEvent> parseHistoryEvent(const LogLine& line);
 
 /// Splits each GaveUp event that covers several integrations into one event per integration. `events` must be sorted by

@@ -17,22 +17,22 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// Maximum number of Alertmanagers assumed to write to one merged log. If more lines than this appear at the same time,
-/// they must have another cause.
+/// The maximum number of Alertmanagers that are assumed to share one merged log. Their number is estimated from
+/// simultaneous flush lines. A larger burst of such lines must have another cause, and is ignored.
 constexpr std::size_t streamMembersMax = 9;
 /// Two flushes of one alert group within this time are attributed to different Alertmanagers. A single Alertmanager
 /// waits group_interval between flushes.
 constexpr Duration flushRoundWindow = milliseconds{900};
-/// The maximum time between a notification and its own notification log entry. An entry that is further away is assumed
-/// to come from another member.
+/// The maximum time between sending a notification and writing its notification log entry. An entry with a larger time
+/// difference is assumed to come from another Alertmanager.
 constexpr Duration ownEntryDelayMax = milliseconds{50};
 /// A notification must be delayed by more than this to indicate that its Alertmanager waited for peers.
 constexpr Duration peerWaitMin = milliseconds{300};
 
 using SentTimes = std::map<NotificationTarget, Time>;
 
-/// Returns the time between a notification log entry and the last send to its target, or Duration::max() if there was
-/// none.
+/// Returns the absolute time difference between a notification log entry and the last notification for the same group
+/// and integration, looked up in `sent`. Returns Duration::max() if either is missing.
 Duration distanceToSend(const HistoryEvent& entry, const SentTimes& sent)
 {
     const auto found = sent.find(entry.target);
@@ -84,9 +84,9 @@ private:
         std::size_t flushCount;
     };
 
-    /// Estimates the member count from simultaneous flushes of the same group. Each round of flushes gives one
-    /// estimate, and the most common estimate wins. A round's flush count is divided by the group's number of
-    /// receivers, because routes with equal matchers share a group key.
+    /// Estimates how many Alertmanagers wrote the log, by counting nearly simultaneous flushes of the same alert group.
+    /// Each burst of flushes gives one estimate, and the most common estimate is returned. A burst's flush count is
+    /// divided by the group's number of receivers, because routes with equal matchers share a group key.
     std::size_t countFromFlushes() const
     {
         std::map<std::size_t, int> votes;
@@ -204,7 +204,8 @@ private:
 
     std::vector<MemberSlot> m_slots;
     std::size_t m_lastFlushSlot;
-    bool m_flushTogether = false; ///< The members flush almost simultaneously.
+    /// True once the log has shown two Alertmanagers flushing this alert group at almost the same time.
+    bool m_flushTogether = false;
     /// How often each notification log entry was received by gossip, keyed by the entry's target and timestamp.
     std::map<std::pair<NotificationTarget, Time>, std::size_t> m_entryCounts;
 };

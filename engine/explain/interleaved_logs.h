@@ -7,8 +7,9 @@
 
 namespace halab::explain {
 
-/// Splits each log that mixes the lines of several Alertmanagers into numbered members. For example, "all" becomes "all
-/// (1)" and "all (2)", and "all (1)" is the one that notifies first. Events must already have their groups.
+/// Detects logs that mix the lines of several Alertmanagers, and assigns their events to separate, numbered
+/// Alertmanagers. For example, "all" becomes "all (1)" and "all (2)". Number 1 is the Alertmanager that notifies first.
+/// The alert group of each event must already be set.
 void splitInterleavedLogs(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -26,8 +26,9 @@ bool endsFlush(const HistoryEvent& event)
         event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::Skipped;
 }
 
-/// Returns the first notification after `flush`, if it has the same alerts and was flushed within flushRoundMax of
-/// `flush`. Otherwise returns nullptr. Also returns nullptr if the previous notification already had these alerts.
+/// Returns the notification that delivered the alerts of `flush` in its place, or nullptr. Only the first notification
+/// after `flush` is considered. It must have the same alerts, and its own flush must be within flushRoundMax of
+/// `flush`. Also returns nullptr if the last notification before `flush` already had these alerts.
 const SentNotification* findReplacementNotification(const GroupHistory& history, const HistoryEvent& flush)
 {
     const auto& notifications = history.notifications;
@@ -68,8 +69,9 @@ public:
     }
 
 private:
-    /// Records an interrupted send attempt for `flush`, which has no logged outcome. Applies only to the Alertmanager
-    /// at cluster position 0, because no other is certain to have started sending.
+    /// Records an interrupted send attempt if `flush`, which has no logged outcome, appears to have been cut short.
+    /// Applies only to the Alertmanager at cluster position 0, because only that Alertmanager is certain to have
+    /// started sending.
     void addIfInterrupted(const HistoryEvent& flush, bool hasRestarted)
     {
         const auto member = m_clusterHistory.members.find(flush.member);

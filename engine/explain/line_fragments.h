@@ -19,8 +19,9 @@ struct LineFragment {
 /// Parses a containerd or CRI-O line such as "2026-12-20T01:02:31.13Z stderr P ts=…". Returns std::nullopt for other
 /// formats.
 std::optional<LineFragment> parseCriFragment(std::string_view line);
-/// Parses a Docker record such as {"log":"ts=…","stream":"stderr","time":"…"}, in which the last fragment ends with a
-/// newline. Returns std::nullopt for other values.
+/// Parses a record of Docker's JSON log, such as {"log":"ts=…","stream":"stderr","time":"…"}. A log line may be split
+/// over several records; only its last fragment ends with a newline. Returns std::nullopt if `value` is not such a
+/// record.
 std::optional<LineFragment> parseDockerFragment(const json::Value& value);
 
 class LineAssembler {

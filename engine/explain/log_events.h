@@ -17,8 +17,8 @@
 
 namespace halab::explain {
 
-/// Converts history events, given in time order, to trace events. An outcome without a group is attributed to one of
-/// the member's pending flushes.
+/// Converts the events parsed from logs (HistoryEvent) to trace events. The input must be in time order. If a logged
+/// send result names no alert group, the result is attributed to a pending flush of the same Alertmanager.
 class LogEventConverter {
 public:
     /// The last notification that a receiver got for a group.
@@ -33,8 +33,8 @@ public:
         std::function<std::string(const std::string& peer)> peer;
         /// Maps a group key to its receiver, or to an empty string if that is not known yet.
         std::function<std::string(const std::string& group)> receiver;
-        /// Returns a group's last delivery. This callback is set only if the receivers can be observed. Without it,
-        /// deliveries are inferred from the log.
+        /// Returns the last notification that a receiver got for an alert group. This callback is set only if the
+        /// receivers can be observed. Otherwise deliveries are inferred from Alertmanager's log.
         std::function<Delivery(const std::string& group)> delivery = {};
     };
 
@@ -46,10 +46,11 @@ public:
     /// Returns the trace events for `historyEvent`, which may be none. `labels` are those of a received alert, if
     /// logged.
     std::vector<Event> convert(const HistoryEvent& historyEvent, const model::Labels& labels = {});
-    /// Ends the member's pending flush of `group` and returns an inferred "skipped" decision, or std::nullopt if no
-    /// flush is pending.
+    /// Ends the pending flush of the alert group `group` on the Alertmanager `member`. Returns an inferred decision
+    /// event which says that the notification was skipped. Returns std::nullopt if no flush is pending.
     std::optional<Event> closeFlush(const std::string& member, const std::string& group, Time at);
-    /// Returns true if the member's last flush of `group` has no outcome yet.
+    /// Returns true if the Alertmanager `member` has flushed the alert group `group`, and the result of the latest
+    /// flush is not known yet.
     bool hasPendingFlush(const std::string& member, const std::string& group) const;
 
 private:
@@ -65,7 +66,8 @@ private:
     struct Peer {
         bool isMember = false, isSuspected = false;
     };
-    /// A member name, paired with a group key in m_flushes or with a peer name in m_peers.
+    /// A map key whose first part is an Alertmanager's name. The second part is a group key in m_flushes, and a peer
+    /// name in m_peers.
     using Key = std::pair<std::string, std::string>;
 
     Flush& flushOf(const HistoryEvent& historyEvent);
@@ -85,8 +87,10 @@ private:
     Lookups m_lookups;
     std::map<Key, Flush> m_flushes;
     std::map<Key, Peer> m_peers;
-    std::set<std::string> m_starting; ///< members that have not loaded their configuration yet
-    std::set<std::string> m_awaitingSelfJoin; ///< Started members that have not yet logged their own join.
+    /// The Alertmanagers that have started but have not loaded their configuration yet.
+    std::set<std::string> m_starting;
+    /// The Alertmanagers that have started but have not yet logged that they themselves joined the gossip cluster.
+    std::set<std::string> m_awaitingSelfJoin;
 };
 
 /// Builds the fields of the notification.received event implied by a successful attempt. `attempt` holds the fields of

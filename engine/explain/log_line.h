@@ -24,7 +24,8 @@ public:
 
     /// Returns a field as text, or an empty string if it is missing or is neither a string nor a number.
     std::string text(std::string_view key) const;
-    /// Returns a field of a JSON line, which may be structured. Returns a JSON null for logfmt.
+    /// Returns the field `key` of a JSON log line. The value may be an object or an array. Returns a JSON null if the
+    /// line is in logfmt.
     const json::Value& jsonValue(std::string_view key) const { return m_json[key]; }
     /// Parses a field such as "4.003s" or, in JSON, a number of nanoseconds. Returns std::nullopt if missing or
     /// invalid.

@@ -30,7 +30,8 @@ public:
     /// RepetitionFilter finds redundant.
     void add(const SavedLine& saved, std::optional<HistoryEvent> event, bool dropsRepetitions);
     std::size_t eventCount() const { return m_events.size() - m_freeSlots.size(); }
-    /// Appends the file's segments to `segments`. Call once, after the last line.
+    /// Splits the log file's lines into segments and appends them to `segments`. A segment is a chronological sequence
+    /// of lines from one process. Call once, after the last line.
     void finish(std::vector<LogSegment>& segments);
 
 private:

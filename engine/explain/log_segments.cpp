@@ -58,9 +58,9 @@ bool overlapsInTime(const LogSegment& segment, const std::pair<Time, Time>& rang
     return shared > std::min(segmentOverlapMin, shorter / 2);
 }
 
-/// Returns true if `process` could have written the log segment. This is always so if their times do not overlap. If
-/// they overlap, the segment must be another copy of the same log: `process` must already have at least half of the
-/// segment's overlapping events.
+/// Returns true if the server process `process` could have written `segment`, a part of a log file. A segment that does
+/// not overlap the process's log in time always qualifies. An overlapping segment must be another copy of that log:
+/// `process` must already have at least half of the overlapping events.
 bool mayBeSameProcess(const LogSegment& segment, const ProcessLog& process)
 {
     if (std::ranges::none_of(process.timeRanges, [&](const auto& range) { return overlapsInTime(segment, range); }))

@@ -9,8 +9,9 @@
 
 namespace halab::explain {
 
-/// Returns the event for a silence that was created, updated or expired through the API, or received by gossip. The
-/// caller sets its node. Returns std::nullopt for other lines, and for gossiped silences logged as text.
+/// Converts an Alertmanager log line about a silence to a trace event. Recognizes the creation, update and expiry of a
+/// silence through the API, and its arrival by gossip. Returns std::nullopt for other lines, and for gossiped silences
+/// logged as text. The caller must set the event's node.
 std::optional<Event> parseSilenceEvent(const LogLine& line);
 
 } // namespace halab::explain

@@ -24,7 +24,7 @@ struct LoggedProblem {
 /// Returns the problems sorted by time. `clusterHistory` must have been processed by correlateEvents().
 std::vector<LoggedProblem> findLoggedProblems(const ClusterHistory& clusterHistory);
 
-/// Returns the advice for a SaveFailed event.
+/// Returns the advice to show when an Alertmanager could not save its state to disk (a SaveFailed event).
 std::string saveAdvice();
 /// Returns the advice for a JoinFailed or ClusterLabelRejected event.
 std::string joinAdvice(const HistoryEvent& failure);

@@ -30,7 +30,7 @@ Diagnosis confirmedCause(std::string summary, std::string details = {})
     return {.applies = Certainty::Yes, .summary = std::move(summary), .details = std::move(details)};
 }
 
-/// Returns a diagnosis for normal or intended behavior.
+/// Returns a confirmed diagnosis of a missing notification, marked as normal or intended behavior rather than a fault.
 Diagnosis expectedCause(std::string summary, std::string details = {})
 {
     auto out = confirmedCause(std::move(summary), std::move(details));
@@ -85,8 +85,8 @@ model::Labels knownLabels(const GroupHistory& history)
     return labels.labels();
 }
 
-/// Checks whether a silence matched the group at its last flush. A silence is ignored if it matches on a label whose
-/// value the logs do not show.
+/// Checks whether an alert group sent no notification because a silence matched it at its last flush. A silence is
+/// ignored if one of its matchers tests a label that the logs do not show.
 Diagnosis checkSilenced(const UnnotifiedGroup& group)
 {
     const auto labels = knownLabels(group.history);
@@ -125,8 +125,8 @@ Diagnosis checkResolvedBeforeFlush(const UnnotifiedGroup& group)
         : Diagnosis{.applies = Certainty::No};
 }
 
-/// Checks whether the group already existed before the logs or the selected time range begin. One sign is a first flush
-/// without any earlier receipt of its alerts.
+/// Checks whether the alert group is older than the logs or the selected time range, so that its notification may have
+/// been sent earlier. One sign is that the log shows the group's first flush but not the arrival of its alerts.
 Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
 {
     const auto found = std::ranges::find(group.history.events, HistoryEventKind::Flushed, &HistoryEvent::kind);
@@ -151,8 +151,8 @@ Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
               I18n::tr("The alerts are older than these logs, so the notification may have been sent before."));
 }
 
-/// Returns true if the member's log continues past the peer wait that follows `flush`. Assumes the default peer
-/// timeout, and position 1 if the position is unknown.
+/// Returns true if the flushing Alertmanager's log continues past the peer wait that follows `flush`. Assumes the
+/// default --cluster.peer-timeout. If the Alertmanager's cluster position is unknown, assumes position 1.
 bool logCoversPeerWait(const UnnotifiedGroup& group, const HistoryEvent& flush)
 {
     static constexpr Duration peerTimeout = alertmanager::defaultPeerTimeout;

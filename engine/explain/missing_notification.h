@@ -9,7 +9,8 @@
 
 namespace halab::explain {
 
-/// Explains why no receiver accepted a notification for the group. `outcomes` are its failed sends.
+/// Explains why no receiver accepted a notification for the alert group in `history`. `outcomes` lists that group's
+/// failed sends.
 NotificationExplanation explainMissingNotification(const ClusterHistory& clusterHistory, const ClusterTimeline& cluster,
     const GroupHistory& history, const std::vector<SendOutcome>& outcomes);
 

@@ -92,8 +92,9 @@ std::optional<ClassifiedNotification> NotificationClassifier::onNotificationRece
     return entries.back().notification;
 }
 
-/// Compares `entry` with the latest earlier notification that has the same group or the same alerts. The group alone is
-/// not enough, because an alert can match two routes.
+/// Classifies the notification in `entry` by comparing it with the latest related notification in `earlier`.
+/// Notifications are related if they have the same alert group or the same alerts. Comparing groups alone is not
+/// enough, because an alert can match two routes.
 void NotificationClassifier::compareWithPrevious(Entry& entry, const Entries& earlier) const
 {
     auto& notification = entry.notification;

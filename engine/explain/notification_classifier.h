@@ -18,7 +18,7 @@ namespace halab::explain {
 
 struct ClassifiedNotification {
     NotificationKind kind = NotificationKind::Firing;
-    EventId event = 0; ///< The arrival or failure event.
+    EventId event = 0; ///< The ID of the trace event in which the notification arrived at its receiver or failed.
     Time at = zeroTime;
     /// The node names of the notification's receiver and of the Alertmanager that sent it.
     std::string receiver = {}, sender = {};

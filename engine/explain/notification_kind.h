@@ -14,12 +14,14 @@ enum class NotificationKind {
     Firing, ///< A firing notification that is not known to be a repeat.
     Resolved,
     Reminder, ///< A repeat sent because repeat_interval has passed.
-    Heartbeat, ///< Its alert has a conventional heartbeat name, such as Watchdog.
+    Heartbeat, ///< A notification for an alert with a conventional heartbeat name, such as Watchdog.
     Duplicate, ///< Has the same content as the previous notification, and no reminder was due.
     /// A notification that arrived out of order. It contradicts the previously received notification, which came from a
     /// later flush.
     Outdated,
-    FalseResolved, ///< Says "resolved", but no Prometheus resolved the alert and one still has it pending or firing.
+    /// A notification that wrongly says "resolved". No Prometheus has resolved the alert, and at least one Prometheus
+    /// still has the alert pending or firing.
+    FalseResolved,
     Failed, ///< An attempt that the sender recorded as failed.
 };
 

@@ -48,7 +48,10 @@ LogOrigin parseBracketPrefix(std::string_view inside)
     return name.find_first_not_of("0123456789.:") == std::string_view::npos ? LogOrigin() : originFromName(name);
 }
 
-/// Parses "host alertmanager[12]:" (journalctl), "monitoring/am-0[alertmanager]:" (kail) or "am-1.log:12:" (grep).
+/// Extracts the source of a log line from a prefix that ends with a colon. Supports the prefixes of these tools:
+/// - journalctl: "host alertmanager[12]:"
+/// - kail: "monitoring/am-0[alertmanager]:"
+/// - grep: "am-1.log:12:"
 LogOrigin parseColonPrefix(const std::vector<std::string_view>& words)
 {
     const auto last = trimmed(words.back(), ":");
@@ -75,7 +78,8 @@ bool isPodOrContainerName(std::string_view word)
         word.find_first_not_of("0123456789.-") != std::string_view::npos && word != "stdout" && word != "stderr";
 }
 
-/// Parses "am-0 alertmanager", or "monitoring am-0 alertmanager" if stern reads all namespaces.
+/// Parses the prefix that the Kubernetes log viewer `stern` adds to each line. The prefix names the pod and container,
+/// as in "am-0 alertmanager". If stern reads all namespaces, the namespace comes first: "monitoring am-0 alertmanager".
 LogOrigin parseSternPrefix(const std::vector<std::string_view>& words)
 {
     std::vector<std::string_view> names;

@@ -24,12 +24,13 @@ public:
     /// may mix parsed fields into the labels. For example, the field `node` names a gossip peer, not the host that
     /// wrote the line.
     void addUnlessLogField(std::string_view key, std::string_view value);
-    /// Copies from `outer` the values that are not set here.
+    /// Copies each log source label that this object lacks, such as the pod or host, from `outer`.
     void fillMissingFrom(const OriginLabels& outer);
     LogOrigin origin() const;
 
 private:
-    /// What a label identifies. `kindCount` also stands for an unrecognized key.
+    /// The part of a log line's origin that a metadata label names. `kindCount` is the number of kinds, and also stands
+    /// for an unrecognized label.
     enum Kind : std::size_t { Pod, Namespace, Container, Host, Unit, Program, Instance, File, Job, kindCount };
     static Kind kindOf(std::string_view key);
 

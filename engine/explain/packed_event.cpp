@@ -8,8 +8,8 @@ namespace halab::explain {
 
 namespace {
 
-/// Serializes values to `written` or, if `isReading`, deserializes them from `unread`. One field list serves both
-/// directions.
+/// Serializes a HistoryEvent into the string `written`. If `isReading` is true, deserializes the event from the bytes
+/// at `unread` instead. Both directions use the same list of fields.
 template <bool isReading> class EventSerializer {
 public:
     std::string written;

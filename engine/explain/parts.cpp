@@ -28,7 +28,7 @@ std::vector<std::size_t> findPartBoundaries(const PackedLogs& logs, std::size_t 
     return out;
 }
 
-/// Unpacks and analyzes consecutive parts of a log.
+/// Analyzes long logs in consecutive time slices. Unpacks the compactly stored events of one slice at a time.
 class PartAnalyzer {
 public:
     PartAnalyzer(const PackedLogs& logs, std::size_t overlapBytes)
@@ -89,8 +89,8 @@ private:
 
     const PackedLogs& m_logs;
     std::size_t m_overlapBytes;
-    /// Number of log events that historyBefore() has scanned. They precede both the chunk being analyzed and its
-    /// overlap with the previous chunk.
+    /// The number of events at the start of the log that historyBefore() has already scanned. They all precede the time
+    /// slice being analyzed, including that slice's overlap with the previous slice.
     std::size_t m_passedCount = 0;
     /// Hashes of the alert groups that were flushed before the current time slice of the log.
     std::unordered_set<std::uint64_t> m_flushedGroupHashes;

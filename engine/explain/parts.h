@@ -36,15 +36,15 @@ struct PackedLogs {
 /// One time slice of a long log: part `number` of `count`.
 struct LogPart {
     std::size_t number = 1, count = 1;
-    Time from = zeroTime, until = zeroTime; ///< The times of its first and last event.
+    Time from = zeroTime, until = zeroTime; ///< The times of the first and last event in this slice of the log.
 };
 
 /// Default memory budget, in bytes, for analyzing one time slice of a long log. See PackedEvent::estimatedMemory().
 inline constexpr std::size_t partMemoryMax = std::size_t{48} * 1024 * 1024;
 
-/// Splits the logs into time slices (parts) and calls `onPart` with the report for each, in time order. Each part
-/// includes the earlier membership events. A part also takes events from each neighbor, worth about an eighth of
-/// `memoryMax`. A group that is active at a boundary therefore appears in both reports.
+/// Splits the logs into time slices and calls `onPart` with the report for each slice, in time order. Each slice
+/// includes all earlier cluster membership events. A slice also overlaps each neighbor by as many events as fit in
+/// about an eighth of `memoryMax` bytes. An alert group that is active at a boundary therefore appears in both reports.
 void explainInParts(const PackedLogs& logs, const std::function<void(const DiagnosisReport&, const LogPart&)>& onPart,
     std::size_t memoryMax = partMemoryMax);
 

@@ -18,7 +18,8 @@ std::optional<int> senderPosition(const RepeatedNotification& repeat, const Sent
         notification.member, notification.logCheckedAt.value_or(notification.flushedAt.value_or(notification.at)));
 }
 
-/// Returns the receiver's response time, if known. For a sender without a peer wait, it is the time since the flush.
+/// Returns how long the receiver took to respond to `notification`, or std::nullopt if unknown. If the sending
+/// Alertmanager did not wait for peers, the time from the flush to the notification serves as a fallback.
 std::optional<Duration> responseTimeOf(const RepeatedNotification& repeat, const SentNotification& notification)
 {
     if (notification.logCheckedAt)

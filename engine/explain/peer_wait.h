@@ -17,33 +17,34 @@ constexpr Duration timingTolerance = std::chrono::seconds{1};
 /// Notifications further apart than this are not from the same round of flushes, so no peer wait explains them.
 constexpr Duration flushRoundMax = std::chrono::minutes{5};
 
-/// The two notifications of a duplicate, in the order in which their senders were meant to notify. `first` is normally
-/// from the sender with the lower cluster position. The order of arrival is used if a position is unknown, or if the
-/// notifications are not from the same round of flushes.
+/// A notification and its duplicate, in the order in which the two Alertmanagers were meant to send. `first` is
+/// normally from the Alertmanager with the lower cluster position. The order of arrival is used instead if a position
+/// is unknown, or if the notifications are not from the same round of flushes (see flushRoundMax).
 struct SenderOrder {
     const SentNotification& first;
     const SentNotification& second;
     std::optional<int> secondPosition; ///< The second sender's cluster position, if known.
-    std::optional<Duration> firstResponseTime; ///< How long the receiver took to respond to `first`, if known.
+    /// How long the receiver took to respond to the notification `first`, or std::nullopt if unknown.
+    std::optional<Duration> firstResponseTime;
 };
 SenderOrder orderSenders(const RepeatedNotification& repeat);
 
 bool hasSameSender(const RepeatedNotification& repeat);
 
-/// Returns the gossip delay that still counts as normal. It is longer for logs, whose times are less exact than a
-/// trace's.
+/// Returns the longest gossip delay that still counts as normal. The tolerance is larger if `notification` comes from
+/// log files, whose times are less exact than those of a lab's event trace.
 Duration gossipDelayTolerance(const SentNotification& notification);
 
 /// Returns true if the sender of `repeat.current` already had the entry for `repeat.previous` when it checked its
 /// notification log.
 bool senderHadPreviousEntry(const RepeatedNotification& repeat);
 
-/// Returns when the notification's entry reached the notification log of `member`, or std::nullopt if no event shows
-/// it.
+/// Returns the time at which the Alertmanager `member` got the notification log entry for `notification`. Returns
+/// std::nullopt if no event shows that the entry arrived.
 std::optional<Time> entryArrivalTime(
     const GroupHistory& history, const SentNotification& notification, const std::string& member);
 
-/// How long a member waited before checking its notification log.
+/// An estimate of how long an Alertmanager waited for its peers before checking its notification log.
 struct PeerWaitEstimate {
     Duration duration{};
     Time logCheckedAt = zeroTime;
@@ -52,11 +53,12 @@ struct PeerWaitEstimate {
     /// Describes how `duration` was determined.
     std::string evidence;
 };
-/// Estimates how long the sender of `order.second` waited for its peers. `arrived` is when it received the notification
-/// log entry for `order.first`, or a lower bound for that time.
+/// Estimates how long an Alertmanager waited for its peers before sending the notification `order.second`. `arrived` is
+/// when that Alertmanager received the notification log entry for `order.first`, or a lower bound for that time.
 PeerWaitEstimate estimatePeerWait(const SenderOrder& order, Time arrived);
 
-/// Returns the timeline event in which the second sender checks its log and finds no entry.
+/// Builds a timeline event that explains a duplicate notification. In this event, the second Alertmanager checks its
+/// notification log and finds no entry for the first notification.
 InferredEvent makeMissedEntryEvent(const SenderOrder& order, const PeerWaitEstimate& wait);
 
 /// Returns true if the Alertmanager that should have notified first was suspended at that time. With logs as input,

@@ -10,9 +10,10 @@ namespace halab::explain {
 
 namespace {
 
-/// Notifications of different groups count as duplicates only within this time.
+/// The maximum time between two notifications of different alert groups for them to count as duplicates.
 constexpr Duration duplicateWindow = std::chrono::minutes{5};
-/// Each notification is compared with at most this many earlier ones.
+/// The search for duplicates across alert groups compares each notification with at most this many earlier
+/// notifications.
 constexpr std::size_t comparedNotificationsMax = 50;
 
 /// Returns true if both notifications have an alert with the same `key`. Relies on their alerts being sorted.

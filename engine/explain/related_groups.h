@@ -25,9 +25,9 @@ public:
     /// Returns the original notification that `notification` duplicates, if the original belongs to another
     /// GroupHistory. Otherwise returns nullptr.
     const NotificationRef* findOriginal(const SentNotification& notification) const;
-    /// Looks for a notification that another alert group sent shortly before the first notification of `history`, with
-    /// the same route and alert name. The two must not already be linked as original and duplicate. Returns nullptr if
-    /// there is none.
+    /// Returns a notification from another alert group that has the same route and alert name as the first notification
+    /// of `history`, and was sent shortly before it. Ignores pairs that are already linked as original and duplicate.
+    /// Returns nullptr if there is no match.
     const NotificationRef* findSameNameNotification(const GroupHistory& history) const;
 
 private:
@@ -35,16 +35,18 @@ private:
     bool isDuplicateOf(const NotificationRef& current, const NotificationRef& previous) const;
     bool shareRouteAndAlertName(const NotificationRef& first, const NotificationRef& second) const;
     std::size_t indexOf(const GroupHistory* history) const;
-    /// Returns the index of the first history in the set that contains `history`.
+    /// Returns the union-find root of an alert group, which is the first group in its set of related groups. Both
+    /// `history` and the result are indexes into m_histories.
     std::size_t findRoot(std::size_t history) const;
 
     const std::vector<GroupHistory>& m_histories;
     std::vector<ParsedGroupKey> m_keys; ///< The parsed group key of each entry of m_histories, at the same index.
-    /// The union-find parent of each history. The parent is an earlier history in the same set, and a root is its own
-    /// parent.
+    /// A union-find forest that joins related alert groups. Element i is the index of the parent of m_histories[i]. A
+    /// parent has a lower index than its child, and a root is its own parent.
     std::vector<std::size_t> m_parents;
-    /// m_originals maps a duplicate notification to its original in another group history. m_sameNameNotifications maps
-    /// a notification to an earlier one of another group, with the same route and alert name.
+    /// Links between notifications of different alert groups.
+    /// m_originals maps each duplicate notification to the notification that it duplicates.
+    /// m_sameNameNotifications maps a notification to an earlier notification with the same route and alert name.
     std::map<const SentNotification*, NotificationRef> m_originals, m_sameNameNotifications;
 };
 

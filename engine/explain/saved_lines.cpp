@@ -18,7 +18,8 @@ namespace halab::explain {
 namespace {
 
 constexpr int jsonDepthMax = 12; ///< Limit on the nesting of JSON values.
-/// Trimmed from lines: whitespace, NUL bytes left by a crash, and the record separator of `journalctl -o json-seq`.
+/// The characters that are trimmed from log lines: whitespace, NUL bytes left by a crash, and the record separator of
+/// `journalctl -o json-seq`.
 constexpr std::string_view paddingCharacters{" \t\r\n\0\x1e", 6};
 /// The byte order mark that starts some files from Windows.
 constexpr std::string_view utf8Bom = "\xef\xbb\xbf";
@@ -172,8 +173,8 @@ private:
         return line ? processLine(*line, labels) : 0;
     }
 
-    /// Reads multi-line JSON, either an array or a sequence of values. If a value is truncated, reads the complete
-    /// values inside it.
+    /// Reads log records from multi-line JSON, which is either an array or a sequence of values. If an object or array
+    /// is cut off, its complete nested values are still read.
     void readJsonValues(std::string_view rest)
     {
         static constexpr std::string_view separators{" \t\r\n,[]\0\x1e", 9};
@@ -194,7 +195,8 @@ private:
         }
     }
 
-    /// Uses the labels in `value` as the origin of the lines that follow.
+    /// Reads source labels, such as pod and namespace, from `value`. If there are any, they become the default origin
+    /// of the log lines that follow.
     void updateDefaultOrigin(const json::Value& value)
     {
         OriginLabels labels;

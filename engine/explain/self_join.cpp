@@ -10,7 +10,8 @@ namespace {
 
 /// The "peer joined" events that an Alertmanager logs between starting and loading its configuration.
 struct StartupJoins {
-    HistoryEvent* earlyConnection = nullptr; ///< An incoming peer connection before the first join, if any.
+    /// The last incoming peer connection that was logged before the first "peer joined" event, or nullptr.
+    HistoryEvent* earlyConnection = nullptr;
     std::vector<const HistoryEvent*> joins;
     std::map<std::string, int> joinCounts;
 
@@ -22,9 +23,9 @@ struct StartupJoins {
             joins.push_back(&event);
     }
 
-    /// Makes the Alertmanager's own join the first join of its startup. To do so, copies that join event over
-    /// `earlyConnection`, a peer connection logged before any join. The overwritten event keeps its timestamp. Does
-    /// nothing if either event is missing.
+    /// Makes the Alertmanager's self-join (the PeerJoined event that names the Alertmanager itself) the first join of
+    /// its startup. Copies the self-join over `earlyConnection`, a peer connection logged before any join. The
+    /// overwritten event keeps its timestamp. Does nothing if either event is missing.
     void end() const
     {
         const auto selfJoin =

@@ -32,7 +32,7 @@ public:
             m_groupsOfAlerts[alert.fingerprint.empty() ? alert.name : alert.fingerprint].insert(event.target.group);
     }
 
-    /// Returns the groups that were flushed with this alert, or nullptr.
+    /// Returns the keys of the alert groups whose flushes contained `alert`, or nullptr if there are none.
     const std::set<std::string>* groupsWith(const AlertRef& alert) const
     {
         for (const auto* key : {&alert.fingerprint, &alert.name})
@@ -41,9 +41,9 @@ public:
         return nullptr;
     }
 
-    /// Returns the latest flush of any alert group in `groups`, or nullptr. An empty `groups` means all groups. Recent
-    /// flushes that are not in `completed` take priority. If several such flushes are nearly simultaneous, prefers a
-    /// flush whose alerts have changed.
+    /// Returns the latest flush of any alert group in `groups`, or nullptr. An empty `groups` means all groups. A
+    /// recent flush that is still pending (not in `completed`) takes priority. Among nearly simultaneous pending
+    /// flushes, prefers a flush whose alerts have changed.
     const HistoryEvent* findLatest(
         const std::set<std::string>& groups, const std::set<const HistoryEvent*>& completed = {}) const
     {
@@ -87,7 +87,8 @@ private:
     /// The groups that each alert was flushed in. The key is the alert's fingerprint, or its name if the log has no
     /// fingerprints.
     std::map<std::string, std::set<std::string>> m_groupsOfAlerts;
-    /// Flushes whose alerts or states differ from the group's previous flush.
+    /// The flushes that differ from the previous flush of the same alert group, either in their alerts or in those
+    /// alerts' states.
     std::set<const HistoryEvent*> m_changedFlushes;
 };
 
@@ -115,8 +116,9 @@ private:
     std::map<Key, std::set<const HistoryEvent*>> m_flushes;
 };
 
-/// Maps each receiver to its groups, taken from events that name both. For a receiver without such events, uses the
-/// groups that were most often flushed just before its notifications.
+/// Returns the keys of each receiver's alert groups, by receiver name. Uses the log events that name both a receiver
+/// and a group. If a receiver has no such event, picks the groups that were most often flushed just before its
+/// notifications.
 std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHistory& clusterHistory)
 {
     static constexpr Duration window = milliseconds{100};
@@ -151,8 +153,8 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHist
     return out;
 }
 
-/// Uses the routes of alert groups to narrow down which group a logged notification belongs to. The log's events alone
-/// are not enough. They link a group to its receiver only after the group's first notification, and the log may end at
+/// Uses Alertmanager's routes to narrow down which alert group a logged notification belongs to. The log lines alone
+/// are not enough: they reveal a group's receiver only after the group's first notification, and the log may end at
 /// that notification.
 class CandidateGroups {
 public:
@@ -171,8 +173,9 @@ public:
                     m_groups[receiver][routes.leadsTo(event.target.group, receiver)].insert(event.target.group);
     }
 
-    /// Returns the flush that probably led to `outcome`, or nullptr. Looks first at routes known to lead to the
-    /// receiver. If those routes have no pending flush, tries the routes whose receiver is unknown.
+    /// Returns the alert group flush that probably caused the logged notification `outcome`, or nullptr. First
+    /// considers the groups whose route is known to lead to the notification's receiver. If those groups have no
+    /// pending flush, tries the groups whose receiver is unknown.
     const HistoryEvent* flushOf(
         const HistoryEvent& outcome, const MemberFlushes& flushes, const std::set<const HistoryEvent*>& completed) const
     {
@@ -191,8 +194,8 @@ public:
     }
 
 private:
-    /// The keys of the alert groups that a notification could belong to. The outer key is the receiver. The inner key
-    /// says whether the group's route leads to that receiver.
+    /// The alert groups that a notification could belong to. m_groups[receiver][certainty] is a set of group keys.
+    /// `certainty` says whether the routes of these groups lead to the receiver.
     std::map<std::string, std::map<Certainty, std::set<std::string>>> m_groups;
 };
 

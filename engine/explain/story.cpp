@@ -106,8 +106,8 @@ void addFailureExplanations(const HistoryAnalysis& analysis, const GroupHistory&
     }
 }
 
-/// Returns an explanation if `first` was sent because a reload changed the receiver of the group's route.
-/// `analysis.histories` must be sorted by group.
+/// Explains the notification `first` if it was sent because a configuration reload routed its alert group to a new
+/// receiver. Returns std::nullopt otherwise. `analysis.histories` must be sorted by alert group.
 std::optional<NotificationExplanation> explainNewReceiver(const HistoryAnalysis& analysis, const NotificationRef& first)
 {
     const auto groupOf = [](const GroupHistory& history) -> auto& { return history.target.group; };
@@ -157,9 +157,9 @@ NotificationStory buildStory(const HistoryAnalysis& analysis, const std::vector<
     return out;
 }
 
-/// Collapses repeated report entries with the cause "two-alerts" (two alerts that differ in a label), because a log can
-/// have hundreds. Keeps the first entry per receiver, integration and route, and counts the rest in
-/// `similarGroupCount`. An entry with any other anomaly is always kept.
+/// Merges similar report entries whose cause is "two-alerts" (two alerts that differ in a label), because a log can
+/// produce hundreds of such entries. Keeps the first entry per receiver, integration and route, and counts the rest in
+/// `similarGroupCount`. An entry that also has another anomaly is always kept.
 void foldSimilarStories(std::vector<NotificationStory>& stories)
 {
     const auto isTwoAlertsCause = [](const NotificationExplanation& explanation) {

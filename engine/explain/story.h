@@ -16,19 +16,20 @@
 
 namespace halab::explain {
 
-/// One row of a story's timeline.
+/// One event in the timeline that explains an alert group's notifications (NotificationStory).
 struct StoryTimelineEntry {
     Time at = zeroTime;
     std::string member = {}, description = {};
     bool isObserved = true; ///< False if the event was inferred.
-    std::string evidence = {}; ///< The source location, or how the event was inferred.
+    /// The evidence for this event, as text: where the event was recorded, or how it was inferred.
+    std::string evidence = {};
     // The remaining fields are for diagrams.
     HistoryEventKind kind = HistoryEventKind::Started;
     /// The diagram label of an AlertReceived entry: the sender if known, otherwise the alert names.
     std::string shortLabel = {};
     bool isResolved = false; ///< For a received alert: whether it is resolved.
-    /// The duration recorded with the event (HistoryEvent::duration). For a flush, this is the time since the alert
-    /// update that changed the flushed alerts.
+    /// The duration recorded with the event (HistoryEvent::duration). For a flush, it is the time from the alert update
+    /// that changed the group's alerts until the flush.
     std::optional<Duration> duration = {};
     int attempt = 1; ///< For a notification: the attempt number.
     bool isAwaitingResponse = false; ///< For a notification: the receiver has not responded yet.
@@ -64,7 +65,9 @@ struct NotificationStory {
     /// The events around the unexpected notifications. If no notification was unexpected, the events around all
     /// notifications.
     std::vector<StoryTimelineEntry> timeline = {};
-    std::map<std::string, int> positions = {}; ///< The members' cluster positions during the timeline, if known.
+    /// Each Alertmanager's position among its cluster's peers during the events in `timeline`, keyed by name. Unknown
+    /// positions are omitted.
+    std::map<std::string, int> positions = {};
     std::size_t omittedCount = 0; ///< Number of timeline entries dropped because of the size limit.
     /// Number of other alert groups that have the same diagnosis and are therefore not reported separately.
     std::size_t similarGroupCount = 0;

@@ -107,7 +107,7 @@ std::string formatEventSource(const HistoryEventSource& source)
     return source.file + (source.line > 0 ? ":" + std::to_string(source.line) : "") + " “" + source.message + "”";
 }
 
-/// Converts an event to a timeline entry, whose description is empty if the event is not shown.
+/// Converts `event` to a timeline entry. The entry's description is empty if the timeline should omit the event.
 StoryTimelineEntry makeTimelineEntry(const HistoryEvent& event)
 {
     StoryTimelineEntry out{.at = event.at, .member = event.member, .description = describeHistoryEvent(event)};
@@ -136,8 +136,10 @@ StoryTimelineEntry makeTimelineEntry(const HistoryEvent& event)
     return out;
 }
 
-/// Returns a text that tells the event's notifications apart from those of `other`. For the same alert group, this is
-/// the integration. For another group on the same route, it is the group labels. Otherwise it is the route.
+/// Returns a label that distinguishes the notifications of `event` from those of the history `other`:
+/// - the event's integration, if both have the same alert group;
+/// - the event's group labels, if the groups differ but have the same route;
+/// - otherwise the event's route.
 std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& other)
 {
     const auto& target = event.target;
@@ -149,12 +151,13 @@ std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& o
 
 } // namespace
 
-/// Selects the events for a timeline. Includes the events between the flush and the delivery of each chosen
-/// notification (a "round"). Between rounds, it includes only non-routine events.
+/// Selects the events to show in a timeline of notifications. For each chosen notification, includes the events from
+/// its flush to its delivery. This period is called a round. Outside these periods, includes only non-routine events.
 class TimelineBuilder::Selection {
 public:
     std::set<const GroupHistory*> histories;
-    std::set<const HistoryEvent*> evidence; ///< Events that are always included.
+    /// The events that support the explanations. The timeline always includes these events.
+    std::set<const HistoryEvent*> evidence;
     Time from = Time::max(), until = Time::min();
 
     void add(const NotificationRef& ref)
@@ -192,8 +195,8 @@ public:
         }
     }
 
-    /// Returns true if the event belongs in the timeline. A flush belongs there only if it led to a notification. A
-    /// snapshot entry belongs there only if it is the sole record of a notification.
+    /// Returns true if the timeline should show `event`. A flush is shown only if it led to a notification. An entry
+    /// from a notification log snapshot is shown only if it is the sole record of a notification.
     bool includes(const HistoryEvent& event) const
     {
         if (evidence.contains(&event))
@@ -208,7 +211,7 @@ public:
     }
 
 private:
-    /// Adds a time interval, merging it with overlapping ones.
+    /// Adds a time interval whose events are selected for the timeline. Overlapping intervals are merged.
     void addRound(Time begin, Time end)
     {
         for (auto it = m_rounds.lower_bound(begin); it != m_rounds.end() && it->second <= end;

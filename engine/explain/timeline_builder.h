@@ -26,14 +26,16 @@ private:
     /// limit. The caller must remove that many entries.
     void fillTimeline(const Selection& selection, NotificationStory& story) const;
     void fillPositions(Time at, NotificationStory& story) const;
-    /// Returns the received alert that changed the content of `flush`, or nullptr. `previousFlush` is from the same
-    /// member and may be nullptr.
+    /// Returns the event in which the Alertmanager received the alert update that changed the content of `flush`, or
+    /// nullptr. `previousFlush` is the same Alertmanager's preceding flush, and may be nullptr.
     const HistoryEvent* findTriggeringUpdate(const HistoryEvent& flush, const HistoryEvent* previousFlush) const;
 
     const ClusterHistory& m_clusterHistory;
     const ClusterTimeline& m_cluster;
     const ReceivedAlertIndex& m_receivedAlerts;
-    std::vector<const HistoryEvent*> m_lifecycleEvents; ///< Starts, stops, reloads, pauses and blocked-UDP warnings.
+    /// The Alertmanagers' lifecycle events: starts, stops, reloads and pauses. Also includes warnings about blocked
+    /// UDP.
+    std::vector<const HistoryEvent*> m_lifecycleEvents;
 };
 
 } // namespace halab::explain

@@ -40,8 +40,8 @@ public:
         m_sentEvents.push_back(&sent);
     }
 
-    /// Returns the notification.sent event behind an nflog.merged event, or nullptr if the notification predates the
-    /// trace.
+    /// Returns the notification.sent event that created a gossiped notification log entry. `event` is the entry's
+    /// nflog.merged event. Returns nullptr if the notification was sent before the event trace began.
     const Event* matchMerged(const Event& event)
     {
         const auto peer = m_latestIndexByMember.find(event.fieldText("from"));
@@ -116,7 +116,7 @@ private:
     /// The name of an Alertmanager, and the target of its notifications.
     using SenderTarget = std::pair<std::string, NotificationTarget>;
 
-    /// A delivery attempt and the history event that describes its content.
+    /// An attempt to notify a receiver, paired with the history event that describes the notification's content.
     struct TrackedAttempt {
         AttemptPtr attempt;
         HistoryEvent historyEvent;
@@ -166,7 +166,8 @@ private:
         return historyEvent;
     }
 
-    /// Returns a Paused event that lasts from `pause` until the latest event.
+    /// Returns a Paused history event for a suspended node. It covers the time from the trace event `pause` to the
+    /// latest trace event processed so far.
     HistoryEvent makePauseEvent(const Event& pause) const
     {
         auto historyEvent = makeHistoryEvent(pause);
@@ -182,8 +183,9 @@ private:
             m_clusterHistory.events.push_back(makePauseEvent(*pause.mapped()));
     }
 
-    /// Sets the attempt number, destination and alerts. The alerts come from the flush, and stay empty if some were
-    /// muted or omitted.
+    /// Copies a notification attempt's number and destination from `event` to `historyEvent`. Takes the alerts from the
+    /// group's latest flush. Leaves the alert list empty if some flushed alerts were muted or omitted from the
+    /// notification.
     void fillAttemptDetails(const Event& event, HistoryEvent& historyEvent)
     {
         historyEvent.number = static_cast<int>(event.fieldInteger("attempt", 1));
@@ -413,7 +415,8 @@ private:
     /// The alerts in each group's latest flush, keyed by Alertmanager and group.
     std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts;
     DeliveryTracker m_deliveries;
-    AttemptPtr m_currentAttempt; ///< The attempt that the current event belongs to, if any.
+    /// The notification send attempt to which the current trace event belongs, or nullptr.
+    AttemptPtr m_currentAttempt;
     std::vector<TrackedAttempt> m_attempts;
     /// When each sender last checked its notification log before notifying, per alert group and receiver. This is the
     /// start of the first send attempt of its latest notification.

@@ -11,9 +11,10 @@
 
 namespace halab::explain {
 
-/// Converts trace events to a history, which is more complete than one read from logs.
+/// Builds a ClusterHistory from a lab's event trace. The result is more complete than a history read from log files.
 ClusterHistory readTrace(std::span<const Event> events);
-/// Explains the trace, and classifies each notification as the topology view does.
+/// Diagnoses the notifications in a lab's event trace. Each notification gets the same classification, such as
+/// "duplicate", as in the topology view.
 DiagnosisReport explainTrace(std::span<const Event> events);
 
 /// Returns the kinds of events that readTrace() uses. A caller may omit all others.
@@ -22,7 +23,7 @@ std::vector<std::string_view> traceKinds();
 /// The cause of one notification. This struct holds no pointers into the trace, so it stays valid after the trace is
 /// destroyed.
 struct NotificationCause {
-    std::string name; ///< A name or alias from the catalogue of causes.
+    std::string name; ///< The identifier of the cause: one of the names or aliases that findCause() accepts.
     /// Texts for the user. `summary` names the cause in one sentence. `brief` says why the sender had no notification
     /// log entry, and may be empty. `advice` says what to do about the cause.
     std::string summary, brief, advice;

@@ -22,7 +22,8 @@ namespace {
 
 using std::chrono::minutes;
 
-/// A timing setting of the root route, with the value and YAML comment to export.
+/// A timing setting of Alertmanager's root route, such as group_wait. Holds the production value and the YAML comment
+/// that the export writes for it.
 struct RouteTiming {
     std::string_view key, productionValue, comment;
     EditReason reason;
@@ -44,8 +45,10 @@ Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallb
     return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
 }
 
-/// Replaces a lab's short root route intervals with production values. A user's own intervals are deliberate and are
-/// kept. The exception is a repeat_interval that is not shorter than --data.retention, which cannot work.
+/// Sets the root route's intervals to production values in two cases:
+/// - The configuration comes from a lab, and the interval is unrealistically short.
+/// - repeat_interval is at least as long as --data.retention, which cannot work.
+/// Otherwise a user's own intervals are kept, because they are deliberate.
 Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
 {
     constexpr Duration realisticIntervalMin = std::chrono::hours{1};

@@ -17,12 +17,13 @@ namespace {
 /// flagActionByRelease().
 struct FlagRule {
     enum class Action {
-        SetByTarget, ///< The export target writes its own value.
+        SetByTarget, ///< The flag is not copied, because each export format (such as Compose) sets its own value.
         /// The flag sets a gossip cluster timing. It is dropped when a lab is exported, because the defaults suit real
         /// networks.
         DropIfLab,
         Keep,
-        NeedsDebian13, ///< Supported by Debian 13 but not 12, so omitted from Debian exports.
+        /// Exports for Debian omit the flag, because Debian 12's package lacks it. Debian 13's package supports it.
+        NeedsDebian13,
         NotInDebian, ///< Only the container images support the flag, so Debian exports omit it.
         /// The flag names a file with secrets. The flag is dropped, because that file is not exported.
         RefersToSecretFile,
@@ -109,7 +110,8 @@ std::string formatFlag(const ServerFlag& flag)
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
 }
 
-/// Returns the user-facing reason why the rule omits a flag, or an empty string if there is nothing to report.
+/// Returns a message that tells the user why a flag matched by `rule` is left out of the export. Returns an empty
+/// string if there is nothing to report.
 std::string flagOmissionReason(const FlagRule& rule, bool isForDebian)
 {
     using Action = FlagRule::Action;

@@ -66,8 +66,8 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
 
 )";
 
-/// Returns the `extra_hosts` entries. The check for an unset variable, ${MACHINE_1:?…}, is written only once per
-/// machine.
+/// Returns the Compose `extra_hosts` entries that map each server's name to its machine's address variable. Only a
+/// machine's first entry checks that the variable is set, with ${MACHINE_1:?…}.
 std::string renderExtraHosts(const ExportPlan& plan)
 {
     std::string out;
@@ -95,7 +95,8 @@ std::string renderComposePeerFlags(const ExportPlan& plan)
     return out;
 }
 
-/// Returns true if the group runs on only some of the machines, and so needs a Compose profile.
+/// Returns true if the servers in `group` run on some of the export's machines, but not on all. Their Compose service
+/// then needs a profile.
 bool needsProfile(const ServerGroup& group, const ExportPlan& plan)
 {
     return !group.empty() && group.size() < plan.machineAddresses.size();

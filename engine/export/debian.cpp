@@ -60,7 +60,8 @@ std::string renderHostsFile(const ExportPlan& plan)
 
 std::string withoutQuoting(std::string_view text) { return std::string(text); }
 
-/// Returns the /etc/default file for member `i` of the group.
+/// Returns the content of Debian's /etc/default file, which sets command-line flags, for the server at index `i` of
+/// `group`.
 std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
 {
     const bool isPrometheus = group.kind == ServerKind::Prometheus;

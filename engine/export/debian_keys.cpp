@@ -34,13 +34,15 @@ constexpr auto debianDiscoveryKeys =
 constexpr auto debianIntegrationKeys = std::to_array<std::string_view>(
     {"discord_configs", "email_configs", "opsgenie_configs", "pagerduty_configs", "pushover_configs", "slack_configs",
         "sns_configs", "telegram_configs", "victorops_configs", "webex_configs", "webhook_configs", "wechat_configs"});
-/// Configuration keys that Debian's builds do not support. This list complements the allowlists of service discovery
-/// types and of integrations. It includes service discovery keys that our own parser skips.
+/// Configuration keys that Debian's Prometheus and Alertmanager builds do not support. Service discovery types and
+/// integrations are not listed, because they have separate allowlists. The list includes service discovery settings
+/// that HA Lab's parser skips.
 constexpr auto otherUnsupportedKeys = std::to_array<std::string_view>({"azuread", "google_iam", "label_selector",
     "health_filter", "proxy_from_environment", "no_proxy", "http_headers", "proxy_connect_header", "jira_api_url",
     "mattermost_webhook_url", "mattermost_webhook_url_file", "rocketchat_api_url", "rocketchat_token",
     "rocketchat_token_file", "rocketchat_token_id", "rocketchat_token_id_file"});
-/// The keys that Debian 13 supports but Debian 12 does not.
+/// The Prometheus and Alertmanager configuration keys that the packages of Debian 13 support, but those of Debian 12 do
+/// not.
 constexpr auto debian13OnlyKeys = std::to_array<std::string_view>(
     {"kubernetes_sd_configs", "linode_sd_configs", "msteams_configs", "msteamsv2_configs", "rocketchat_configs",
         "http_headers", "no_proxy", "proxy_from_environment", "proxy_connect_header"});

@@ -33,7 +33,8 @@ struct DiscoveryPermissions {
     /// The Kubernetes resources that service discovery needs permission to read. `coreResources` has plain names, such
     /// as "pods". `groupedResources` has the resources of other API groups, as "group/resource".
     std::set<std::string> coreResources, groupedResources;
-    /// The service account token is used, presumably to scrape kubelets or the API server.
+    /// True if the Prometheus configuration uses the service account token. Prometheus is then assumed to scrape the
+    /// kubelets or the API server.
     bool scrapesClusterComponents = false;
     bool isEmpty() const { return coreResources.empty() && groupedResources.empty(); }
 };

@@ -17,7 +17,7 @@ namespace {
 using std::chrono::minutes;
 
 constexpr Duration outageStart = minutes{10}, outageEvaluationTime = minutes{16};
-/// Alerts with a longer `for` do not count as detecting a stopped server.
+/// The longest `for` duration with which an alerting rule still counts as detecting a stopped server.
 constexpr Duration maxDownAlertFor = minutes{10};
 
 std::int64_t inMilliseconds(Duration duration)

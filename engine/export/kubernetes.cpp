@@ -311,7 +311,8 @@ std::string kustomizeGenerators(const ExportPlan& plan)
     return out + (secrets.empty() ? "" : "secretGenerator:\n" + secrets);
 }
 
-/// Returns the YAML source of the volume that holds the configuration and its secret files.
+/// Returns the Kubernetes volume source (configMap, secret or projected) as YAML. The volume holds a server's
+/// configuration and secret files.
 std::string configVolumeSource(const std::vector<std::string>& secrets, bool isPrometheus)
 {
     const std::string name = isPrometheus ? "prometheus" : "alertmanager";
@@ -326,9 +327,9 @@ std::string configVolumeSource(const std::vector<std::string>& secrets, bool isP
     return out;
 }
 
-/// Returns the --web.external-url value for the pods. This is the user's own URL if all servers share one. Otherwise,
-/// servers with a path prefix get a per-pod URL, because the prefix requires the flag. Returns an empty string if the
-/// flag is not needed.
+/// Returns the --web.external-url value for the pods of `group`. If the user set the same URL on all servers, returns
+/// that URL. Otherwise, if the servers have a path prefix, returns a per-pod URL, because a prefix requires the flag.
+/// Returns an empty string if the flag is not needed.
 std::string podExternalUrl(const ServerGroup& group)
 {
     std::string url = sharedExternalUrl(group);

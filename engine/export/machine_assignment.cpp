@@ -39,8 +39,8 @@ void addDesignedMachines(ExportPlan& plan)
     std::ranges::sort(plan.machinePlacements, {}, sortKey);
 }
 
-/// Assigns each member of the group to a different machine. A member keeps its machine from the lab's design if
-/// possible. Appends to `machines` if no suitable machine is free.
+/// Assigns each server in `group` to a different machine. A server keeps its machine from the lab's design if possible.
+/// Adds a new machine to `machines` if no suitable machine is free.
 void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
 {
     std::set<std::size_t> taken;

@@ -36,7 +36,8 @@ std::set<std::string> collectConfigTokens(const ServerGroup& group)
     return out;
 }
 
-/// Reports loopback addresses that no longer reach the same program after the export.
+/// Adds a note to `plan` for each loopback address in `tokens` that will no longer reach the same program after the
+/// export.
 void reportLoopbackAddresses(const ServerGroup& group, const std::set<std::string>& tokens, ExportPlan& plan)
 {
     const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;

@@ -239,7 +239,8 @@ AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
     return out;
 }
 
-/// Returns a ScrapeConfig resource for each simple job. All other jobs are copied verbatim into a Secret.
+/// Returns the Prometheus Operator manifests for the scrape jobs. A job with only static targets and basic settings
+/// becomes a ScrapeConfig resource. All other jobs are copied verbatim into a Secret.
 AnnotatedLines renderScrapeJobs(const OperatorTranslator& translator)
 {
     constexpr std::string_view headerComment =

@@ -14,10 +14,12 @@
 
 namespace halab::deploy {
 
-/// Provides the external labels, intervals and scrape jobs of a planned prometheus.yml for the operator.
+/// Extracts the external labels, intervals and scrape jobs from the export's prometheus.yml, for use in Prometheus
+/// Operator resources.
 class OperatorTranslator {
 public:
-    /// Parses the plan's prometheus.yml, and reports the settings that it cannot translate in `out`.
+    /// Parses the prometheus.yml in `plan`. Adds a note to `out` for each setting that cannot be translated for the
+    /// Prometheus Operator.
     OperatorTranslator(const ExportPlan& plan, ExportResult& out);
 
     /// Returns the externalLabels and replicaExternalLabelName fields.
@@ -32,8 +34,11 @@ public:
         /// The parsed job. Owned by the translator.
         const yaml::Node* node = nullptr;
         AnnotatedLines text; ///< Source lines, starting at "- job_name: …".
-        bool isSimple = false; ///< Has only static targets and basic settings, so it can be written as a ScrapeConfig.
-        bool isSelfMonitoring = false; ///< Scrapes only the exported servers.
+        /// True if the scrape job has only static targets and basic settings. It can then be exported as a ScrapeConfig
+        /// resource of the Prometheus Operator.
+        bool isSimple = false;
+        /// True if all targets of this scrape job are the export's own Prometheus servers and Alertmanagers.
+        bool isSelfMonitoring = false;
     };
     const std::vector<Job>& jobs() const { return m_jobs; }
 

@@ -72,7 +72,8 @@ Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
     return {};
 }
 
-/// Reports the user's images whose version differs from the exported one.
+/// Adds a note to `omissionNotes` if the user's container image has a different version than the export uses. Adds one
+/// note per distinct version in `group`.
 void reportVersionChanges(
     const ServerGroup& group, const PlatformTraits& platform, std::vector<std::string>& omissionNotes)
 {

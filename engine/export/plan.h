@@ -24,9 +24,12 @@ namespace halab::deploy {
 struct PlatformTraits {
     /// Returns a server's host name in the exported configuration files. `number` starts at 1.
     std::function<std::string(ServerKind kind, const std::string& name, std::size_t number)> makeHostName;
-    bool isKubernetes = false; ///< Servers are numbered pods, and all pods of a kind share their files.
-    /// The minimum size of an exported Alertmanager cluster. A smaller cluster is enlarged if it comes from a lab, or
-    /// if the longest peer wait stays below every group_interval. A single Alertmanager is never turned into a cluster.
+    /// True if the export is for Kubernetes. The servers are then numbered pods, and all replicas of a program share
+    /// the same files.
+    bool isKubernetes = false;
+    /// The number of Alertmanagers to which the export enlarges a smaller cluster. A cluster from a lab is always
+    /// enlarged. Any other cluster is enlarged only if its longest peer wait would stay below every group_interval. A
+    /// single Alertmanager is never turned into a cluster.
     std::size_t minAlertmanagers = 0;
     std::string alertmanagerFolder = "/etc/alertmanager"; ///< Alertmanager's configuration folder.
     /// The folder from which the exported servers read secret files, relative to each server's configuration folder.
@@ -39,15 +42,17 @@ struct PlatformTraits {
     /// The servers are managed by prometheus-operator.
     bool hasOperator = false;
     bool isForDebian = false; ///< Uses the packages of Debian 12 or later.
-    bool hasTestReceiver = false; ///< Includes a container that prints notifications.
+    /// True if the export includes a test receiver: a container that prints the notifications it gets.
+    bool hasTestReceiver = false;
 };
 
 /// One Prometheus or Alertmanager in the export.
 struct PlannedServer {
     const DeployedServer* server = nullptr; ///< The original server, or nullptr if the export adds this one.
     std::string name; ///< The server's name in the export, such as "prometheus-1".
-    std::string host; ///< Host name under which the other servers reach it.
-    /// Index into ExportPlan::machineAddresses. A machine has at most one server of each kind.
+    std::string host; ///< The host name by which the other exported servers reach this server.
+    /// The machine on which this server runs, as an index into ExportPlan::machineAddresses. A machine has at most one
+    /// server of each kind.
     std::size_t machineIndex = 0;
 };
 
@@ -111,20 +116,23 @@ struct ExportPlan {
 };
 
 PlatformTraits platformTraitsOf(const ExportTarget& target);
-/// Returns a copy in which operator-managed servers have ordinary files and flags. See operated.cpp.
+/// Returns a copy of `deployment` in which servers managed by the Prometheus Operator have ordinary configuration files
+/// and flags. See operated.cpp.
 Deployment withoutOperator(const Deployment& deployment, bool isForChart);
 Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor);
 
 // The steps of makeExportPlan().
 
-/// Fills `group.arguments` with the flags to export. A flag is exported only if all members have it and the target's
-/// releases support it. `isLab` means that the cluster timings were shortened for teaching. See arguments.cpp.
+/// Fills `group.arguments` with the command-line flags to export. A flag is exported only if every server in the group
+/// has it and the releases used on `platform` support it. If `isLab` is true, the cluster timing flags are dropped,
+/// because they were shortened for teaching. See arguments.cpp.
 void planArguments(
     ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes);
 /// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
 void assignMachines(ExportPlan& plan);
-/// Reports the servers that moved and the machines that were renamed, compared with the lab's design.
+/// Adds notes to `out` on how the export's server placement differs from the lab's: which servers moved to another
+/// machine, and which machines were renamed.
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);
 /// Returns topologySpreadConstraints for the group's pods, selected by program name and `labels`. Returns an empty
 /// string unless the group spans several zones.
@@ -142,9 +150,9 @@ void reportUnexportedServices(const Deployment& deployment, ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
 /// prometheus.yml, and returns the edited text.
 std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text);
-/// Replaces secret settings by their `_file` variants, and points existing `_file` settings at the export's secrets
-/// folder. `ownFolder` is the server's folder if servers have separate files, otherwise empty. `displayName` names the
-/// file in messages.
+/// Replaces inline secrets in `file` by the corresponding `*_file` settings. Also points existing `*_file` settings at
+/// the export's secrets folder. `ownFolder` is this server's configuration folder, or empty if the servers share their
+/// files. `displayName` is the file's name in messages.
 Status moveSecretsToFiles(
     YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder, const std::string& displayName);
 /// Replaces the secrets in all flags by `secretPlaceholder`. Returns a note for the user about each such flag.
@@ -179,7 +187,8 @@ struct HaRuleOptions {
     std::string upSelector = {};
     Duration forDuration{}; ///< How long a Prometheus must be down before the alert fires.
 };
-/// Returns the rule file with which the servers monitor each other. Omits the Watchdog if the user has a heartbeat.
+/// Returns the rule file with which the exported servers monitor each other. Omits the Watchdog alert if the user's
+/// rules already have an always-firing heartbeat alert.
 std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
 /// Guesses the severity that pages someone, for example "critical". Picks the most urgent value that the deployment
 /// uses, or "page" if it uses none.

@@ -24,7 +24,8 @@ const std::string* findScalarMember(const yaml::Node& node, std::string_view key
     return value != nullptr && value->kind == yaml::Node::Kind::Scalar ? &value->scalar : nullptr;
 }
 
-/// Returns the paths of all static_configs `targets` lists in the entries of `list`.
+/// Returns the YAML path of every `targets` list under static_configs. Searches the entries of the YAML list at the
+/// path `list`, such as scrape_configs.
 std::vector<YamlPath> staticTargetPaths(const YamlEditor& file, const YamlPath& list)
 {
     std::vector<YamlPath> out;

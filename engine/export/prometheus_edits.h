@@ -30,9 +30,11 @@ struct PrometheusConfigEditor {
     Status migrateObsoleteSettings(); ///< Replaces settings that current releases reject.
     /// Sets evaluation_interval to the scrape_interval if only the latter is set.
     Status addEvaluationInterval();
-    /// Expands or escapes variables in external labels, because the export sets only REPLICA.
+    /// Expands or escapes the environment variables in external labels. This is needed because REPLICA is the only
+    /// variable that the export sets for the servers.
     Status resolveLabelVariables();
-    /// Ensures that an external label distinguishes the servers. A shared file uses ${REPLICA} as its value.
+    /// Ensures that an external label distinguishes the Prometheus replicas. `isShared` means that the replicas share
+    /// this configuration file. The label's value is then ${REPLICA}.
     Status ensureReplicaLabel(bool isShared);
     Status dropReplicaLabelsFromAlerts();
     Status addMissingAlertmanagers(); ///< Ensures that alerts are sent to every Alertmanager.
@@ -44,7 +46,8 @@ struct PrometheusConfigEditor {
 private:
     /// Returns the exported address of the server at `address`, or an empty string if there is none.
     std::string translateAddress(const std::string& address) const;
-    /// Returns the addresses of the group's members that are not in `listedAddresses`.
+    /// Returns the "host:port" address of each server in `group`, omitting the addresses that are already in
+    /// `listedAddresses`.
     std::vector<std::string> missingAddresses(
         const ServerGroup& group, const std::set<std::string>& listedAddresses) const;
     /// Chooses the list of scrape targets to extend with the missing exported servers. Returns the list that already

@@ -53,8 +53,9 @@ namespace {
 
 constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
 
-/// Adapts a file that prometheus.yml refers to. Raises a lab's short `for` durations to `minForDuration`, records
-/// whether the file defines the heartbeat, and moves the secrets of scrape jobs to files.
+/// Adapts a YAML file referenced by prometheus.yml, such as a rule file, for export. If the source is a lab, raises
+/// short `for` durations to `minForDuration`, unless the lab's timings are to be kept. Records in `plan` whether the
+/// file defines the heartbeat alert. Moves the secrets of scrape jobs to separate files.
 Result<AnnotatedLines> adaptReferencedYamlFile(
     const ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
 {

@@ -36,12 +36,14 @@ struct PromiseOutcome {
 
     ExportPromise promise = ExportPromise::ServersStart;
     Verdict verdict = Verdict::NotTried;
-    Duration elapsed{}; ///< Time until the promise was fulfilled.
-    /// Complete sentences that say who was notified, or why the promise failed or was not tested.
+    Duration elapsed{}; ///< How long the simulated export took to meet the tested guarantee (`promise`).
+    /// Details of the test result, in complete sentences. They say who was notified, or why the guarantee failed or was
+    /// not tested.
     std::string detail = {};
 };
 
-/// Returns a translated sentence such as "A test alert gives one notification."
+/// Returns a translated sentence that states `promise`, a guarantee that exported files are tested for. Example: "A
+/// test alert gives one notification."
 std::string describePromise(ExportPromise promise);
 /// Describes, in the user's language, the result of testing one guarantee of an export. Example: "Holds after 35s: A
 /// test alert gives one notification. It goes to the receiver pager."

@@ -108,7 +108,8 @@ std::string findingsSection(const ExportResult& exported)
 
 constexpr std::string_view trialHeading = "## What was tried";
 
-/// Returns the README sections with the trial's outcomes and the verification commands.
+/// Returns two sections of the export's README: the results of testing the files in a simulation, and the commands with
+/// which the user can verify the deployment.
 std::string trialSection(const ExportResult& exported)
 {
     std::string out = std::string(trialHeading) + "\n\n";

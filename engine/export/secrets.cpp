@@ -32,8 +32,9 @@ bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
         (!isForDebian && std::ranges::any_of(inLaterReleases, isSuffix));
 }
 
-/// Returns true if every Prometheus release can read the secret `key` of the block `parent` from a file, through a
-/// KEY_file setting. Secrets without such a setting belong to vendor-specific discovery and remote write options.
+/// Returns true if the secret setting `key` has a KEY_file alternative in every Prometheus release. `parent` is the
+/// enclosing YAML key, such as basic_auth. The secrets without such an alternative are vendor-specific options, either
+/// of service discovery or of remote write.
 bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
 {
     constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>(
@@ -45,10 +46,11 @@ bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
 struct SecretSetting {
     YamlPath path;
     std::string value;
-    bool isFile = false; ///< The setting is already a KEY_file, and `value` is a path.
+    /// True if the setting already names a file, as password_file does. `value` is then a path instead of the secret.
+    bool isFile = false;
 };
 
-/// Kubernetes mounts this folder into each pod itself.
+/// The folder with a pod's service account credentials. Kubernetes mounts it into each pod automatically.
 constexpr std::string_view serviceAccountSecretsPath = "/var/run/secrets/kubernetes.io/";
 
 /// Returns the last mapping key in `path`, ignoring list indexes. With `levelsUp` = 1, returns the parent key, and so
@@ -105,7 +107,8 @@ std::string placeholderFor(const std::string& key)
     return key.ends_with("url") ? "https://" + std::string(secretPlaceholder) + "/" : std::string(secretPlaceholder);
 }
 
-/// Returns the secret's key, prefixed with the receiver's name if it belongs to one: "pager-routing_key".
+/// Returns the name of the file that holds `secret` in the export. The name is the setting's YAML key. For a receiver's
+/// setting, the receiver's name is prepended: "pager-routing_key".
 std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
 {
     std::string name;
@@ -142,7 +145,8 @@ bool canReadSecretFromFile(const SecretSetting& secret, const std::string& key, 
     return (secret.isFile && !isForDebian) || alertmanagerHasFileVariant(key, isForDebian);
 }
 
-/// Returns a note for the user about a line in which the placeholder replaced a secret.
+/// Returns a note that tells the user that a secret was removed from `line` of an exported file. `displayName` names
+/// that file.
 std::string describePlaceholder(const std::string& line, const std::string& displayName)
 {
     constexpr std::size_t maxQuotedLength = 120;

@@ -24,7 +24,9 @@ struct ExportOptions {
     /// are used.
     std::vector<std::string> machineAddresses;
     std::string notificationUrl; ///< Webhook for notifications. If empty, the lab's receiver is used.
-    std::string heartbeatUrl; ///< Dead man's switch that receives the heartbeat. If empty, the lab's receiver is used.
+    /// The URL of the dead man's switch service that receives the always-firing heartbeat alert. If empty, the lab's
+    /// receiver is used.
+    std::string heartbeatUrl;
 };
 
 /// Returns an error unless `address` is an IPv4 address. The message does not repeat the value.
@@ -34,7 +36,7 @@ Status validateMachineAddress(const std::string& address);
 Status validateReceiverUrl(const std::string& url);
 
 struct ExportedFile {
-    std::string path; ///< Relative to the export folder.
+    std::string path; ///< The file's path, relative to the export folder.
     AnnotatedLines lines = {};
     bool isGenerated = true; ///< If false, this is one of the user's files, with any edited lines marked.
     bool isScript = false;
@@ -57,7 +59,8 @@ struct ExportResult {
     std::vector<VerificationStep> verificationSteps;
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
     std::vector<std::string> changeNotes; ///< Settings that the export changed, and why.
-    std::vector<std::string> secretNotes; ///< Secret files to create, and placeholders to replace.
+    /// Notes that tell the user which secret files to create and which placeholders to replace.
+    std::vector<std::string> secretNotes;
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     std::size_t serverCount = 0;
     TrialPlan trialPlan; ///< The expected behaviours to verify in a simulated test run of the export.
@@ -76,7 +79,7 @@ struct ExportTarget {
     std::string_view name; ///< Value of --target, such as "compose-two-machines".
     std::string_view description; ///< Describes the platform in a few words. Not translated.
     bool needsMachineAddresses = false;
-    /// Adds the target's files and verification steps to `out`.
+    /// The function that generates the export for this platform. It adds the files and verification steps to `out`.
     void (*write)(const ExportPlan& plan, ExportResult& out) = nullptr;
 };
 
@@ -91,7 +94,8 @@ std::size_t machinesNeeded(const Deployment& deployment);
 Result<ExportResult> exportDeployment(
     const Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
-/// Stores the outcomes, and adds them to README.md and the verification steps. Call at most once per export.
+/// Stores the results of testing the exported files in a simulation. Also adds these results to the export's README.md
+/// and verification steps. Call at most once per export.
 void recordTrialOutcomes(ExportResult& exported, std::vector<PromiseOutcome> outcomes);
 
 /// The start of every exported README.md. A folder with a different README.md is not an earlier export.

@@ -27,7 +27,8 @@ std::string spellCount(std::size_t number, std::string_view singular, std::strin
     return spellNumber(number) + " " + std::string(number == 1 ? singular : plural);
 }
 
-/// Fills @NAME@ and @N@ in `command` with the member's name and 1-based number.
+/// Fills in the template `command` for the server at index `member` of `group`. @NAME@ becomes the server's name, and
+/// @N@ its 1-based number.
 std::string commandForMember(std::string_view command, const ServerGroup& group, std::size_t member)
 {
     return fillPlaceholders(command, {{"NAME", group.members[member].name}, {"N", std::to_string(member + 1)}});

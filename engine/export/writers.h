@@ -20,7 +20,8 @@ void writeHelm(const ExportPlan& plan, ExportResult& out);
 
 /// Adds the configuration files under conf/. Servers whose files differ get a subfolder each.
 void addConfigFiles(const ExportPlan& plan, ExportResult& out);
-/// Returns the folder of a member's files: "conf" or "conf/prometheus-2".
+/// Returns the export folder for the configuration files of the server at index `member` in `group`, such as "conf" or
+/// "conf/prometheus-2".
 std::string configFolderOf(const ServerGroup& group, std::size_t member);
 /// Adds the CGI script that prints notifications, if anything is sent to the lab's receiver.
 void addReceiverScript(const ExportPlan& plan, ExportResult& out);
@@ -37,7 +38,8 @@ void addGeneratedFile(ExportResult& out, std::string path, std::string_view text
 /// Returns the port on 127.0.0.1 at which a single-machine export publishes a server. `member` is the server's index in
 /// `group`.
 std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::size_t member);
-/// Returns the path of the first member's --web.external-url, such as "/alertmanager", or an empty string.
+/// Returns the path part of --web.external-url for the first server in `group`, such as "/alertmanager". Returns an
+/// empty string if there is no path.
 std::string externalUrlPath(const ServerGroup& group);
 /// Returns the path prefix of the group's HTTP endpoints, which probes, scrapes and commands must use. Usually empty.
 std::string routePrefixOf(const ServerGroup& group);
@@ -49,8 +51,8 @@ std::string customExternalUrl(const ServerGroup& group, std::size_t member);
 /// Returns the --web.external-url that all servers of `group` share. Returns an empty string if the URLs differ, are
 /// unset, or only name the server's own host.
 std::string sharedExternalUrl(const ServerGroup& group);
-/// Adds an omission note for each --web.external-url that the servers do not share. Called by targets that give all
-/// servers of a kind the same flags.
+/// Adds a note to `out` for each --web.external-url that is left out of the export because it differs between replicas.
+/// Called for export platforms that give all servers of a kind the same flags.
 void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out);
 /// Formats the command-line flags of the servers in `group`. Each flag is quoted with `quote` and replaces @A@ in a
 /// copy of `lineTemplate`. Omits the flags that the export target, such as Compose, writes itself.
@@ -95,7 +97,8 @@ void addOperatorVerificationSteps(
 
 /// Returns the numbers from 1 to `count`: "1 2 3".
 std::string numberSequence(std::size_t count);
-/// Returns whether the names are prometheus-1, prometheus-2 and so on, so that a shell loop can generate them.
+/// Returns true if the servers in `group` are named after their program and numbered from 1, such as prometheus-1 and
+/// prometheus-2. A shell loop can then generate the names.
 bool hasSequentialNames(const ServerGroup& group);
 /// Adds README.md. Must be called after all other files and notes have been added.
 void addReadme(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);

@@ -16,13 +16,13 @@
 
 namespace halab {
 
-/// A simulation that several variant runs (branches) share up to the point at which each diverges. It is created, used
-/// and destroyed on one thread.
+/// The common beginning of several simulation runs (branches). Each branch shares this simulation up to the point at
+/// which the branch diverges. A trunk is created, used and destroyed on one thread.
 class SimulationTrunk {
 public:
     virtual ~SimulationTrunk() = default;
-    /// Advances to the point at which `branch` diverges. Called with increasing numbers. The resulting state must not
-    /// depend on which earlier branches were visited.
+    /// Runs the shared simulation up to the point at which the variant numbered `branch` diverges from it. Successive
+    /// calls pass increasing `branch` numbers. The resulting state must not depend on which numbers were passed before.
     virtual void advanceToBranch(std::size_t branch) = 0;
     /// Continues this simulation as the variant `branch` until it ends, and returns the serialized result. This object
     /// must not be used afterwards. Side effects may be lost, because the call can run in a forked process.
@@ -33,15 +33,17 @@ inline constexpr std::size_t maxConcurrentBranches = 64;
 
 /// The input of runBranches(): the variants (branches) to run from one shared simulation, and the callbacks.
 struct BranchRunSpec {
-    std::size_t count = 0; ///< Number of branches. They are numbered from 0, in the order in which they diverge.
+    /// The number of simulation variants (branches) to run. They are numbered from 0, in the order in which they
+    /// diverge from the shared simulation.
+    std::size_t count = 0;
     /// Creates the shared simulation from which the branches diverge, in its initial state. May be called on several
     /// threads at once.
     std::function<std::unique_ptr<SimulationTrunk>()> makeTrunk = {};
     /// Receives each branch's result, or an error if the branch's process ended without a result. Called on the
     /// caller's thread, in any order.
     std::function<void(std::size_t branch, Result<std::string>)> onBranchDone = {};
-    /// Polled on the caller's thread, also while waiting. Once it returns true, no more branches are started or
-    /// reported.
+    /// Returns true to cancel the run. After that, no more simulation branches are started or reported. Polled on the
+    /// caller's thread, even while that thread waits for results.
     std::function<bool()> isCancelled = [] { return false; };
     std::size_t cores = 0; ///< Number of cores to use. 0 means all that are available to the process.
 };

@@ -10,7 +10,8 @@ namespace {
 
 // The values of Go's net.Dialer.
 constexpr Duration fallbackFamilyDelay = std::chrono::milliseconds{300};
-/// Minimum timeout per address, if that much time remains.
+/// The minimum connect timeout for each of a host's IP addresses. The timeout is shorter only if less time remains
+/// until the overall deadline.
 constexpr Duration minAddressTimeout = std::chrono::seconds{2};
 
 class PendingEndpointDial final : public Pending {
@@ -27,7 +28,8 @@ public:
 private:
     /// The state of dialling the addresses of one IP family in sequence.
     struct FamilyAttempt {
-        std::vector<SocketAddress> remaining; ///< Untried addresses in reverse order.
+        /// The addresses that have not been dialled yet, in reverse order: the last element is dialled next.
+        std::vector<SocketAddress> remaining;
         Call call;
         std::optional<Error> error; ///< The error of the first address in this IP family that failed to connect.
         bool isDialling = false;

@@ -15,7 +15,7 @@ public:
     virtual ~EndpointDirectory() = default;
     /// Returns the name of the host at `endpoint`, or an empty string if there is none or more than one.
     virtual std::string hostAt(const Endpoint& endpoint) const = 0;
-    /// Returns whether the host at `endpoint` expects plain text although it stands in for a TLS server.
+    /// Returns true if the lab host at `endpoint` imitates a TLS server but expects unencrypted connections.
     virtual bool speaksPlainly(const Endpoint& endpoint) const = 0;
     /// Returns the listening hosts with this name, each with its first port, as a DNS SRV lookup would.
     virtual std::vector<Endpoint> servicesAt(const std::string& name) const = 0;

@@ -20,8 +20,8 @@ struct ProgramSpec {
     std::vector<std::string> arguments{}; ///< The command-line arguments, without the program name.
     std::map<std::string, std::string> environment{};
     std::string diskHost{}; ///< The host whose disk the program uses. Empty means its own host.
-    /// Folders that `diskHost` does not apply to, such as "/etc/prometheus". They always come from the program's own
-    /// host.
+    /// Folders that always come from the disk of the program's own host, even if `diskHost` is set. An example is
+    /// "/etc/prometheus".
     std::vector<std::string> ownFolders{};
     std::vector<std::uint16_t> publishedPorts{}; ///< Ports that must also be reachable from the real machine.
     /// Called for each line of standard output and standard error.
@@ -50,7 +50,7 @@ public:
 
     /// Returns the installed programs with one of these names, in order of preference.
     virtual std::vector<InstalledProgram> find(const std::vector<std::string>& names) = 0;
-    /// Starts a program on a host of the world. Error messages are suitable for the user.
+    /// Starts a real program on the lab's virtual host named `host`. Error messages are suitable for the user.
     virtual Result<std::unique_ptr<ProgramHandle>> run(const std::string& host, ProgramSpec spec) = 0;
 };
 

@@ -9,11 +9,12 @@
 
 namespace halab {
 
-/// Optional interface of a World that counts the events that it executes.
+/// An optional interface through which a World (the runtime of a lab's nodes) reports how many events it has executed.
 class StepCounter {
 public:
     virtual ~StepCounter() = default;
-    /// Returns the number of events executed since the world started.
+    /// Returns the number of scheduled events that the World (the runtime of the lab's nodes) has executed since it
+    /// started.
     virtual std::uint64_t steps() const = 0;
 };
 

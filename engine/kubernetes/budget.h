@@ -20,7 +20,8 @@ struct PodDisruptionBudget {
     std::string name, nameSpace;
     KubernetesSelector selector;
     std::optional<Amount> minAvailable, maxUnavailable;
-    /// unhealthyPodEvictionPolicy is AlwaysAllow.
+    /// True if unhealthyPodEvictionPolicy is AlwaysAllow. Pods that are not ready may then be evicted regardless of the
+    /// budget.
     bool alwaysEvictsUnhealthy = false;
 
     bool covers(const Pod& pod) const

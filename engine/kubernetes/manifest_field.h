@@ -32,8 +32,9 @@ public:
     {
     }
 
-    /// Creates a root field for part of a user's deployment; `root` may be nullptr. It accepts the keys that labs
-    /// cannot simulate. It also ignores whether a scalar is quoted, because chart values lose that information.
+    /// Creates a root field for reading part of a user's Kubernetes manifest; `root` may be nullptr. The field also
+    /// accepts keys that labs cannot simulate. It ignores whether a scalar is quoted, because Helm chart values lose
+    /// that information.
     static ManifestField forUserDeployment(const yaml::Node* root, std::vector<ManifestError>& errors);
 
     bool isForLab() const { return m_isForLab; }
@@ -66,7 +67,9 @@ private:
 
     /// The YAML node that holds the field's value, or nullptr if the field is missing.
     const yaml::Node* m_node;
-    const yaml::Node* m_location; ///< The field's key, or that of its nearest existing ancestor.
+    /// The YAML node whose line and column are reported in errors. It is the field's key or, if the field is missing,
+    /// the key of the nearest existing ancestor.
+    const yaml::Node* m_location;
     /// The field's path in the manifest, such as "spec.ports[0]". Used in error messages.
     std::string m_path;
     std::vector<ManifestError>* m_errors;

@@ -47,7 +47,7 @@ struct NetworkPolicy {
 
 NetworkPolicy readNetworkPolicy(const ManifestField& spec, const std::string& nameSpace = {});
 
-/// Reads the `protocol` of a port of a container or a policy.
+/// Reads the `protocol` field (TCP, UDP or SCTP) of a container port or a NetworkPolicy port.
 std::string readProtocol(const ManifestField& port);
 
 /// Returns whether traffic may leave `from` and enter `to`. `from` is nullptr for a sender that is not a pod.

@@ -13,10 +13,11 @@ struct ProbeTiming {
     Duration initialDelay{}, period = std::chrono::seconds{10};
     int failureThreshold = 3;
 
-    /// Returns the time of the first run. The real kubelet picks any moment within the first period. The model uses the
-    /// end of that period, or `initialDelay` if that is later.
+    /// Returns the delay until the Kubernetes probe runs for the first time. The real kubelet picks a random time
+    /// within the first period. HA Lab uses `period` or `initialDelay`, whichever is longer.
     Duration firstRun() const;
-    /// Returns the first run of a liveness or readiness probe that had to wait for the startup probe.
+    /// Returns when a liveness or readiness probe first runs, given that the container's startup probe passed at
+    /// `startupPassed`.
     Duration firstRunAfterStartup(Duration startupPassed) const;
     /// Returns the time at which a probe reaches failureThreshold, if it first runs at `first` and fails every time.
     Duration lastFailure(Duration first) const { return first + (failureThreshold - 1) * period; }

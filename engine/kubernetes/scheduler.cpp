@@ -17,7 +17,8 @@ std::optional<std::string_view> findLabel(const Labels& labels, const std::strin
     return found == labels.end() ? std::nullopt : std::optional<std::string_view>(found->second);
 }
 
-/// Returns whether a rule of the pod `owner` applies to the pod `other`.
+/// Returns whether `rule` selects the pod `other`. `rule` is an anti-affinity or topology spread rule of the pod
+/// `owner`.
 bool ruleSelects(const SeparationRule& rule, const Pod& owner, const Pod& other)
 {
     const auto isOtherNamespace = [&](const std::string& name) { return mayBeSameNamespace(name, other.nameSpace); };

@@ -52,7 +52,8 @@ std::set<std::string> allowedValues(const Pod& pod, const std::string& key)
 
 bool requiresZones(const SeparationRule& rule) { return rule.isRequired && rule.topologyKey == zoneLabel; }
 
-/// A cluster that grows as pods are bound. Each zone always has one empty node.
+/// A hypothetical Kubernetes cluster for computing the worst-case pod placement. It gains nodes as pods are scheduled,
+/// so that each zone always has one empty node.
 class AssumedCluster {
 public:
     explicit AssumedCluster(std::vector<Pod> pods)
@@ -192,7 +193,7 @@ private:
     std::vector<Pod> m_pods;
     ClusterState m_state;
     std::vector<std::string> m_nodeOrder; ///< The nodes in the order in which they were added.
-    /// Nodes that a pod requests by name.
+    /// The Kubernetes nodes that at least one pod requests by name.
     std::set<std::string> m_namedNodes;
     std::map<std::string, std::string> m_displayNames;
     int m_lastNumber = 0;

@@ -14,8 +14,12 @@ namespace halab::k8s {
 struct PodPlacement {
     /// The Kubernetes node and zone chosen for the pod. The zone is empty if no scheduling rule depends on it.
     std::string node, zone;
-    bool isNodePinned = false, isZonePinned = false; ///< The pod's rules allow only this node, or only this zone.
-    bool isPending = false; ///< The pod cannot be scheduled. `node` is where it would run without the other pods.
+    /// Whether the pod's scheduling rules allow only the chosen Kubernetes node, and whether they allow only the chosen
+    /// zone.
+    bool isNodePinned = false, isZonePinned = false;
+    /// True if the pod cannot be scheduled. In that case `node` is the Kubernetes node on which the pod would run if
+    /// the other pods did not exist.
+    bool isPending = false;
 };
 
 /// Computes the worst placement for availability. Places the pods in order, each as close to the earlier pods (same

@@ -29,7 +29,8 @@ struct SavedRun {
     std::vector<SavedStep> steps; ///< The finished steps, in order.
     /// Points deducted for hints.
     int hintCost = 0;
-    /// Indexes of the hints already shown in the current step. Included in `hintCost`.
+    /// Indexes of the hints already shown in the current step. The points deducted for these hints are included in
+    /// `hintCost`.
     std::vector<int> shownHints = {};
 
     int score() const;

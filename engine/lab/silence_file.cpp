@@ -66,7 +66,8 @@ Result<json::Value> parseSilenceFile(std::string_view file)
     return list;
 }
 
-/// One import in progress. Kept alive by the callbacks of its requests.
+/// Imports a list of silences into an Alertmanager, posting them one at a time. The callbacks of the pending requests
+/// keep this object alive.
 class SilenceImporter : public std::enable_shared_from_this<SilenceImporter> {
 public:
     SilenceImporter(AlertmanagerRequestSender sendRequest, json::Value silences, SilenceImportCallback done)

@@ -19,7 +19,7 @@ inline constexpr std::size_t silencesInFileMax = 1000;
 /// Appended to an Alertmanager's name in a “ui.opened” event, to record that its silences were saved to a file.
 inline constexpr char silencesSavedSuffix[] = "/silences/saved";
 
-/// Converts a response of /api/v2/silences into the file's content, omitting expired silences.
+/// Converts a response of /api/v2/silences into the JSON content of a silence export file. Omits expired silences.
 Result<std::string> exportSilences(std::string_view responseBody);
 
 /// Returns the number of silences in the file's content, or a user-facing error if it is invalid.

@@ -10,8 +10,8 @@ namespace halab::model {
 /// fault.
 bool isHeartbeatName(std::string_view alertName);
 
-/// Returns true if `text`, such as a longer name or a matcher, contains a heartbeat name. Use it only together with
-/// other evidence.
+/// Returns true if `text` contains a typical name of a heartbeat alert, such as "Watchdog". `text` may be a longer name
+/// or a matcher. A match is only a hint, so combine it with other evidence.
 bool mentionsHeartbeat(std::string_view text);
 
 } // namespace halab::model

@@ -18,7 +18,7 @@ bool isServerOnlyFlag(std::string_view flag)
     return std::ranges::any_of(serverFlagPrefixes, [&](std::string_view prefix) { return flag.starts_with(prefix); });
 }
 
-/// The paths below /api/v1 that an agent serves. The rest of the API needs the storage or the rules.
+/// The paths below /api/v1 that Prometheus serves in agent mode. The rest of the API needs the storage or the rules.
 constexpr std::array<std::string_view, 10> agentApiPaths{"/targets", "/targets/metadata", "/metadata", "/scrape_pools",
     "/status/config", "/status/flags", "/status/runtimeinfo", "/status/buildinfo", "/status/walreplay", "/write"};
 

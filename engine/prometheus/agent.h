@@ -16,7 +16,8 @@
 
 namespace halab::prometheus {
 
-/// Rejects flags that belong to the other mode, e.g. `The following flag(s) can not be used in agent mode: ["--x"]`.
+/// Returns an error if Prometheus gets a server-only flag in agent mode, or an agent-only flag in server mode. Example:
+/// `The following flag(s) can not be used in agent mode: ["--x"]`.
 Status checkModeFlags(const std::vector<std::string>& arguments, const Options& options);
 
 /// Rejects configuration that an agent does not support, e.g. `field rule_files is not allowed in agent mode`.

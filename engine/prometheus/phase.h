@@ -13,8 +13,9 @@
 
 namespace halab::prometheus {
 
-/// Returns the XXH64 of the labels in the release's memory layout: either name 0xFF value 0xFF …, or each string
-/// prefixed with its length.
+/// Returns the XXH64 label hash from which Prometheus derives the time offsets of scrapes and rule evaluations. The
+/// hashed bytes depend on the release. Each label name and value is either followed by 0xFF or prefixed with its
+/// length.
 std::uint64_t phaseHash(const model::Labels& labels, const Traits& traits);
 
 /// Returns a rule group's last evaluation time at or before `now`. Evaluations are due when unix time ≡ hash({file,

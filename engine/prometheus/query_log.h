@@ -14,7 +14,8 @@
 
 namespace halab::prometheus {
 
-/// The client or rule group that issued a query, as a JSON member of the log line.
+/// Identifies the HTTP client or rule group that issued a PromQL query. It is written as one JSON field of the query
+/// log entry.
 struct QueryOrigin {
     std::string name; ///< The JSON key under which the query log writes the origin: "httpRequest" or "ruleGroup".
     std::string json; ///< The client or rule group as JSON. It is written to the query log under the key `name`.

@@ -12,7 +12,7 @@
 namespace halab::prometheus {
 
 struct TargetUrl {
-    Url url; ///< the destination of requests
+    Url url; ///< The parsed URL to which requests for this target are sent.
     std::string text; ///< The URL as Go's URL.String formats it, for web pages, metrics and logs.
     std::string textInErrors; ///< the URL as it appears in request errors
     std::string error; ///< why no request can be sent; empty if the URL is usable

@@ -22,15 +22,16 @@ inline constexpr int v2_43 = 243, v2_44 = 244, v2_45 = 245, v2_46 = 246, v2_47 =
 
 /// The behaviours of one Prometheus release.
 struct Traits {
-    std::string_view name; ///< the value of --like, such as "3.5"
+    /// The name of the Prometheus release, such as "3.5". The --like flag selects the release to emulate by this name.
+    std::string_view name;
     std::string_view version; ///< the version that the API reports, such as "3.5.3"
     int number; ///< The release as a number: major * 100 + minor, so 305 for 3.5.
 
     const promql::Semantics* semantics; ///< the release's PromQL semantics
-    bool isVerified; ///< whether the emulation was compared with the real program
-    /// True for the entry that stands in for all releases newer than newestRelease(). This entry has the name and
-    /// behaviours of newestRelease(). It also accepts the announced additions, and skips unknown keys
-    /// (Config::unknownKeys).
+    bool isVerified; ///< True if HA Lab's emulation of this release has been compared with the real Prometheus.
+    /// True if these traits represent any Prometheus release newer than newestRelease(). They have the name and
+    /// behaviours of newestRelease(). They also accept additions announced for later releases, and skip unknown
+    /// configuration keys (Config::unknownKeys).
     bool isFutureRelease;
 
     // Scrapes
@@ -65,7 +66,8 @@ struct Traits {
     bool removesStaleNotifierMetrics; ///< Since 3.0: the series about a removed Alertmanager are deleted from /metrics.
     /// Since 3.10: each Alertmanager has its own queue and sender, so one that hangs does not delay the others.
     bool queuesByAlertmanager;
-    /// Since 3.12: discovered Alertmanagers are forwarded after 0.1 s instead of at the next 5 s tick.
+    /// Since 3.12: service discovery passes changed Alertmanager addresses to the notifier after 0.1 s. Earlier
+    /// releases wait for the next 5 s tick.
     bool forwardsDiscoveryEarly;
 
     // Rules, labels and phases
@@ -78,8 +80,8 @@ struct Traits {
     bool hashesWithLengthPrefix;
     /// Since 2.53: an invalid duration is reported as `unknown unit "x" in duration "5x"`.
     bool reportsUnknownDurationUnit;
-    /// Only 2.42: for compatibility, the pass-over-unsupported feature also skips some supported keys, such as
-    /// discovery, remote write and credentials.
+    /// If true, --enable-feature=pass-over-unsupported also ignores some supported configuration keys, for
+    /// compatibility. Examples are service discovery, remote write and credentials. True only for Prometheus 2.42.
     bool skipsLegacyKeys;
     /// Whether an alert's `for` state is restored after a restart even if one of its labels is a template. False from
     /// 2.53 to 3.10.
@@ -134,7 +136,8 @@ bool isFutureReleaseName(std::string_view like);
 /// accepts all of the server's configuration keys. A 2.x release is never mapped to 3.x, so 2.55 gives 2.53. If
 /// `number` is newer than all emulated releases, returns the newest traits with `isFutureRelease` set.
 const Traits& closestRelease(int number);
-/// Returns the --like value that selects closestRelease(number): its name, or for example "3.17" for a future release.
+/// Returns the value of the --like flag for emulating the Prometheus release `number`. This is the name of the closest
+/// emulated release. If `number` is newer than all emulated releases, it is that version itself, such as "3.17".
 std::string likeFlagValue(int number);
 
 /// Returns the hint for a key or flag that needs a newer release: "it is known since 2.53, start with --like=3.5".

@@ -61,7 +61,7 @@ struct Semantics::Table {
         return s;
     }
 
-    /// Adds the evaluation changes made after 3.5.
+    /// Returns `s` with the PromQL evaluation changes enabled that Prometheus made after release 3.5.
     static constexpr Semantics withChangesAfter305(Semantics s)
     {
         s.preprocessesParameters = true;

@@ -54,7 +54,8 @@ struct Semantics {
     /// Since 2.49: histogram bucket counts that decrease only by a rounding error are treated as equal.
     bool toleratesBucketRounding = false;
     bool hasClassicHistogramFraction = false; ///< Since 3.4: histogram_fraction accepts classic histograms.
-    /// Only 2.53: an aggregation uses its parameter's value from the first step for all steps.
+    /// If true, an aggregation in a range query uses its parameter's value at the first time step for all steps. An
+    /// example of such a parameter is the k of topk. True only for Prometheus 2.53.
     bool reusesFirstStepParameter = false;
     /// Since 2.53: topk overwrites the worst element of its heap with a better one, and NaN never counts as better.
     bool topkReplacesInPlace = false;
@@ -71,7 +72,8 @@ struct Semantics {
     /// has only one sample.
     bool annotatesWithoutResult = false;
     bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
-    bool separatesInfos = false; ///< Since 2.54: infos are returned separately from warnings.
+    /// Since 2.54: a query's info-level annotations are returned separately from its warnings.
+    bool separatesInfos = false;
     /// Since 2.54: the PromQL info annotation about repaired non-monotonic histogram buckets includes the metric name.
     bool namesRepairedHistograms = false;
 
@@ -79,7 +81,8 @@ struct Semantics {
     /// Whether start(), end() and step-invariant subexpressions are also resolved in an aggregation's parameter.
     bool preprocessesParameters = false;
     bool unwrapsStrings = false; ///< Whether a parenthesized string query, ("a"), evaluates to "a" instead of failing.
-    /// Whether a duplicate vector match is an error even if the comparison filters it out.
+    /// Whether duplicate matches between the two vectors of a PromQL comparison are an error even if the comparison
+    /// filters out the duplicates.
     bool rejectsFilteredDuplicates = false;
     /// Whether duration expressions may call functions: x[max_of(step(), 5m)], x[range()].
     bool allowsDurationFunctions = false;
@@ -100,7 +103,8 @@ struct Semantics {
     native::HistogramStore* histograms = nullptr;
 
 private:
-    /// Builds the predefined versions, in semantics.cpp.
+    /// Holds the factory functions for the PromQL semantics of each Prometheus release, such as v3_5. Defined in
+    /// semantics.cpp.
     struct Table;
     constexpr Semantics() = default;
 };

@@ -22,7 +22,8 @@ SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files);
 /// Go's URL and YAML parsers quote in their errors.
 std::string redactMessage(std::string_view message, const SecretSet& secrets = {});
 
-/// Redacts lines that are quoted from a file. Their enclosing keys are unknown, so suspected secrets are removed, too.
+/// Redacts the secrets in an excerpt of a configuration file. Also redacts values that merely look like secrets,
+/// because the excerpt does not show their parent keys.
 std::string redactExcerpt(std::string_view lines, const SecretSet& secrets = {});
 
 /// Returns `text` with the password of each URL masked: "http://admin:***@example.org".

@@ -29,8 +29,8 @@ bool hasTokenPrefix(std::string_view text);
 /// at least `minLength` characters that mixes letters and digits.
 bool looksGenerated(std::string_view text, std::size_t minLength);
 
-/// Returns whether the value is unlikely to occur by chance: it is neither short nor made of ordinary words and
-/// numbers.
+/// Returns true if `value` is unlikely to appear in other text by chance. The value must have at least 8 characters,
+/// and must not consist only of ordinary words and numbers.
 bool isDistinctive(std::string_view value);
 
 /// Returns whether the whole value is a variable, template or placeholder, such as "${PASSWORD}", "{{ .Token }}" or

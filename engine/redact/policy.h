@@ -17,8 +17,8 @@ enum class RedactionScope {
 
 /// Selects what happens to the comments of a redacted YAML file.
 enum class CommentHandling {
-    Redact, ///< Removes the secrets from comments, and any comment on the line of a secret.
-    KeepProse, ///< Keeps only comments of ordinary words, and only in files without secrets.
+    Redact, ///< Removes the secrets from comments. A comment on the same line as a secret value is removed entirely.
+    KeepProse, ///< Keeps a comment only if it consists of ordinary words and the file contains no secrets.
     Remove,
 };
 

@@ -16,8 +16,8 @@ namespace {
 enum class FileFormat {
     Yaml, ///< A YAML or JSON file.
     Text, ///< A plain text file, such as a template, a PEM file, metrics or notes.
-    Url, ///< The file of a url_file setting.
-    Opaque, ///< The file of a password_file setting, or anything else that may be a secret as a whole.
+    Url, ///< A file that contains only a URL, as named by a url_file setting.
+    Opaque, ///< A file whose entire content may be a secret, such as the file named by a password_file setting.
 };
 
 FileFormat detectFormat(const std::string& name, const std::string& content, RedactionScope scope)

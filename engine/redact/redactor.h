@@ -48,10 +48,11 @@ private:
     std::string redactDocuments(const std::string& name, const std::string& text);
 
     TextRedactor m_textRedactor;
-    /// All values after redaction, one per line. secrets() uses them to detect passwords that are also in use as names.
+    /// The values that remain visible after redaction, one per line. secrets() searches this text to detect passwords
+    /// that are also in use as ordinary names.
     std::string m_remainingText;
     std::vector<std::string> m_removals;
-    /// The entries of m_removals, for deduplication.
+    /// The lines of the report on removed secrets (m_removals), as a set. Used to avoid listing a line twice.
     std::set<std::string> m_listedRemovals;
 };
 

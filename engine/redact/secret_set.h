@@ -21,8 +21,8 @@ public:
     /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node
     /// for error messages.
     void add(std::string_view value, const std::string& replacement, const std::string& source);
-    /// Stops redacting secrets that are short or ordinary words and also occur in `publicText`. Such a value is in use
-    /// as a name.
+    /// Stops redacting a secret if it occurs in `publicText` and is not distinctive (it is short, or an ordinary word).
+    /// Such a value is assumed to be in use as a name too.
     void ignoreNamesIn(std::string_view publicText);
 
     bool empty() const { return m_values.empty(); }

@@ -16,7 +16,8 @@ using Strictness = TextRedactor::Strictness;
 
 constexpr auto notFound = std::string_view::npos;
 constexpr std::string_view pemBegin = "-----BEGIN ";
-/// The bcrypt hash of "removed", so that a client with the redacted password is still accepted.
+/// The replacement for a redacted password hash. It is the bcrypt hash of "removed", the text that replaces passwords,
+/// so a redacted client configuration can still authenticate.
 constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
 
 /// A half-open range of byte offsets in a text.
@@ -96,9 +97,10 @@ TextRange findAssignedValue(std::string_view text, TextRange name)
     return {begin, std::min(text.substr(0, end).find("{{", begin), end)}; // template actions must stay complete
 }
 
-/// Finds the secret in an assignment of `value` to `name`. Returns the whole value for a YAML key or a parameter.
-/// Otherwise returns the value's first word if it looks like a secret, or else an empty range. The name alone proves
-/// nothing, because sentences and PromQL also contain "token: expired" and `secret="tls"`.
+/// Decides which part of `value` is a secret, given that `text` assigns it to the secret-like `name`. If `name` is a
+/// YAML key or a parameter, returns the whole value. Otherwise returns the value's first word if that word looks like a
+/// secret, and an empty range if not. The name alone proves nothing, because sentences and PromQL also contain "token:
+/// expired" and `secret="tls"`.
 TextRange confirmAssignedSecret(std::string_view text, TextRange name, TextRange value)
 {
     const auto before = lineBefore(text, name.begin);

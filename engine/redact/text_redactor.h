@@ -41,8 +41,9 @@ public:
     /// Redacts suspected secrets in a comment. They are not added to secrets(), because a guess about a comment must
     /// not change other text.
     std::string redactComment(std::string_view comment) const;
-    /// Redacts the secrets in a URL's user information, path and query. If `isWebhook` is true, even a harmless-looking
-    /// path and query are normally redacted. They may be kept for a host name without a dot, such as a lab node.
+    /// Redacts the secrets in a URL's user information, path and query. If `isWebhook` is true, the path and query are
+    /// redacted even if they look harmless. As an exception, they may be kept if the host name has no dot, as with a
+    /// lab node.
     std::string redactUrl(std::string_view url, bool isWebhook, Strictness strictness);
 
     /// Returns the end of the URL whose "://" is at `separator`.
@@ -52,7 +53,7 @@ private:
     /// Records `secret` in secrets() and returns its replacement. With RedactionScope::Recognized, a reference such as
     /// "${PASSWORD}" is returned unchanged.
     std::string replaceSecret(std::string_view secret);
-    /// Redacts text without PEM blocks, word by word.
+    /// Redacts the secrets in `text`, word by word. Expects `text` to contain no PEM blocks.
     std::string redactWords(std::string_view text, Strictness strictness);
     std::string redactPemBlock(std::string_view block);
     std::string redactUserInfo(std::string_view userInfo);

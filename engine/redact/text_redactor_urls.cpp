@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::size_t minTokenLengthInUrl = 10;
 
-/// Returns whether the URL has the form of a chat webhook or a heartbeat, whichever field it is in.
+/// Returns true if `host` and `path` look like the URL of a chat webhook or a heartbeat monitoring service. The
+/// decision does not depend on the configuration key that holds the URL.
 bool isKnownWebhook(const std::string& host, const std::string& path)
 {
     if (host.starts_with("hooks.") || host.find(".webhook.") != std::string::npos ||

@@ -185,9 +185,8 @@ private:
         }
     }
 
-    /// Handles maps in which one entry gives the name for another entry's value, such as {name: DB_PASSWORD, value: …}
-    /// or {target_label: __param_token, replacement: …}. Returns the field for that name, or std::nullopt for other
-    /// maps.
+    /// Returns the configuration field that a name/value map defines, or std::nullopt if `map` is not of that form.
+    /// Examples of such maps are {name: DB_PASSWORD, value: …} and {target_label: __param_token, replacement: …}.
     std::optional<ConfigField> findNamedField(const yaml::SyntaxNode& map) const
     {
         for (std::size_t i = 0; i + 1 < map.children.size(); i += 2) {
@@ -236,7 +235,8 @@ private:
         return (!m_hasSecrets && m_result.text == m_text) || parsesAsIntended(m_result.text);
     }
 
-    /// Returns whether `text` parses to the original nodes with the replacements applied.
+    /// Verifies the redacted YAML `text`. Returns true if it parses, and its nodes differ from the original document
+    /// only by the intended replacements.
     bool parsesAsIntended(const std::string& text) const
     {
         const auto tree = yaml::parseSyntax(text, yaml::Dialect::GoV3);

@@ -17,10 +17,12 @@ struct RedactedDocument {
     };
 
     std::string text = {};
-    std::string values = {}; ///< All keys and values that remain, one per line.
+    std::string values = {}; ///< All YAML keys and values that remain in the document after redaction, one per line.
     std::vector<Change> changes = {};
     bool changedComments = false;
-    bool changedUnparsedText = false; ///< The document has a syntax error, and was redacted as unstructured text.
+    /// True if the document had to be redacted as plain text because of a syntax error, and this changed more than its
+    /// comments.
+    bool changedUnparsedText = false;
 };
 
 RedactedDocument redactYaml(const std::string& text, TextRedactor& redactor);

@@ -13,7 +13,7 @@ namespace halab::deploy::routetest {
 
 namespace {
 
-constexpr std::size_t failuresMax = 100; ///< Limit on the failures that are reported per case.
+constexpr std::size_t failuresMax = 100; ///< The maximum number of failures reported for one route test case.
 constexpr std::size_t reasonsMax = 60, lineCharactersMax = 500; ///< Limits on the explanation lines of one failure.
 
 using Routes = std::vector<const Route*>;
@@ -114,8 +114,9 @@ private:
         addFailure(alert, "goes to " + formatList(alert.expectedReceivers), formatList(got), std::move(reasons));
     }
 
-    /// Checks whether the alert is inhibited and silenced as expected. If the alert has expected receivers, both
-    /// expectations default to false.
+    /// Checks the alert's inhibited and silenced states against the test's expectations. If the test lists receivers
+    /// for the alert, an omitted expectation means "not inhibited" or "not silenced". Otherwise an omitted expectation
+    /// is not checked.
     void checkSuppression(const TestAlert& alert)
     {
         const auto shouldCheck = [&](const std::optional<bool>& expected) {
@@ -175,7 +176,8 @@ private:
                 joined(got, ", ", formatList), std::move(reasons));
     }
 
-    /// Simulates the case, and checks the expected groups and notifications.
+    /// Simulates the routing test case, and checks the resulting alert groups and notifications against its
+    /// expectations.
     void checkSimulation()
     {
         auto simulation = simulateTestCase(m_context, m_test);
@@ -297,7 +299,8 @@ private:
         return notification.draft->text.find(part) != std::string::npos;
     }
 
-    /// Returns the lines that show a notification's route and message in a failure.
+    /// Returns lines for the report of a failed test. They show the notification's route and the message that its
+    /// receiver would send.
     StringList describeMessage(const Notification& notification) const
     {
         StringList lines{m_routing.describeRoute(*notification.route),

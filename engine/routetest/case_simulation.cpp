@@ -20,7 +20,7 @@ namespace am = alertmanager;
 /// The work limit for simulating one test case. Each rule evaluation counts as one unit, as does each alert that is
 /// evaluated or flushed.
 constexpr std::size_t workMax = 2'000'000;
-/// Limit on the total size of the rendered notifications of one case.
+/// Limit on the total size of the notifications that are rendered for one route test case.
 constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
 
 /// A notifier that renders messages without sending them. The wrapped notifier renders each message, and a callback
@@ -167,7 +167,8 @@ private:
         return std::make_unique<DryRunNotifier>(m_host.clock(), am::makeNotifier(parts, config), onDraft);
     }
 
-    /// Puts `alert` into the store. If it fires for the first time, also records its origin and its groups.
+    /// Puts `alert` into the simulated Alertmanager's alert store. When the alert first fires, also records where it
+    /// came from (`formatOrigin`) and which aggregation groups it joins.
     void putAlert(am::Alert alert, const std::function<std::string()>& formatOrigin)
     {
         if (auto& outcome = m_result.alerts[alert.labels]; !outcome.firedAt) {
@@ -182,7 +183,8 @@ private:
         m_store.put(std::move(alert));
     }
 
-    /// Records the suppression reason of each alert that is flushed for the first time.
+    /// Handles the flush of an alert group. For each alert that is flushed for the first time, records what suppresses
+    /// it, if anything: an inhibition, a time interval or a silence.
     void onGroupFlush(const Event& flush)
     {
         m_workDone += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
@@ -220,7 +222,8 @@ private:
         return {};
     }
 
-    /// Forwards a rule's alert as Prometheus' notifier does, but without relabelling. A pending alert is only recorded.
+    /// Passes an alert from an alerting rule to the simulated Alertmanager, as Prometheus would, but without
+    /// relabelling. A pending alert is not passed on; it is only recorded in the test result.
     void forwardRuleAlert(const prometheus::ActiveAlert& active, const prometheus::Rule& rule,
         const std::function<std::string()>& formatOrigin)
     {

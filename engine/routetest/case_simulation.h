@@ -37,7 +37,7 @@ struct CaseSimulationResult {
     };
 
     std::vector<Notification> notifications;
-    std::vector<Group> groups; ///< The groups that have firing alerts at the end of the case.
+    std::vector<Group> groups; ///< The alert groups that still have firing alerts at the end of the test case.
     std::map<model::Labels, AlertOutcome> alerts;
 };
 

@@ -129,8 +129,8 @@ std::string RoutingExplainer::describeTimeIntervals(const Route& route, Time now
     return locationPrefix(route) + "this route has no time intervals, and they are not inherited";
 }
 
-/// Describes what stops the alert on its path from the root to `route`. Returns an empty string if it reaches the
-/// route.
+/// Explains why `alert` does not reach `route` in Alertmanager's routing tree. Returns an empty string if the alert
+/// does reach the route.
 std::string RoutingExplainer::explainRouteMismatch(const Route& route, const model::Labels& alert) const
 {
     const auto* parent = entryOf(route).parent;

@@ -70,7 +70,8 @@ private:
 /// its source location.
 class SuppressionExplainer {
 public:
-    /// `file` is the name of the test file that contains `test`. `routing` and `test` must outlive this object.
+    /// Creates an explainer for the silenced and inhibited alerts of the test case `test`. `file` is the name of the
+    /// file that defines the case. `routing` and `test` must outlive this object.
     SuppressionExplainer(const RoutingExplainer& routing, const RouteTestCase& test, std::string file);
 
     /// Registers an alert that may inhibit others from now on.

@@ -138,7 +138,7 @@ private:
         return result;
     }
 
-    /// Reads one case of the `verify` format.
+    /// Parses one test case from the file's `verify` list. That format comes from Alertmanager's pull request 4822.
     RouteTestCase readVerifyCase(const Node& node)
     {
         RouteTestCase out;

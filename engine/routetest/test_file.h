@@ -20,7 +20,9 @@ struct TestAlert {
     int line = 0;
     model::Labels labels;
     std::map<std::string, std::string> annotations;
-    bool fires = true; ///< If false, the alert's expectations are checked, but it does not fire or inhibit others.
+    /// Whether the alert fires during the test case. If false, it inhibits no other alert, but its expectations, such
+    /// as its receivers, are still checked.
+    bool fires = true;
     /// When the alert ends, relative to the start of the test case. If std::nullopt, the alert fires throughout.
     std::optional<Duration> endsAfter;
 
@@ -77,7 +79,8 @@ struct RouteTestCase {
     std::optional<std::vector<ExpectedGroup>> expectedGroups;
     std::optional<std::vector<ExpectedNotification>> expectedNotifications;
 
-    /// Returns the start time. Without `at` it is a fixed time, so that the result does not depend on the current date.
+    /// Returns the simulated time at which the test case starts. If the case does not set `at`, a fixed date is used,
+    /// so that the test result does not depend on the current date.
     Time start() const { return at.value_or(Time{std::chrono::seconds{1'767'225'600}}); }
 };
 

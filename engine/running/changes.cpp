@@ -13,14 +13,15 @@ namespace halab::running {
 
 namespace {
 
-/// Returns whether the server is up, and was already identified as the same kind in the previous poll.
+/// Returns true if a server's states in two consecutive polls can be compared. The server must be up now, and both
+/// polls must identify it as the same kind (Prometheus or Alertmanager).
 bool isComparable(const WatchedServer& before, const WatchedServer& now)
 {
     return now.isUp && before.kind != deploy::ServerKind::Other && before.kind == now.kind;
 }
 
-/// Returns whether `superset` has all labels of `subset`. This matches alerts across servers, because Prometheus adds
-/// external labels when it sends them.
+/// Returns true if `superset` has all labels of `subset`. Used to recognize the same alert on different servers.
+/// Testing for equality would fail, because Prometheus adds external labels to the alerts that it sends.
 bool isLabelSubset(const model::Labels& subset, const model::Labels& superset)
 {
     return std::ranges::all_of(
@@ -173,8 +174,8 @@ private:
         return std::nullopt;
     }
 
-    /// Adds events for the alerts that a Prometheus failed to send or dropped. Successful posts are derived from the
-    /// receiving Alertmanager.
+    /// Adds events for the alerts that a Prometheus dropped or failed to send. Events for successfully sent alerts are
+    /// derived elsewhere, from the state of the receiving Alertmanager.
     void addFailedPostEvents(const ServerTransition& server)
     {
         const bool isRestarted =

@@ -15,7 +15,8 @@ namespace {
 
 using deploy::lint::CheckFinding;
 
-/// Removes line numbers and automatic repairs, which only apply to files, and redacts URL passwords.
+/// Prepares lint findings about running servers for display. Removes their line numbers and automatic repairs, because
+/// both apply only to files. Also redacts passwords in URLs.
 void sanitizeLiveFindings(std::vector<CheckFinding>& findings)
 {
     for (CheckFinding& finding : findings) {

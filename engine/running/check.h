@@ -19,8 +19,9 @@ void registerLiveRules();
 deploy::DeploymentInput toDeploymentInput(
     const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried = {});
 
-/// Runs all rules and returns the findings, errors first and with URL passwords redacted. Their locations are server
-/// pages without a line number, because the pages format a configuration differently from its file.
+/// Runs all lint rules on a running cluster. Returns the findings, errors first and with URL passwords redacted. A
+/// finding's location is a server's web page. It has no line number, because the page formats the configuration
+/// differently from the file.
 std::vector<deploy::lint::CheckFinding> checkRunningCluster(
     const ClusterObservation& observation, const deploy::DeploymentInput& input);
 

@@ -76,7 +76,8 @@ private:
     ClusterApiClientOptions m_options;
     http::Client m_http;
     outbound::Client m_client;
-    std::map<std::string, ServerQueue> m_queues; ///< Has one entry per allowed address, keyed by ServerAddress::text().
+    /// The request queue of each server that the client may contact, keyed by ServerAddress::text().
+    std::map<std::string, ServerQueue> m_queues;
 };
 
 } // namespace halab::running

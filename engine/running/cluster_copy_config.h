@@ -24,9 +24,9 @@ std::string configWithStaticTargets(
 /// The name of the rule group that makeFiringAlertRules() generates.
 inline constexpr std::string_view firingRuleGroupName = "fired when this cluster was copied";
 
-/// Returns a rule file that makes the server's firing alerts fire immediately in the copy. At most 500 alerts are
-/// copied. Alerts with a constant expression are skipped, because their own rule fires them. Returns an empty string if
-/// there are no alerts to copy.
+/// Returns a rule file that reproduces a running Prometheus' firing alerts in a lab copy of the cluster. The rules fire
+/// immediately. At most 500 alerts are copied. Alerts with a constant expression are skipped, because their original
+/// rule fires anyway. Returns an empty string if there are no alerts to copy.
 std::string makeFiringAlertRules(
     const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes);
 /// Returns the configuration with `path` added to `rule_files`.

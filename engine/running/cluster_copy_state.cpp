@@ -100,7 +100,8 @@ void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, depl
 {
     struct CopiedSilence {
         const SilenceFact* silence = nullptr;
-        /// The members on which to create the silence. The others receive it by gossip.
+        /// The Alertmanagers of the cluster copy on which to create the silence. The other Alertmanagers receive it by
+        /// gossip.
         std::vector<const CopiedAlertmanager*> createOn;
         /// The number of real Alertmanagers on which the silence is active.
         std::size_t holderCount = 0;

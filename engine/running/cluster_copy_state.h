@@ -16,7 +16,8 @@ struct CopiedAlertmanager {
     std::string name; ///< This Alertmanager's name in the Deployment that models the running cluster.
 };
 
-/// Reproduces broken gossip links and failing receivers in `cluster`. Returns notes for the user.
+/// Reproduces the broken gossip links and failing receivers of the running Alertmanagers `members` in their lab copy,
+/// `cluster`. Returns notes for the user.
 std::vector<std::string> copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
 
 /// Adds the active silences to `cluster`, each with the duration that remains at `now`.

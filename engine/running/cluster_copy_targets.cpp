@@ -39,8 +39,8 @@ std::string unreachableEndpoint(const Url& url)
     return host + std::string(deploy::unreachableHostSuffix) + ":" + std::to_string(url.portOrDefault());
 }
 
-/// Returns whether the key is a service discovery or relabel_configs. With either, the actual targets differ from the
-/// listed ones.
+/// Returns true if the YAML key of `member` is a `*_sd_configs` key or `relabel_configs`. With either key, the actual
+/// targets can differ from the targets listed in `static_configs`.
 bool isDiscoveryOrRelabelling(const yaml::Member& member)
 {
     return member.key.scalar.ends_with("_sd_configs") || member.key.scalar == "relabel_configs";
@@ -116,7 +116,8 @@ Status setAlertmanagers(
 
 bool isDown(const TargetFact& target) { return target.health == "down"; }
 
-/// Formats static targets for the jobs of one server, and records the changes for the user's notes.
+/// Turns the scrape targets of one live Prometheus into `static_configs` for the lab's copy of the cluster. Also
+/// records what was changed, so that the user can be told.
 struct JobRewriter {
     std::set<std::string> jobsMadeStatic, downInstances, jobsFromOtherFiles;
     std::vector<std::string> truncationNotes;

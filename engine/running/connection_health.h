@@ -15,7 +15,7 @@ bool hasSignificantFailures(const AttemptCounts& requests);
 /// failed.
 bool failsToSendAlertsTo(const PrometheusFacts& facts, const std::string& alertmanager);
 
-/// Whether a notification is stuck because the attempts of its integration fail.
+/// Whether an Alertmanager integration, such as Slack, has a notification stuck because its send attempts fail.
 enum class IntegrationHealth {
     /// The counters show no stuck notification.
     Healthy,
@@ -32,9 +32,10 @@ bool isIntegrationFailing(const AlertmanagerFacts& facts, const std::string& int
 /// If an Alertmanager's UDP gossip pings go unanswered for this long, HA Lab may report UDP as blocked. By default, an
 /// Alertmanager sends one ping per second.
 inline constexpr Duration udpPingTimeout = std::chrono::seconds{5};
-/// Returns whether unanswered pings can be taken as proof that UDP is blocked. The Alertmanager must have peers, and
-/// one of two conditions must hold. Either its pings have been answered frequently so far, or it has received less than
-/// half as many gossip updates as it has sent.
+/// Returns true if unanswered gossip pings can be taken as proof that UDP is blocked. The Alertmanager must have peers,
+/// and at least one of these must hold:
+/// - Its pings have been answered frequently so far.
+/// - It has received less than half as many gossip updates as it has sent.
 bool isUdpCheckConclusive(const GossipFacts& gossip);
 /// Returns whether the metrics show that gossip reaches this Alertmanager only over TCP. Returns false if they are
 /// inconclusive.

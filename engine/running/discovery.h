@@ -10,7 +10,8 @@
 
 namespace halab::running {
 
-/// A server that an observed server refers to, and that has not been queried.
+/// A server that has not been queried yet. It is known only because a queried server refers to it, for example in a
+/// peer list.
 struct DiscoveredServer {
     ServerAddress address{};
     deploy::ServerKind kind = deploy::ServerKind::Other;
@@ -20,16 +21,17 @@ struct DiscoveredServer {
     bool isAddressGuessed = false;
 };
 
-/// Returns the servers that have not been queried yet, in order of discovery. Ignores the Alertmanager URLs that a
-/// Prometheus lists if all members of the Alertmanager cluster were already queried. Those URLs may only look new,
-/// because the user can reach the same members under other names or through forwarded ports.
+/// Returns the additional servers that the queried servers refer to, in order of discovery.
+/// If every Alertmanager of the cluster was already queried, the Alertmanager URLs listed by a Prometheus are ignored.
+/// Such a URL may only look new, because the user can reach the same Alertmanager under another name or through a
+/// forwarded port.
 std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observation);
 
 /// Returns the gossip addresses of the peers that were not queried. Their web ports are unknown.
 std::vector<std::string> unqueriedPeerAddresses(const ClusterObservation& observation);
 
-/// Returns the names of the servers that are down or deny access, and that may be Alertmanagers. Each could be one of
-/// unqueriedPeerAddresses().
+/// Returns the names of possible Alertmanagers that could not be queried, because they are down or deny access. Each of
+/// these servers could be a gossip peer listed by unqueriedPeerAddresses().
 std::vector<std::string> unavailableAlertmanagers(const ClusterObservation& observation);
 
 /// Merges servers whose addresses lead to the same process, keeping the first. If the user gave a duplicate's address,

@@ -9,9 +9,9 @@ namespace halab::running {
 
 namespace {
 
-/// Restores the empty `separator` and `replacement` that Prometheus' API omits from a relabel rule. The new text is
-/// appended to the element of `lines` that holds the rule's `action`, so that the line numbers of other rules remain
-/// valid indices.
+/// Adds an empty `separator` or `replacement` back to a relabel rule, because Prometheus' API omits empty values. The
+/// new text is appended to the rule's `action` line in `lines`. No element is inserted, so the line numbers of other
+/// rules remain valid indices.
 void restoreEmptyValuesInRule(const yaml::Node& rule, std::vector<std::string>& lines)
 {
     const yaml::Node* action = rule.find("action");

@@ -61,8 +61,11 @@ struct AlertFact {
     std::string state{};
     /// When the alert started, when it ends, and when it was last updated. Prometheus reports only `startsAt`.
     Time startsAt{}, endsAt{}, updatedAt{};
-    std::string expression{}; ///< The PromQL expression of the alert's rule. Only set by Prometheus.
-    std::string generatorUrl{}; ///< Links to the Prometheus that last sent the alert. Only set by Alertmanager.
+    /// The PromQL expression of the alert's rule. Empty if the alert was read from an Alertmanager instead of a
+    /// Prometheus.
+    std::string expression{};
+    /// A URL that points to the Prometheus that last sent the alert. Set only for alerts read from an Alertmanager.
+    std::string generatorUrl{};
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 };
 
@@ -91,8 +94,8 @@ struct GossipFacts {
     double updatesSent = 0, updatesReceived = 0;
     double pings = 0; ///< The number of pings that were answered over UDP.
     Duration uptime{};
-    /// How long pings over UDP went unanswered while HA Lab watched. Zero if a peer also failed the fallback probe over
-    /// TCP.
+    /// How long the Alertmanager's UDP gossip pings went unanswered while HA Lab watched. Zero if the observation is
+    /// inconclusive, for example because a peer also failed the fallback probe over TCP.
     Duration udpUnansweredFor{};
 };
 
@@ -116,14 +119,15 @@ struct AlertmanagerFacts {
     /// The notification counters of each integration type, such as "slack".
     std::map<std::string, NotificationCounters> notifications{};
     std::optional<GossipFacts> gossip{};
-    /// Snapshot writes of the silences and the notification log. Release 0.25 does not count them.
+    /// Counts of the attempts to write snapshots of the silences and the notification log. Alertmanager 0.25 has no
+    /// such counters.
     std::optional<AttemptCounts> saves{};
     double nflogSnapshotBytes = 0; ///< The size of the last notification log snapshot, or 0 if none was written yet.
 };
 
 /// A rule file rebuilt from /api/v1/rules.
 struct ReconstructedRuleFile {
-    std::string path{}; ///< The path as the configuration gives it.
+    std::string path{}; ///< The rule file's path, as written in the Prometheus configuration.
     std::string text{}; ///< The rule groups as YAML.
 };
 
@@ -131,7 +135,7 @@ struct ReconstructedRuleFile {
 struct TargetFact {
     std::string address{}; ///< The discovered `__address__`, such as "10.0.0.7:9100".
     std::map<std::string, std::string> labels{}; ///< The target labels, without `instance` and `job`.
-    std::string job{}, instance{}; ///< The label values after relabelling.
+    std::string job{}, instance{}; ///< The target's `job` and `instance` labels, after relabelling.
     std::string url{}; ///< The scrape URL.
     /// The health is "up", "down", or "unknown" before the first scrape. The error is that of the last scrape.
     std::string health{}, error{};
@@ -169,7 +173,9 @@ struct PrometheusFacts {
 /// Everything that was extracted from the responses of one server.
 struct ServerFacts {
     std::optional<ClockOffsetRange> clockOffset{};
-    std::optional<bool> lastReloadSucceeded{}; ///< If false, the server still runs with its previous configuration.
+    /// Whether the server's last configuration reload succeeded, or std::nullopt if unknown. After a failed reload, the
+    /// server still runs with its previous configuration.
+    std::optional<bool> lastReloadSucceeded{};
     std::optional<Time> startedAt{};
     std::optional<PrometheusFacts> prometheus{};
     std::optional<AlertmanagerFacts> alertmanager{};

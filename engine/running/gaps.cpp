@@ -17,7 +17,8 @@ using deploy::ServerAspect, deploy::Gap;
 struct EndpointGap {
     const char* path;
     ServerAspect aspect;
-    /// The key by which lint rules find out that this information is missing; see check/rule_requirements.cpp.
+    /// Names the missing information, such as "targets". Lint rules list the names that they depend on; see
+    /// check/rule_requirements.cpp.
     const char* key;
     const char* text; ///< The message to report if the API endpoint could not be read. %1 is replaced by the reason.
 };

@@ -11,8 +11,8 @@
 
 namespace halab::running {
 
-/// Returns what could not be determined about a server that responded: the data of endpoints that could not be read,
-/// and data that no server of its kind reports.
+/// Lists the information that is missing about a server even though the server responded. This covers API endpoints
+/// that could not be read. It also covers facts that the API never reports, such as whether data survives a restart.
 std::vector<deploy::Gap> gapsOfServer(const ObservedServer& observed, const ServerFacts& facts);
 
 /// Returns a record of missing information for each server that was unavailable or was not queried.

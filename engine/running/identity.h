@@ -20,8 +20,8 @@ inline constexpr char healthPath[] = "/-/healthy";
 /// the endpoint is missing.
 std::string detectCompatibleProgram(const ObservedServer& server);
 
-/// Returns whether the responses for `buildInfoPath` and `alertmanagerStatusPath` look like those of a starting
-/// Prometheus. A request to `healthPath` confirms it.
+/// Returns true if the server may be a Prometheus that is still starting: it responded with 503 for `buildInfoPath` and
+/// 404 for `alertmanagerStatusPath`. The caller can confirm this by requesting `healthPath`.
 bool mayBeStarting(const ObservedServer& server);
 
 /// Why an address could not be identified as a Prometheus or an Alertmanager.

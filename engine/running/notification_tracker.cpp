@@ -60,7 +60,8 @@ void NotificationTracker::addEvent(const std::string& serverName, std::string_vi
     out.fields.emplace_back(explain::sourceField, "/metrics");
 }
 
-/// Updates the member's groups from a poll. A group that has disappeared counts as resolved.
+/// Updates the tracked alert groups of one Alertmanager from the latest poll, `now`. A group that has disappeared
+/// counts as resolved.
 void NotificationTracker::updateGroups(MemberState& member, const WatchedAlertmanager& now)
 {
     for (auto& [group, alerts] : member.currentAlerts)
@@ -76,8 +77,9 @@ void NotificationTracker::updateGroups(MemberState& member, const WatchedAlertma
         [&](const auto& entry) { return entry.second.empty() && !member.notifiedAlerts.contains(entry.first); });
 }
 
-/// Infers which alert groups the member's new notifications through `integration` were about. `sent` is the number of
-/// those notifications. Returns an empty vector if the answer is ambiguous.
+/// Infers which alert groups an Alertmanager has just notified about. `member` is that Alertmanager's tracked state,
+/// and `sent` is the number of its new notifications through `integration`. Returns an empty vector if the answer is
+/// ambiguous.
 std::vector<NotificationTracker::GroupKey> NotificationTracker::inferNotifiedGroups(
     const MemberState& member, const WatchedAlertmanager& now, const std::string& integration, int sent)
 {
@@ -125,8 +127,8 @@ void NotificationTracker::addFailureEvents(const std::string& serverName, const 
     addEvent(serverName, kind::notificationFailed, fields);
 }
 
-/// Records how many events were omitted if `count` exceeds notificationsPerPollMax. The number is added as a field to
-/// the last event of `kind`.
+/// Records by how much `count` exceeds notificationsPerPollMax, the limit on notification events per poll. Adds the
+/// excess as a field to the last event of `kind`. Does nothing if `count` is within the limit.
 void NotificationTracker::recordOmittedCount(std::string_view kind, int count)
 {
     if (count > notificationsPerPollMax)

@@ -31,10 +31,11 @@ private:
     using Fingerprints = std::set<std::string>;
     /// The tracked alert groups of one Alertmanager.
     struct MemberState {
-        /// The alerts of each group now, and at its last notification.
+        /// The alert fingerprints of each alert group. `currentAlerts` holds the group's present alerts, and
+        /// `notifiedAlerts` holds its alerts at the time of its last notification.
         std::map<GroupKey, Fingerprints> currentAlerts, notifiedAlerts;
-        /// The groups that a peer has notified about, each with a deadline. If this member has sent nothing by the
-        /// deadline, it is assumed to have deduplicated the notification.
+        /// A deadline for each alert group that a peer has already sent a notification for. If this Alertmanager sends
+        /// nothing by the deadline, it is assumed to have deduplicated the notification.
         std::map<GroupKey, Time> peerWaitDeadlines;
     };
 
@@ -43,7 +44,8 @@ private:
         const MemberState& member, const WatchedAlertmanager& now, const std::string& integration, int sent);
     /// Adds events for the increase of a server's notification counters between two polls.
     void addCounterEvents(const std::string& serverName, const WatchedServer& before, const WatchedServer& now);
-    /// Adds the events of one successful notification. `group` is nullptr if it is unknown.
+    /// Adds the trace events for one successful notification. `group` is the notified alert group, or nullptr if the
+    /// group is unknown.
     void addDeliveryEvents(const std::string& serverName, const std::string& integration, const GroupKey* group);
     void addFailureEvents(const std::string& serverName, const std::string& integration);
     void recordOmittedCount(std::string_view kind, int count);

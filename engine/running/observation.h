@@ -31,7 +31,9 @@ struct ServerResponse {
 
 /// Why a server could not be queried.
 enum class UnavailableReason {
-    Down, ///< There is no response, or a server error such as that of a proxy that cannot reach the server.
+    /// The request got no response, or got an HTTP server error. Such an error may come from a proxy that cannot reach
+    /// the server.
+    Down,
     Starting, ///< A Prometheus whose API is not ready, because it is starting or stopping.
     AccessDenied, ///< The server requires credentials or is rate limiting. It may be healthy.
     UnknownService, ///< The response is from neither a Prometheus nor an Alertmanager.
@@ -62,7 +64,9 @@ struct ObservedServer {
     std::map<std::string, ServerResponse> responses{};
     /// The kind of failure that prevented querying the server. Only meaningful if `error` is set.
     UnavailableReason unavailableReason = UnavailableReason::Down;
-    std::string compatibleProgram{}; ///< Set if another program implements the API, such as "Grafana Mimir".
+    /// The name of the server's program, such as "Grafana Mimir", if it implements Prometheus' API but is not
+    /// Prometheus. Otherwise empty.
+    std::string compatibleProgram{};
     std::vector<ServerAddress> aliasAddresses{}; ///< Other addresses given by the user that lead to the same process.
 
     /// Returns whether the server responded as a Prometheus or an Alertmanager.

@@ -127,7 +127,8 @@ void ClusterObserver::identify(std::size_t serverIndex)
     });
 }
 
-/// Checks for the runtime info endpoint, which programs that only implement Prometheus' query API lack.
+/// Confirms that the server is a real Prometheus by requesting its runtime info endpoint. Other programs that implement
+/// Prometheus' query API lack this endpoint.
 void ClusterObserver::confirmPrometheus(std::size_t serverIndex)
 {
     request(serverIndex, runtimeInfoPath, [this, serverIndex](const ServerResponse& response) {

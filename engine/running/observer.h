@@ -46,7 +46,8 @@ public:
     void removeDuplicateServers();
 
     /// Queries all servers concurrently. `done` is called once and asynchronously, unless this object is destroyed
-    /// first. Does nothing if a poll is in progress. A server is identified once, and again after it was unavailable.
+    /// first. Does nothing if a poll is in progress. The first poll detects which program each server runs. The
+    /// detection is repeated after a server was unavailable.
     void poll(Callback done, PathSelector paths = fullPollPaths);
     bool isPolling() const { return m_pendingCount > 0; }
 
@@ -58,8 +59,8 @@ private:
     void markUnavailable(std::size_t serverIndex, IdentificationFailure failure);
     void requestNextPath(std::size_t serverIndex);
     void waitForUdpPing(std::size_t serverIndex, int triesLeft);
-    /// Requests `path`, stores the response and calls `onResponse`. If the server has not responded at all in this
-    /// poll, marks it unavailable instead.
+    /// Requests `path` from a server, stores the response and calls `onResponse`. If no request in this poll has got a
+    /// response from the server, including this request, marks the server unavailable and does not call `onResponse`.
     void request(
         std::size_t serverIndex, const std::string& path, std::function<void(const ServerResponse&)> onResponse);
     /// Counts one server as finished, and calls m_done after the last one.

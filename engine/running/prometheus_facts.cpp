@@ -23,8 +23,8 @@ int prometheusReleaseNumber(const std::string& release)
     return version.major * 100 + version.minor;
 }
 
-/// Returns the traits of the newest known release that is not newer than `release`, or else of the oldest. This is
-/// close enough, because flag defaults rarely change.
+/// Returns the traits of the closest known Prometheus release at or below `release`. If `release` is older than all
+/// known releases, uses the oldest. This is close enough, because flag defaults rarely change.
 const prometheus::Traits& closestReleaseTraits(const std::string& release)
 {
     const prometheus::Traits* out = &prometheus::releases().front();

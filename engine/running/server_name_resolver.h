@@ -12,8 +12,8 @@ namespace halab::running {
 
 class ServerNameResolver {
 public:
-    /// Records the identifiers that `server` reports. Earlier ones are retained, because logs still mention the old
-    /// name of a restarted member.
+    /// Records the identifiers of `server`, such as its address and gossip name. Earlier identifiers are retained,
+    /// because logs still mention the old gossip name of a restarted Alertmanager.
     void update(const ObservedServer& server, const WatchedServer& facts);
     /// Returns the name of the watched server with this gossip name. For another peer, returns its gossip address if
     /// known, or else the start of `gossipName`.

@@ -37,7 +37,8 @@ public:
 
     /// Starts polling. `onPolled` is called after each poll, and may destroy this object.
     void start(std::function<void()> onPolled);
-    /// Appends a chunk of a log that is not a file, such as standard input.
+    /// Appends `chunk` to the log called `name`. Use this for logs that come from a stream, such as standard input,
+    /// rather than from a file.
     void addLog(const std::string& name, const std::string& server, std::string_view chunk);
 
     /// Follows another log file, including up to 32 MiB of its existing content.

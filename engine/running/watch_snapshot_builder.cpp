@@ -32,7 +32,8 @@ Counters countersOrZero(const std::map<std::string, Counters>& countersByKey, co
     return found == countersByKey.end() ? Counters() : found->second;
 }
 
-/// Returns the attempt counts, or the notification counts if the server does not count attempts.
+/// Returns an Alertmanager's total and failed send attempts. If its metrics do not count individual attempts, returns
+/// the counts of whole notifications instead.
 AttemptCounts attemptsOf(const NotificationCounters& counters)
 {
     return counters.attempts.value_or(AttemptCounts{.total = counters.started, .failed = counters.failed});

@@ -285,7 +285,8 @@ void writeAlert(const std::string& displayName, const AlertSummary& summary, jso
     out.endObject();
 }
 
-/// Returns false for events that repeat other lines or are of little interest.
+/// Returns whether `halab watch` prints `event`. It omits events that are of little interest or would repeat what
+/// another printed line says.
 bool shouldPrintEvent(const Event& event)
 {
     static constexpr std::array<std::string_view, 8> hiddenKinds{kind::log, kind::notificationReceived, kind::alertPost,

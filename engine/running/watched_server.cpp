@@ -36,7 +36,8 @@ void visitResponseJson(
         visitor(value);
 }
 
-/// Records in `out` that `topic` was read, or why it was not. Returns `isRead`.
+/// Records in `out` whether `topic` could be read from the server, and the reason if it could not. A topic is a part of
+/// the server's state, such as its alerts. Returns `isRead`.
 bool recordTopicResult(
     bool isRead, WatchTopic topic, const ObservedServer& server, std::string_view path, WatchedServer& out)
 {

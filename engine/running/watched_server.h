@@ -56,7 +56,8 @@ struct WatchedPrometheus {
     std::set<std::string> alertmanagers; ///< The URLs to which it sends alerts.
     std::map<std::string, WatchedTarget> targets; ///< The server's scrape targets, keyed by scrape URL.
     AlertSendCounters sendCounters;
-    /// The process_start_time_seconds of each Prometheus and Alertmanager that it scrapes, keyed by "host:port".
+    /// The process_start_time_seconds of each Prometheus and Alertmanager that this Prometheus scrapes, keyed by
+    /// "host:port".
     std::map<std::string, double> scrapedStartTimes;
 };
 
@@ -97,7 +98,8 @@ struct WatchedServer {
     std::map<std::string, WatchedAlert> alerts; ///< The alerts that the server reports, keyed by fingerprint.
     WatchedPrometheus prometheus;
     WatchedAlertmanager alertmanager;
-    std::map<WatchTopic, std::string> readErrors; ///< The topics that the last poll could not read, with the reason.
+    /// The error for each part of the server's state, such as alerts or silences, that the last poll could not read.
+    std::map<WatchTopic, std::string> readErrors;
     /// The parts of the server's state, such as alerts or silences, that have been read at least once. Only these parts
     /// can be compared with the next poll.
     std::set<WatchTopic> topicsEverRead;

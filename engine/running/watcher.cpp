@@ -27,7 +27,7 @@ void appendRenumbered(std::vector<Event>& events, std::vector<Event> more)
     std::ranges::move(more, std::back_inserter(events));
 }
 
-/// Returns whether `shortName` is the server's name, or its part before a "." or ":". For example,
+/// Returns true if `server` equals `shortName`, or starts with `shortName` followed by "." or ":". For example,
 /// "alertmanager-main-0" matches "alertmanager-main-0.alertmanager-operated:9093".
 bool matchesServerName(const std::string& server, const std::string& shortName)
 {

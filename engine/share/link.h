@@ -14,13 +14,15 @@
 namespace halab::links {
 
 enum class ShareLinkKind {
-    Step, ///< A step of an exercise. The lab solves the steps before it.
+    Step, ///< The link opens an exercise at a given step. The earlier steps are solved automatically.
     Cluster, ///< The link opens a user's own cluster and runs it from the beginning.
-    Moment, ///< A point in time of a simulated run.
-    Finding, ///< A drill finding, with its complete run.
+    Moment, ///< The link opens a simulated run at a given point in time.
+    /// The link opens a finding of the failure drill, with the complete simulated run in which the finding occurred.
+    Finding,
 };
 
-/// Maps paths to contents, like RecordedLab::files. Paths look like "lab.yaml" or "../../conf/rules.yml".
+/// The contents of the lab files embedded in a share link, keyed by path. Paths look like "lab.yaml" or
+/// "../../conf/rules.yml", as in RecordedLab::files.
 using LinkFiles = std::map<std::string, std::string>;
 
 struct ShareLink {
@@ -29,9 +31,10 @@ struct ShareLink {
     LinkFiles files = {};
     lab::journal::Journal journal = {};
     std::string stepId = {}; ///< The ID of the exercise step that the link opens. Only used by ShareLinkKind::Step.
-    /// The position at which the replay stops. Not used by ShareLinkKind::Step.
+    /// The position in the recorded run at which the link's replay stops. Unused if the link only opens an exercise
+    /// step (ShareLinkKind::Step).
     lab::journal::JournalPosition until = {};
-    /// The digest of the trace at the end of the replay, as computed by the link's creator.
+    /// A hash of the lab's event trace at the end of the replay. It was computed when the link was created.
     std::uint64_t traceDigest = 0;
     /// The drill finding that the link shares. Only its headline and its story (the account of what happened) are set.
     /// They come from the link's creator, and are not verified.

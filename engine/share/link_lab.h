@@ -22,9 +22,10 @@ Result<std::string> writeLinkLab(const lab::RecordedLab& lab, const std::string&
 /// saved nor counted as progress.
 bool isFromLink(const lab::SessionOptions& options);
 
-/// Returns a draft of a link to a step of an exercise.
+/// Builds the contents of a share link that opens the exercise at the step `stepId`.
 ShareLink makeStepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::string& stepId);
-/// Returns a draft of a link to a custom cluster. `files` are the session's nodes as lab files.
+/// Builds the contents of a share link that opens a user's own cluster. `files` are the lab files that define the
+/// cluster's nodes.
 ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std::uint64_t seed);
 /// Returns a draft of a link that replays `journal` up to `until`.
 ShareLink makeMomentDraft(

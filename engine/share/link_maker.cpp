@@ -104,8 +104,8 @@ Status LinkMaker::redactAndStartReplay()
     return {};
 }
 
-/// Copies the journal positions and the digest of a replay into the link. Event numbers are dropped, because the digest
-/// is the stronger check.
+/// Copies the journal positions and the event trace digest from `replay` into the share link. The positions' event
+/// numbers are cleared, because the digest is better at detecting a replay that differs.
 void LinkMaker::applyReplayResult(const LinkReplayResult& replay)
 {
     auto& link = m_result.link;

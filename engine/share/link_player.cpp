@@ -15,10 +15,12 @@ namespace {
 
 /// The real time for which one call of LinkPlayer::advance() works.
 constexpr std::chrono::milliseconds timeSlice{80};
-/// Simulation steps between two checks of the limits. Steps are counted because lab time may not advance.
+/// The number of simulator steps that a share link's replay runs before checking its limits again. Batches are measured
+/// in steps because lab time may stand still.
 constexpr int stepsPerBatch = 20;
 
-/// Returns a saved run in which all steps before `id` are solved. It is empty if the exercise no longer has that step.
+/// Returns a saved run in which all steps before the step `id` are solved. The run is empty if the exercise no longer
+/// has that step.
 lab::SavedRun solvedStepsBefore(const lab::Exercise& exercise, const std::string& id)
 {
     lab::SavedRun out;

@@ -13,7 +13,7 @@
 
 namespace halab::links {
 
-/// The state at the end of a link's replay.
+/// The result of replaying the lab run that a share link describes.
 struct LinkReplayResult {
     lab::RecordedLab lab;
     /// The replayed journal. Its entries carry the positions at which they ran in this replay, so that replaying it
@@ -21,10 +21,13 @@ struct LinkReplayResult {
     lab::journal::Journal journal;
     lab::journal::JournalPosition position;
     std::uint64_t traceDigest = 0;
-    std::string recording = {}; ///< The content of a recording file. Only set for a link to a finding.
+    /// The replayed run, as the content of a recording file. Set only if the share link points to a finding of a
+    /// failure drill.
+    std::string recording = {};
 };
 
-/// Replays one link. It must only be used on the thread that first calls advance().
+/// Replays the lab run that a shared link (ShareLink) describes. Use the player only on the thread that first calls
+/// advance().
 class LinkPlayer {
 public:
     /// Prepares to replay the run that `link` describes. `computeBudget` limits the real time that the replay may take.
@@ -46,7 +49,8 @@ private:
     Duration m_computeBudgetLeft;
     lab::RecordedLab m_lab;
     std::unique_ptr<lab::journal::JournaledSession> m_session;
-    /// The entries that were replayed so far, with their positions in this replay.
+    /// The journal entries (recorded inputs to the lab) that have been replayed so far. Each entry has its position in
+    /// this replay, not in the original run.
     lab::journal::Journal m_replayedJournal;
 };
 

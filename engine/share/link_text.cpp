@@ -20,8 +20,8 @@ namespace {
 
 constexpr std::string_view linkPrefix = "halab", formatVersion = "1";
 constexpr std::string_view digits = "0123456789";
-/// Limit on the length of the text that is searched for a link. It exceeds the longest link, to allow for extra text
-/// around the link and between its characters.
+/// Maximum length of a text in which to search for a share link. The limit exceeds the longest link, to allow for extra
+/// characters around and within the link.
 constexpr std::size_t inputLengthMax = 4 * linkFileLengthMax;
 /// Limit on the step number of an encoded journal position. JournalPosition::endOf() uses the largest 64-bit value,
 /// which a JSON number cannot hold exactly.
@@ -51,8 +51,8 @@ tl::unexpected<Error> linkTooLargeError(const std::string& reason)
     return fail(ErrorKind::Limit, formatText(I18n::tr("This is too much for a link: %1."), {reason}));
 }
 
-/// Finds a link in `input` and returns the text from its version number on, reduced to letters, digits, "-" and "#".
-/// Returns an empty string if there is no link.
+/// Finds an HA Lab share link in `input` and returns the text that follows the link's prefix, starting with the version
+/// number. The result contains only letters, digits, "-" and "#". Returns an empty string if there is no share link.
 std::string findTextAfterLinkPrefix(std::string_view input)
 {
     constexpr int encodingsMax = 3; // Mail scanners nest the URL in the query of their own URL.

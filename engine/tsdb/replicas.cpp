@@ -11,8 +11,8 @@ namespace halab::tsdb {
 
 namespace {
 
-/// After the first merged sample, the other replica's samples are skipped for this many milliseconds. A fixed value is
-/// needed because the distance between samples is still unknown.
+/// Used when merging the series of two replicas: after the first sample is taken from one replica, the other replica's
+/// samples are skipped for this many milliseconds. The value is fixed because the sample interval is not known yet.
 constexpr std::int64_t initialPenalty = 5000;
 constexpr std::size_t chunkSamplesMax = 60'000;
 
@@ -38,7 +38,8 @@ public:
             sample.v += m_counterOffset;
         return sample;
     }
-    /// Increases the counter offset so that the next sample is at least `value`.
+    /// Raises the offset that is added to this replica's counter samples, if needed, so that the next sample is at
+    /// least `value`.
     void adjustToAtLeast(double value)
     {
         if (peek() != nullptr && adjustedSample().v < value)

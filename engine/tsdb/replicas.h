@@ -18,7 +18,8 @@ struct ReplicaDedupOptions {
     std::string replicaLabel = {};
     /// Whether a query for a counter adjusts its values at a switch of replicas; see mergeReplicas().
     bool correctsCounters = true;
-    /// A series retains one sample per interval of this many milliseconds. 0 retains all samples.
+    /// The deduplication interval in milliseconds. Each series keeps only the last sample of each interval. 0 keeps all
+    /// samples.
     std::int64_t interval = 0;
 
     bool isDisabled() const { return replicaLabel.empty() && interval <= 0; }

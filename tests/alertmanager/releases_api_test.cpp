@@ -29,7 +29,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<QByteArray>("expectedResponse"); ///< expected prefix of the status and body
+        /// The expected start of the response, which is formatted as "<status code> <body>".
+        QTest::addColumn<QByteArray>("expectedResponse");
         const auto addRows = [](const char* name, const char* request, const std::string& body,
                                  const std::array<std::string, std::size(releases)>& responses) {
             auto response = responses.begin();

@@ -84,8 +84,8 @@ private Q_SLOTS:
         QCOMPARE(formatArrivalTimes(fixture), arrivals);
     }
 
-    /// Lists which member sends the first and the repeated notification in each release, and at which second. The
-    /// second member has a peer wait of 15 s. repeat_interval is twice group_interval.
+    /// Lists for each release which of two Alertmanagers sends the first and the repeated notification, and when (in
+    /// seconds). alertmanager-2 has a peer wait of 15 s. repeat_interval is twice group_interval.
     void repeatSenderDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");
@@ -143,7 +143,8 @@ private Q_SLOTS:
             decisions.front().text.c_str());
     }
 
-    /// When several source alerts match an inhibit rule, 0.33 remembers only one of them.
+    /// Tests an inhibit rule that two source alerts match. Alertmanager 0.33 remembers only one source, so the
+    /// inhibition is interrupted when that source resolves. Releases 0.25 and 0.28 keep the target alert muted.
     void inhibitionWithTwoSourcesDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");

@@ -36,7 +36,8 @@ struct AlertmanagerFixture {
     std::vector<std::string> notifications; ///< "<sender> <status>" of each webhook request
     std::map<std::string, std::unique_ptr<Node>> nodes;
     std::vector<Event> events;
-    std::string likeRelease = "0.25"; ///< value of --like for nodes started from now on
+    /// The Alertmanager release that nodes emulate (--like). Applies to nodes started from now on.
+    std::string likeRelease = "0.25";
     std::function<void(Options&)> adjustOptions; ///< if set, modifies a node's options before it starts
 
     AlertmanagerFixture()

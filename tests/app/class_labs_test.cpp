@@ -341,8 +341,8 @@ private Q_SLOTS:
         QCOMPARE(desk.lesson().title, QStringLiteral("Our pager"));
     }
 
-    /// A second student on the same machine gets a separate seat and does not inherit the first student's points. The
-    /// two windows share their settings, as two browser tabs do.
+    /// A second student on the same machine gets a separate entry in the class roster and does not inherit the first
+    /// student's points. The two windows share their settings, as two browser tabs do.
     void separatesSeatsAndPointsOnSharedMachine()
     {
         ClassHost desk;

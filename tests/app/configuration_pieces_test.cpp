@@ -230,7 +230,8 @@ private Q_SLOTS:
         addRow("--storage.path=/b", "", "--storage.path is in the list twice");
     }
 
-    /// Every non-empty row either becomes an argument or is rejected. None is silently dropped.
+    /// Each non-empty row typed into the flag editor must either become a command-line argument or be rejected. No row
+    /// may be silently dropped.
     void parsesTypedFlags()
     {
         QFETCH(QString, name);
@@ -360,7 +361,8 @@ private Q_SLOTS:
         QCOMPARE(found[1].line, 2);
     }
 
-    /// Edited text is preserved when the node's file changes. Unedited text follows the node.
+    /// When a node's configuration file changes, the editor's draft must take over the new text, unless the student has
+    /// edited that file.
     void draftTracksEditsAndNodeChanges()
     {
         const std::vector<std::string> flags{"--cluster.peer=a:9094", "--cluster.peer=b:9094"};

@@ -103,8 +103,8 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
     }
 
-    /// An unfinished exercise is suggested for one day. Without a saved run the button says "Start over", and the best
-    /// score is retained.
+    /// The start page suggests an unfinished exercise for one day after the student left it. If there is no saved run
+    /// to resume, the button says "Start over". Starting over keeps the best score.
     void suggestsRecentlyAbandonedExercise()
     {
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);

@@ -28,7 +28,8 @@ namespace every_state {
 
 constexpr QSize laptopSize(1280, 800);
 
-/// A window that is taken through its states. Collects the layout problems of each.
+/// A test helper that owns an application window. Tests put the window into various UI states, and this class collects
+/// the layout problems of each state.
 class LayoutTour {
 public:
     explicit LayoutTour(QString name)

@@ -58,9 +58,9 @@ private Q_SLOTS:
         QCOMPARE(table.asText(true).count(u'\n'), 10'001);
     }
 
-    /// Limits the CPU time for drawing the chart, toggling series and moving the cursor. Uses the maximum number of
-    /// series, one with many gaps. The limit for a cursor move is much lower, because a move should not redraw the
-    /// lines.
+    /// Checks that drawing the chart, toggling series and moving the cursor stay within CPU time limits. The chart has
+    /// the maximum number of series, and one series has many gaps. The limit for a cursor move is much lower, because a
+    /// move should not redraw the lines.
     void chartIsResponsiveWithFiftySeries()
     {
         auto result = std::make_shared<QueryAnswer>();

@@ -255,7 +255,8 @@ private Q_SLOTS:
         fixture.student.key(Qt::Key_Escape);
     }
 
-    /// Switching the details on shows all panes and controls, and the setting applies to the next window.
+    /// Switching to the detailed view must show all panes and controls. A window that is opened later must start in
+    /// that view too.
     void detailsAreRemembered()
     {
         {

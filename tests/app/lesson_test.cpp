@@ -69,8 +69,8 @@ class LessonTest : public QObject {
             pressSpace();
             return waitFor([this] { return hasAdvanced(); });
         }
-        /// Presses Space until the lesson is at a pause point that satisfies `matches`. Returns false if the lesson
-        /// ends or stalls first.
+        /// Presses Space to advance the teacher's presentation until it pauses at a LessonMoment that satisfies
+        /// `matches`. Returns false if the presentation ends or stalls first.
         bool advanceTo(const std::function<bool(const LessonMoment&)>& matches)
         {
             constexpr int pressesMax = 150;

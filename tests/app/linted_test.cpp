@@ -104,7 +104,8 @@ private Q_SLOTS:
         QVERIFY(repairable != findings.end());
     }
 
-    /// The line wraps instead of scrolling horizontally, and the note appears below its last row.
+    /// A long line in the editor must wrap instead of scrolling horizontally. The note with the line's lint finding
+    /// must appear below the whole wrapped line.
     void wrapsLongLineAboveItsNote()
     {
         FileEditor editor;

@@ -239,7 +239,8 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return !hasNode(student, "alertmanager-2"); }), student.story());
     }
 
-    /// The repair adds the missing alert link to the topology view, and leaves the user's file unchanged.
+    /// Repairs a lint finding about an Alertmanager that gets no alerts. The topology view must then show the link from
+    /// Prometheus to that Alertmanager. The user's file must stay unchanged.
     void repairsFindingInRunningCluster()
     {
         const UserConfigFolder folder;

@@ -58,7 +58,8 @@ class PresentationTest : public QObject {
             poll();
         }
 
-        /// Collects everything that is due for display at `now`.
+        /// Takes the events and the snapshot that are due at `now` from the presentation queue, and records them for
+        /// the test. Also runs the response callbacks that are due.
         void poll()
         {
             const auto update = presentation.take(now);

@@ -126,7 +126,8 @@ private Q_SLOTS:
         QVERIFY(!isRecordingFile(QStringLiteral("/")));
     }
 
-    /// Runs `halab report` without a display, as the window does.
+    /// `halab report` must turn a recording into a self-contained HTML file and a PDF. The test runs the command
+    /// without a display, which is also how the GUI runs it.
     void generatesHtmlAndPdfReport()
     {
         QProcess process;

@@ -17,7 +17,8 @@ class ScriptsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Each `open` command starts a new data row, which has its own time limit.
+    /// Splits the script file named by HALAB_SCRIPT into data rows, or adds an example row if that variable is unset.
+    /// Each `open` command starts a new row, which has its own time limit.
     void playsScript_data()
     {
         QTest::addColumn<QStringList>("lines");

@@ -128,7 +128,8 @@ private Q_SLOTS:
         QVERIFY(estimateSpread(std::vector<MemberGossipSettings>(3)).average.isEmpty()); // gossip is off
     }
 
-    /// Random target selection occasionally misses a member, so the last member's delay is unbounded.
+    /// If gossip recipients are chosen at random, an Alertmanager can be missed repeatedly. The time until an update
+    /// reaches the last Alertmanager therefore has no upper bound.
     void randomTargetsGiveNoUpperBound()
     {
         const auto theory = estimateSpread(
@@ -150,8 +151,9 @@ private Q_SLOTS:
         QTest::newRow("ten by chance") << 10 << 200 << false;
     }
 
-    /// Compares the simulated delay to the second, third, … recipient with the predicted range for that rank, over
-    /// several seeds. For each rank, the median and at least 85% of the delays must lie within the range.
+    /// Compares simulated gossip propagation with the theoretical model, over several seeds. The model predicts a range
+    /// for the time until an update reaches the n-th Alertmanager. For each n from 2 on, the median and at least 85% of
+    /// the simulated times must lie within that range.
     void simulationMatchesModel()
     {
         QFETCH(int, count);

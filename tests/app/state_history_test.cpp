@@ -74,8 +74,8 @@ class StateHistoryTest : public QObject {
         return history;
     }
 
-    /// Formats a strip from left to right, e.g. "ooxx|o". 'o' is a successful scrape, 'x' a failed scrape and '|' a
-    /// collapsed time range. '?' is a symbol outside the strip.
+    /// Formats a chart of recent scrapes as text, from left to right, e.g. "ooxx|o". 'o' is a successful scrape, 'x' a
+    /// failed scrape and '|' a collapsed time range. '?' replaces a symbol that lies outside the chart's bounds.
     static QString formatStrip(const SampleStrip& strip)
     {
         std::multimap<double, QChar> symbols;
@@ -184,8 +184,8 @@ private Q_SLOTS:
         QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
     }
 
-    /// Server p is stopped for 34 s. In that time, two scrapes by server q fail. Ten minutes later, the strips must
-    /// still show p's gap and q's failures.
+    /// Prometheus p is stopped for 34 s. In that time, two scrapes by Prometheus q fail. Ten minutes later, the sample
+    /// charts must still show p's missing samples and q's failed scrapes.
     void keepsOldScrapeGapAndFailureVisible()
     {
         constexpr int last = int(ScrapeHistory::scrapesMax) + 500, stopSecond = last - 600;

@@ -359,8 +359,8 @@ private Q_SLOTS:
         QVERIFY(fixture.story.view()->scale().from > test::sampleSnapshot()->startedAt + 24s);
     }
 
-    /// The student did the task of the step "back" one step early. That step therefore passes immediately and has no
-    /// events.
+    /// A step without events must show the timeline of the previous step. Here the step "back" has no events, because
+    /// the student did its task one step early and it passed immediately.
     void stepWithoutEventsShowsPreviousStory()
     {
         SampleStoryTrace trace;

@@ -39,8 +39,8 @@ void writeFixtureFile(const QString& path, const std::string& text)
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text.data(), qint64(text.size())) == qint64(text.size()));
 }
 
-/// Sample Alertmanager logs in a temporary folder. In the main pair, the second member's peer wait is 1 s and the
-/// receiver takes 3 s to respond, so both members notify.
+/// A temporary folder with sample Alertmanager logs. The first two logs show a duplicate notification: alertmanager-2
+/// waits only 1 s for its peer, but the receiver takes 3 s to respond.
 class SampleLogFolder {
 public:
     SampleLogFolder()
@@ -317,8 +317,8 @@ private Q_SLOTS:
                                               << "on attempt";
     }
 
-    /// Requests the story of the last notification. The diagram must label the notification that the text explains. No
-    /// table cell may be clipped.
+    /// Requests the explanation of why the last notification was sent. The diagram must label the notification that the
+    /// text explains. No table cell may be clipped.
     void drawsUnexpectedNotification()
     {
         using namespace std::chrono_literals;

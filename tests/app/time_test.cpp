@@ -20,7 +20,8 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    /// The exercise pauses when the silence is sent, and the student then resumes it.
+    /// The exercise must pause the lab while the gossip message with a new silence is in flight. The student then
+    /// resumes the lab.
     void exercisePausesWithMessageInFlight()
     {
         QSettings().setValue(QStringLiteral("labPauses"), true);

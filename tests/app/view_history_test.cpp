@@ -125,7 +125,8 @@ private Q_SLOTS:
             !PastMoment(history, noEvents, begin + 1s).response(QStringLiteral("alertmanager-2"), "/api/v2/silences"));
     }
 
-    /// Uses the worst case: incompressible responses that change with every snapshot.
+    /// ViewHistory must stay within its memory limit even in the worst case: incompressible API responses that change
+    /// with every snapshot.
     void staysWithinMemoryLimit()
     {
         ViewHistory history;

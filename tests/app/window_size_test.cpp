@@ -152,7 +152,8 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("text-80"));
     }
 
-    /// The pages of a node would hide its actions, so they open only on the second click.
+    /// In a small window, the inspector would cover a node's action buttons. The first click on a node must therefore
+    /// show the buttons, and only the second click opens the inspector.
     void showsNodeActionsBeforePagesInSmallWindow()
     {
         LabWindow lab({800, 600});

@@ -18,7 +18,7 @@ struct FilesParagraph {
     QStringList holders; ///< The copyright holders, without the years.
 };
 
-/// Returns the value of the field `name`, including its continuation lines.
+/// Returns the value of the field `name` in a paragraph of a Debian copyright file, including its continuation lines.
 QString fieldOf(const QString& paragraph, const QString& name)
 {
     const QRegularExpression field("^" + name + ":(.*(?:\\n .*)*)", QRegularExpression::MultilineOption);
@@ -51,7 +51,8 @@ QStringList holdersOf(const QString& path, const QList<FilesParagraph>& paragrap
     return out;
 }
 
-/// Returns "path: notice" for each copyright notice in `text` whose holder is not listed for `path`.
+/// Finds the copyright notices in `text`, the content of the file `path`. Returns "path: notice" for each notice whose
+/// copyright holder is not listed for that file in `paragraphs`.
 QStringList unlistedNotices(const QString& path, const QString& text, const QList<FilesParagraph>& paragraphs)
 {
     // A notice is either the copyright sign followed by a year, or the word "copyright" followed by the sign, a year or

@@ -12,7 +12,7 @@ namespace {
 /// The layers of one module, lowest first. A layer lists subfolders and the stems of top-level files. Entries of the
 /// same layer must not include each other.
 struct ModuleLayers {
-    std::string_view folder; ///< relative to the source root, e.g. "engine/lab/"
+    std::string_view folder; ///< The module's folder, relative to the source root, such as "engine/lab/".
     std::string_view includePrefix; ///< The prefix of the module's headers in include directives, such as "lab/".
     std::vector<std::vector<std::string_view>> layers;
 };

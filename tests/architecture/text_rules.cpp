@@ -12,7 +12,8 @@ namespace {
 struct RestrictedApi {
     std::string_view folder; ///< the folder that the rule applies to
     std::vector<std::string_view> identifiers;
-    std::vector<std::string_view> allowedPrefixes; ///< path prefixes of the exempt files
+    /// The path prefixes of the source files that may use the restricted identifiers.
+    std::vector<std::string_view> allowedPrefixes;
     /// What to use instead, for the violation message.
     std::string_view replacement;
 };

@@ -16,7 +16,8 @@ inline std::string environmentValue(const char* name, const std::string& fallbac
     return value && *value ? value : fallback;
 }
 
-/// Returns the release named by HALAB_LIKE, or an empty string to use the installed one.
+/// Returns the upstream release that the benchmark compares against, from the environment variable HALAB_LIKE. An empty
+/// string means the installed release.
 inline std::string comparedRelease() { return environmentValue("HALAB_LIKE"); }
 
 inline std::vector<std::string> upstreamAlertmanagerCommand()

@@ -342,7 +342,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<QByteArray>("body");
-        /// expected HTTP status if the class does not serve the web app; "statusWithWebApp" is the status if it does
+        /// The expected HTTP status if the classroom server does not serve the web app.
         QTest::addColumn<int>("statusWithoutWebApp");
         QTest::addColumn<int>("statusWithWebApp");
         const auto row = [](const char* method, const char* path, const QByteArray& body, int bare, int full) {

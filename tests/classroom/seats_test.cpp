@@ -23,7 +23,8 @@ class SeatsTest : public QObject {
         std::string host;
         std::unique_ptr<ClassClient> attendance;
         JoinResponse welcome = {};
-        /// isDisplaced: another client holds this student's seat. wasLost: the connection was lost at least once.
+        /// `isDisplaced` is true if another client has taken over this student's session in the class. `wasLost` is
+        /// true if the connection was lost at least once.
         bool isDisplaced = false, wasLost = false;
         std::optional<Result<std::string>> downloadedLab = {};
 

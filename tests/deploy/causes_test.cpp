@@ -51,7 +51,8 @@ edit::FileTexts pairTexts()
     return out;
 }
 
-/// Returns the HA pair of pairTexts() as the files of a lab on two machines.
+/// Returns the files of a lab with two machines, each running one Prometheus and one Alertmanager. The configuration
+/// files come from pairTexts().
 edit::FileTexts labTexts()
 {
     auto out = pairTexts();
@@ -85,8 +86,8 @@ struct Flaw {
     /// A line that the expected repair adds. A removed line is written with a leading "-". Empty if no repair is
     /// expected.
     std::string repair = {};
-    /// Selects the files in which the flaw is planted: a lab's files (labTexts()) if true, a deployment's files
-    /// (pairTexts()) if false.
+    /// The format of the test files that contain the flaw. True for a lab folder (labTexts()), false for a Compose
+    /// deployment (pairTexts()).
     bool isLab = false;
 };
 
@@ -190,8 +191,8 @@ std::string formatCause(const deploy::RootCause& cause)
     return out + (cause.repair ? cause.repair->resultText : "");
 }
 
-/// Returns the story in `report` about the test alert and receiver of `finding`, or an empty story. This is the story
-/// that the *Why?* button shows.
+/// Returns the notification history in `report` that matches the test alert and receiver of `finding`. The *Why?*
+/// button shows this history. Returns an empty NotificationStory if none matches.
 explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const drill::DrillFinding& finding)
 {
     const std::string label =
@@ -231,8 +232,8 @@ void verifyExplanationMatchesFinding(
 }
 
 /// Injects `failures` into the deployment whose files are `texts`, and looks for duplicate notifications. Returns the
-/// keyword of the first root cause, or the report's headline if there is no cause. A failure that triggers no
-/// notification lasts 20 minutes, because the drill also checks DrillPromise::Noticed.
+/// keyword of the first root cause, or the report's headline if there is no cause. The drill also waits for each
+/// failure to be reported (DrillPromise::Noticed), so an unreported failure lasts 20 minutes.
 std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<drill::DrillFailure>& failures)
 {
     drill::DrillOptions options{

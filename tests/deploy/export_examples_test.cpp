@@ -21,8 +21,10 @@ class ExportExamplesTest : public QObject {
         return out.join(u'\n').toStdString();
     }
 
-    /// Removes the parts of an exported file that examples/ lacks. These are the security context that makes volumes
-    /// writable, the image tags in chart values, and the alert for a missing pod.
+    /// Removes the parts of an exported file that the reference files in examples/ do not have:
+    /// - the security context, which makes volumes writable
+    /// - the image tags in Helm chart values
+    /// - the alert for a missing pod
     static std::string withoutExportOnlyParts(std::string text)
     {
         constexpr std::string_view writable =

@@ -185,8 +185,8 @@ ComposeFileTexts twoPrometheusConfigs(
     return {{firstName, text("a")}, {secondName, text("b")}, {"rules.yml", test::composed::rulesYml}};
 }
 
-/// Returns the HA pair with a separate config for eye-2. `before` is replaced with `first` for eye-1 and with `second`
-/// for eye-2.
+/// Returns the Compose files of an HA pair whose Prometheus servers, eye-1 and eye-2, have separate configurations. The
+/// text `before` is replaced with `first` for eye-1 and with `second` for eye-2.
 ComposeFileTexts pairWithDifferentConfigs(
     const std::string& before, const std::string& first, const std::string& second)
 {

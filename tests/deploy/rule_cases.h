@@ -71,7 +71,8 @@ inline ModelChange withFrontend(const char* name, const std::vector<std::string>
     };
 }
 
-/// Returns a change that records a key of values.yaml as having no effect, for the given reason.
+/// Returns a function that modifies a test deployment. The function marks a key of the Helm values.yaml as having no
+/// effect, for the given `reason`.
 inline ModelChange withIgnoredKey(IgnoredSetting::Reason reason)
 {
     return [=](Deployment& deployment) {

@@ -10,7 +10,8 @@ using namespace halab::explain;
 
 namespace {
 
-/// Feeds `deliveries` with consecutive events, all for one group and receiver.
+/// Creates consecutive trace events and passes them to a DeliveryTracker. All events have the same alert group and
+/// receiver.
 class DeliveryEventFeeder {
 public:
     DeliveryTracker::EventContext feed(const char* node, const char* kind, const std::string& integration = {},

@@ -134,9 +134,9 @@ private:
             isStateActive(notification.sender, notification.flush->id, kind::memberJoined,
                 {kind::memberLeft, kind::memberFailed});
     }
-    /// Returns whether the notification `reader` was sent without knowledge of the notification `writer`. That is the
-    /// case if `writer` was never confirmed, and so has no notification log entry. It is also the case if the entry had
-    /// not arrived by the first attempt of `reader`.
+    /// Returns true if the Alertmanager that sent the notification `reader` had no notification log entry for the
+    /// notification `writer`. There are two cases. Either the delivery of `writer` was never confirmed, so no entry was
+    /// written. Or the entry had not arrived by the first attempt to send `reader`.
     bool missedLogEntry(const Notification& reader, const Notification& writer) const
     {
         const auto isWritersEntry = [&](const Event& event) {

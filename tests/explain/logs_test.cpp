@@ -49,7 +49,8 @@ class LogsTest : public QObject {
             .notified(370);
     }
 
-    /// Returns a log in which two groups flush at the same time. Up to 0.27, a failure line does not name its group.
+    /// Returns an Alertmanager log in which two alert groups flush at the same time. Up to Alertmanager 0.27, the log
+    /// line for a failed notification does not name its group.
     static AlertmanagerLogBuilder logWithTwoGroups()
     {
         AlertmanagerLogBuilder log;

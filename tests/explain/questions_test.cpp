@@ -285,8 +285,8 @@ private Q_SLOTS:
         QVERIFY(tieFields(unpacked) == tieFields(original));
     }
 
-    /// explainInParts() must flag the same duplicates, however it splits a long log. The logs contain 150 distinct
-    /// groups, and both members notify about some of them.
+    /// explainInParts() must find the same duplicate notifications no matter how it splits a long log. The logs contain
+    /// 150 alert groups. For some groups, both Alertmanagers send a notification.
     static void splitReportFindsEveryDuplicate()
     {
         using namespace halab::explain;

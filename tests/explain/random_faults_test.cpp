@@ -50,8 +50,8 @@ private Q_SLOTS:
             }
     }
 
-    /// Verifies that the diagnosed cause is rarely "unknown". The trace never contradicts that cause, so the other
-    /// checks would pass even if nothing were ever diagnosed.
+    /// Verifies that the diagnosed cause is rarely "unknown". The other checks only look for diagnoses that contradict
+    /// the event trace, so they would pass even if every cause were "unknown".
     void cleanupTestCase()
     {
         int problemCount = 0;

@@ -79,7 +79,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Only declared histograms and summaries are normalized. Version 2.x stores the values as they were exposed.
+    /// Prometheus 3 normalizes `le` and `quantile` label values, such as "1" to "1.0". It does so only for metrics
+    /// declared as histograms or summaries. Prometheus 2 stores the values as they were exposed.
     void normalizesLeAndQuantileSinceV3_data()
     {
         QTest::addColumn<QString>("type");

@@ -58,7 +58,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("kind");
         QTest::addColumn<bool>("isValid");
         QTest::addColumn<QString>("prefix");
-        QTest::addColumn<QString>("repeatedText"); ///< repeated, with # replaced by a counter
+        /// The text that is repeated many times after `prefix` to build a large file. Each # is replaced by a counter.
+        QTest::addColumn<QString>("repeatedText");
         const auto addRow = [](const char* name, const char* kind, const char* prefix, const char* repeatedText,
                                 bool isValid = true) {
             QTest::newRow(name) << QString(kind) << isValid << QString(prefix) << QString(repeatedText);

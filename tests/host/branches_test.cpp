@@ -100,8 +100,8 @@ std::string runInSingleThreadedChild(const std::function<std::string()>& work)
     return output;
 }
 
-/// Runs all branches and compares their results with `expected`. Returns "same, begun N" or "other, begun N", where N
-/// is the number of times the trunk simulation was started.
+/// Runs all branches of a forked simulation. Returns "same, begun N" if their results equal `expected`, otherwise
+/// "other, begun N". N counts the starts of the shared simulation from which the branches fork.
 std::string runAndCompareBranches(BranchFixture& fixture, const BranchResults& expected)
 {
     runBranches(fixture.branches);

@@ -16,7 +16,7 @@ namespace halab::test::durability {
 /// The log of intercepted calls, in call order. Set it to nullptr to turn recording off.
 std::vector<std::string>* recordedCalls = nullptr;
 
-/// Records an intercepted call with the file name of `path`.
+/// Appends the intercepted system call `call` to recordedCalls, together with the last component of `path`.
 void note(const std::string& call, const std::string& path)
 {
     if (recordedCalls)

@@ -130,7 +130,8 @@ private Q_SLOTS:
         QVERIFY(lab->pace().late == 0s);
     }
 
-    /// At speed 1, a lab shares its time with external programs, so it must not fall behind them.
+    /// At speed factor 1, the lab's clock must not fall behind the wall clock, because external programs share its
+    /// time. After a stall, the lab must report how late its timers fired.
     void atRealSpeedFollowsWallClockAndReportsLateness()
     {
         const AdjustableClocks machine;

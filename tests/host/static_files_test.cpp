@@ -22,7 +22,8 @@ class StaticFilesTest : public QObject {
     static constexpr std::chrono::seconds idleTimeout{50};
 
     QTemporaryDir m_folder;
-    Duration m_clockOffset{}; ///< added to the machine's steady clock
+    /// An offset that is added to the machine's steady clock to simulate the passage of time.
+    Duration m_clockOffset{};
     std::unique_ptr<MachineHost> m_machine;
     std::unique_ptr<web::StaticFiles> m_files;
     std::unique_ptr<http::Server> m_server;

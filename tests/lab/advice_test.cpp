@@ -11,7 +11,7 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// A lab with two Alertmanagers, a Prometheus and a webhook, which triggers no advice.
+/// A lab.yaml that causes no authoring warnings. The lab has two Alertmanagers, a Prometheus and a webhook.
 constexpr auto adviceLabYaml = R"yaml(halab: 1
 id: house
 title: House

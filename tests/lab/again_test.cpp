@@ -126,7 +126,8 @@ private Q_SLOTS:
     void retryRecoversFromMistakeInEarlierStep_data()
     {
         QTest::addColumn<QString>("lab");
-        /// The student's commands during the first step. That step still passes.
+        /// The commands that the simulated student runs during the first exercise step. They may be mistakes, but do
+        /// not keep that step from passing.
         QTest::addColumn<QString>("commands");
         QTest::addColumn<bool>("isExactReplay");
         QTest::addColumn<bool>("hasEdits");

@@ -13,8 +13,8 @@ using halab::lab::NodeKind;
 using halab::lab::NodeState;
 using halab::lab::Truth;
 
-/// Fake evidence of a running Prometheus, two Alertmanagers and a receiver. Tests set their states, API responses and
-/// events.
+/// A fake Evidence, the source of the data that exercise checks read. It has four running nodes: a Prometheus, two
+/// Alertmanagers and a receiver. Tests set the nodes' states, API responses and events.
 class FourNodeEvidence final : public halab::lab::Evidence {
 public:
     FourNodeEvidence()

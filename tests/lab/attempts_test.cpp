@@ -72,7 +72,8 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 60);
     }
 
-    /// Running a step's `play` actions a second time starts a new attempt. Points from the first attempt are retained.
+    /// Running a step's scripted actions (`play` in lab.yaml) a second time starts a new attempt at the step. Points
+    /// from the first attempt are retained.
     void secondPlayStartsNewAttempt_data()
     {
         QTest::addColumn<QString>("nextCommand");
@@ -130,7 +131,8 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 100);
     }
 
-    /// The student starts the node "spare" too early, and stops it again to pass the first step.
+    /// A check must ignore failures from before its step began. The student starts the node "spare" too early, which
+    /// triggers the timer of a later step. The student then stops the node again to pass the first step.
     void ignoresFailuresBeforeStepBegins_data()
     {
         QTest::addColumn<QString>("check");

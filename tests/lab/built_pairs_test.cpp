@@ -19,7 +19,8 @@ namespace {
 const char* const prometheusConfigPath = "/etc/prometheus/prometheus.yml";
 const char* const prometheusRulesPath = "/etc/prometheus/rules.yml";
 
-/// Returns a file of the exercise, with its intervals shortened to the classroom timing.
+/// Returns the text of the file `name` in the build-a-pair lab, with its intervals shortened to those of the
+/// "classroom" timing preset.
 std::string readPairLabFile(const std::string& name)
 {
     QFile file(QString::fromStdString(lt::sourceFolder() + "/labs/build-a-pair/" + name));
@@ -257,8 +258,9 @@ private Q_SLOTS:
         QVERIFY2(judge->text().find("not all are in use") != std::string::npos, judge->text().c_str());
     }
 
-    /// Makes the trial fail by removing alertmanager-2 from both Prometheus configurations after the lint step has
-    /// passed. With the configuration restored, a second trial must pass.
+    /// Verifies that the exercise step "trial" can be repeated after failing. Once the lint step has passed, removes
+    /// alertmanager-2 from both Prometheus configurations, so that the first attempt fails. With the configurations
+    /// restored, a second attempt must pass.
     void failedTrialCanBeRepeated()
     {
         openAtBuildStep();

@@ -12,8 +12,8 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Returns a challenge with the given move rules. It is won if the node "goal" stays stopped for one second after the
-/// student presses the test button.
+/// Returns the lab.yaml of a challenge exercise. `moves` holds the rules that limit the student's actions. The student
+/// wins if the node "goal" stays stopped for one second after the test button is pressed.
 std::string challengeLabYaml(const std::string& moves)
 {
     return R"(halab: 2
@@ -184,8 +184,9 @@ private Q_SLOTS:
         QCOMPARE(run->runner().verdict(), ExerciseVerdict::Pass);
     }
 
-    /// A failed test run says nothing about a move that the student makes afterwards. The lab therefore suggests a
-    /// retry only after the student has pressed the test button again.
+    /// The student's test of a challenge fails, and the student then performs another action. The lab must not suggest
+    /// a retry yet, because that action is untested. It suggests a retry only after the student has pressed the test
+    /// button again.
     void suggestsRetryOnlyAfterMoveIsTested()
     {
         const lt::LabFolder folder(challengeLabYaml("{fewest: 1, most: 1}"));

@@ -197,8 +197,8 @@ private Q_SLOTS:
         QCOMPARE(guide.steps[1].checks[0].wrongAnswers, 1);
     }
 
-    /// Stopping "spare" triggers feedback from a check. The command is part of the step's solution, so the feedback
-    /// must not be recorded as a mistake.
+    /// A command that is part of the step's solution must not be recorded as a mistake, even if a check responds to it
+    /// with feedback. Here that command stops the node "spare".
     void solutionCommandIsNotMistake()
     {
         const auto session = openLabFromYaml(lt::with(
@@ -270,7 +270,8 @@ private Q_SLOTS:
         QVERIFY(session->snapshot().guide.obstacles.empty());
     }
 
-    /// Without the receiver no notification can be counted, so the feedback must blame the node, not the count.
+    /// While the receiver is stopped, a check cannot count notifications. Its feedback must name the stopped receiver
+    /// instead of reporting a wrong count.
     void namesStoppedNodeThatCheckNeeds()
     {
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/lose-one-prometheus",

@@ -70,9 +70,10 @@ topology:
     return out;
 }
 
-/// Returns the valid pair with text replacements applied. Each line of `changes` has the form "PREFIX | OLD | NEW" and
-/// edits every file whose name starts with PREFIX. A backslash followed by n stands for a line break. Aborts if a line
-/// changes no file or the result does not load.
+/// Returns a test cluster of two Prometheus servers and two Alertmanagers. Starts from the correct configuration in
+/// validPairFiles() and applies `changes`. Each line of `changes` has the form "PREFIX | OLD | NEW", and replaces OLD
+/// with NEW in every file whose name starts with PREFIX. A backslash followed by n stands for a line break. Aborts if a
+/// line changes no file or the result does not load.
 inline halab::lab::drill::DrillCluster pairWithChanges(const QString& changes = {})
 {
     auto files = validPairFiles();

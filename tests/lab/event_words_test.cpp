@@ -102,7 +102,8 @@ private Q_SLOTS:
                 QVERIFY2(form.match(QString::fromUtf8(text.data(), qsizetype(text.size()))).hasMatch(), kind.data());
     }
 
-    /// Fails if a new fault lacks its "You …" text.
+    /// Every kind of event that a student can cause must have a text that describes the student's action, as in "You
+    /// stopped …". This catches a new fault that lacks such a text.
     void studentActionsHaveCommandText()
     {
         int commands = 0;
@@ -131,7 +132,7 @@ private Q_SLOTS:
         QVERIFY(!formatEventAsCommand(makeTestEvent(kind::silenceExpired, {{"by", text("time")}})));
     }
 
-    /// IDs are internal, and must not be shown.
+    /// Event texts must name exercise steps and checks by their titles, because their IDs are internal.
     void namesStepsAndChecksByTitle()
     {
         const auto text = [](const char* value) { return std::string(value); };

@@ -24,7 +24,8 @@ struct TimingLabSettings {
     int prometheusCount = 0;
 };
 
-/// The beginning of the lab file, to which the remaining nodes are appended.
+/// The beginning of the lab.yaml for the timing tests. It ends inside `nodes`, so that further node definitions can be
+/// appended.
 constexpr auto timingLabYamlPrefix = R"yaml(halab: 1
 id: house
 title: House

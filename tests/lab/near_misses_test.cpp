@@ -25,13 +25,15 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// One case of near_misses/LAB.yaml.
+/// A test case from near_misses/LAB.yaml. It typically runs commands that resemble a step's solution but must not pass
+/// the step's checks.
 struct NearMiss {
     std::string name, step;
     std::vector<halab::lab::Action> commands;
     /// How long the checks are observed after the last command.
     halab::Duration observationTime = 30s;
-    std::vector<std::string> mustStayOpen; ///< IDs of checks that must not pass
+    /// The IDs of the step's checks that must not pass after this test case's commands.
+    std::vector<std::string> mustStayOpen;
     std::vector<std::string> mustPass; ///< IDs of checks that must pass with full points
     std::string expectedGuideText; ///< Text that the exercise guide must show at the end of the test case.
 };
@@ -83,7 +85,8 @@ std::vector<NearMiss> loadNearMisses(const std::string& lab)
     return context.complaints.empty() ? out : std::vector<NearMiss>{};
 }
 
-/// Returns the first check in `miss.mustStayOpen` that has passed or does not exist, or an empty string.
+/// Verifies the checks in `miss.mustStayOpen`, which a nearly correct solution must not pass. Returns the ID of the
+/// first check that passed anyway or does not exist. Returns an empty string if there is no such check.
 std::string firstWronglyPassedCheck(const Session& session, const NearMiss& miss)
 {
     const auto hasPassed = [&](const std::string& id) {
@@ -115,7 +118,8 @@ bool expectsAbsence(const halab::lab::Check& check)
     return check.temporal.kind == Kind::Never || (check.temporal.kind == Kind::Count && check.temporal.max == 0);
 }
 
-/// Returns whether a guard check of the current step has failed, which prevents the step from passing.
+/// Returns true if a guard check of the current step has failed, so that the step cannot pass. A guard checks a
+/// condition that already holds before the student acts.
 bool hasFailedGuard(const Session& session)
 {
     const auto& step = session.exercise().steps.at(std::size_t(session.runner().currentStep()));
@@ -157,8 +161,9 @@ class NearMissesTest : public QObject {
             QTest::newRow(lab.folder.substr(lab.folder.rfind('/') + 1).c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// Solves the step, but blocks all notifications once `check` starts. Verifies that the check does not pass, or
-    /// that a guard fails.
+    /// Runs the step's solution, but blocks all notifications once `check` starts. Verifies that the step cannot pass:
+    /// either `check` does not pass, or a guard check fails. A guard check tests a condition that holds before the
+    /// student acts.
     static void verifyCheckStaysOpen(
         Session& run, const std::string& step, const std::string& check, const NotificationBlocker& blocker)
     {
@@ -176,7 +181,8 @@ class NearMissesTest : public QObject {
             (step + ", " + command + ": “" + check + "” has ticked").c_str());
     }
 
-    /// Performs the commands of `miss` in a lab that has reached its step, and verifies the outcome.
+    /// Performs the commands of `miss`, an almost correct solution, and verifies that no check wrongly passes. `run`
+    /// must already be at the exercise step that `miss` is for.
     static void playNearMiss(Session& run, const NearMiss& miss)
     {
         halab::lab::Solver student(

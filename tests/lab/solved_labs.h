@@ -9,7 +9,8 @@
 
 namespace halab::test::lab {
 
-/// Adds a data row for each lab in the classroom timing, or in every timing if `eachTiming` or HALAB_LABS=all is set.
+/// Adds a test data row for each lab with the timing preset "classroom". If `eachTiming` is true or HALAB_LABS=all is
+/// set, adds a row for every preset of each lab.
 inline void addLabAndTimingRows(bool eachTiming = false)
 {
     QTest::addColumn<QString>("lab");

@@ -122,8 +122,8 @@ public:
             "am-1", request, 5s, [](const auto& response) { QVERIFY(response && response->status == 200); });
     }
 
-    /// Formats the story with one line per row, such as "am-2: group waits 2 s | notifies pager". Tick marks are
-    /// omitted.
+    /// Formats the latest step's timeline with one line per node or link, such as "am-2: group waits 2 s | notifies
+    /// pager". Omits routine entries: flushes, failed retries and scrapes.
     QString storyText() const
     {
         QStringList lines;
@@ -156,8 +156,8 @@ private:
     std::set<std::pair<std::string, std::string>> m_recentEvents;
 };
 
-/// Runs an exercise to its end with the built-in solutions. Holds the resulting story, and the notification and flush
-/// events to compare the story with.
+/// Runs an exercise to its end with the built-in solutions. Holds the resulting timeline (the story). Also holds the
+/// raw notification and flush events, so that tests can compare the timeline with them.
 class SolvedExerciseStory {
 public:
     SolvedExerciseStory(const QString& folder, const QString& timing)

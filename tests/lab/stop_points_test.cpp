@@ -253,8 +253,9 @@ private Q_SLOTS:
         QCOMPARE(pause.number, std::uint64_t{1});
     }
 
-    /// If the student continues without acting, the pause triggers again at the next matching event. An event right
-    /// after the pause is ignored: here it does not trigger after 1 s, but does after another 7 s.
+    /// A pause defined by the exercise must trigger again if the student resumes without doing what the step asks. A
+    /// matching event too soon after the pause is ignored. Here, an event after 1 s does not pause the lab, but an
+    /// event 7 s later does.
     void repeatsPauseUntilStudentActs()
     {
         const lt::LabFolder folder(lt::with(

@@ -160,7 +160,8 @@ private Q_SLOTS:
 
     void reportsFaultsThatNoStepAsksFor_data()
     {
-        QTest::addColumn<QString>("step"); ///< A step ID of the split-brain lab.
+        /// The ID of the step of the split-brain lab in which the commands are performed.
+        QTest::addColumn<QString>("step");
         QTest::addColumn<QString>("commands");
         QTest::addColumn<QString>("expectedText"); ///< The expected messages, each with its repair in parentheses.
         const auto row = [](const char* step, const char* commands, const char* expected) {

@@ -12,10 +12,11 @@
 class ControlPlaneTest : public QObject {
     Q_OBJECT
 
-    /// The model's decision on scheduling a pod, accepting a budget or evicting a pod.
+    /// The decision that HA Lab's Kubernetes model predicts for one operation: scheduling a pod, accepting a
+    /// PodDisruptionBudget or evicting a pod.
     struct Expectation {
         bool isAllowed = false;
-        /// The generated specs, printed on a mismatch.
+        /// The randomly generated Kubernetes specs behind this decision. Printed if the actual decision differs.
         std::string input;
     };
 

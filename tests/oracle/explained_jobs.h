@@ -12,13 +12,17 @@ namespace halab::test {
 /// The expected diagnosis and notification counts for one job's alert.
 struct JobExpectation {
     const char* job;
-    const char* causes; ///< Cause IDs, sorted and separated by spaces.
-    int receivedCount; ///< Notifications that reach the receiver; -1 allows any number consistent with the logs.
-    int acceptedCount; ///< The scenario runs until the two logs together show this many successful notifications.
+    const char* causes; ///< The IDs of the causes that the diagnosis must report, sorted and separated by spaces.
+    /// The expected number of notifications at the receiver. -1 allows any number consistent with the Alertmanagers'
+    /// logs.
+    int receivedCount;
+    /// The number of successful notifications to wait for, counted over the logs of both Alertmanagers.
+    int acceptedCount;
 };
 
-/// Returns the cause to expect from the compared release: "group-not-named" for 0.25, and otherwise `cause`. The log of
-/// 0.25 names neither muted alerts nor the group of a failure, so groups that flush together cannot be told apart.
+/// Returns the cause ID that the diagnosis must report: "group-not-named" when testing Alertmanager 0.25, and otherwise
+/// `cause`. The log of 0.25 names neither muted alerts nor the group of a failed notification. Groups that flush
+/// together therefore cannot be told apart.
 inline const char* causeIfGroupIsLogged(const char* cause)
 {
     return comparedAlertmanager() == "0.25" ? "group-not-named" : cause;
@@ -85,8 +89,10 @@ inline qsizetype countAcceptedJobNotifications(const PairScenario& scenario, con
     return scenario.pair.count({"Notify success", "receiver=" + job + " "});
 }
 
-/// Updates three groups after their first notification. "balanced" is resolved on the first member only, "resolved" is
-/// resolved on both members, and "grown" gets a second alert.
+/// Updates three alert groups after their first notification:
+/// - "balanced" is resolved on the first Alertmanager only.
+/// - "resolved" is resolved on both Alertmanagers.
+/// - "grown" gets a second alert.
 inline void sendJobAlertUpdates(PairScenario& scenario)
 {
     RelayedAlertmanagerPair::postAlerts(scenario.pair.first(), "[" + resolvedJobAlertJson("balanced") + "]");

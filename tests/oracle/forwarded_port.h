@@ -35,7 +35,8 @@ public:
         return out;
     }
 
-    int secondsAhead = 0; ///< Added to the Date header of each response.
+    /// The simulated clock skew in seconds. It is added to the Date header of each forwarded response.
+    int secondsAhead = 0;
 
 private:
     void forwardConnection(QTcpSocket* client)

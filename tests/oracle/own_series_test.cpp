@@ -29,8 +29,8 @@ class OwnSeriesTest : public QObject {
         return out;
     }
 
-    /// Waits until both servers expose the same series, with `watched` present or absent as expected. Fails the test on
-    /// timeout.
+    /// Waits until the real server and our emulation expose the same series. The series `watched` must be present if
+    /// `expectsPresent` is true, and absent otherwise. Fails the test on timeout.
     void verifySameSeries(const QByteArray& watched, bool expectsPresent) const
     {
         SeriesSet real, ours;

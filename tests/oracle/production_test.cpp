@@ -36,7 +36,8 @@ const QMap<QString, QRegularExpression> stubbedPrograms{
     {"sleep", QRegularExpression("^\\d+$")},
 };
 
-/// Commands that call only stubbed programs, with the reason why they cannot really be run.
+/// Shell commands that the test runs only against stub programs. Maps each command to the reason why it cannot be run
+/// for real.
 const QMap<QString, QString> stubOnlyCommands{
     {"systemctl stop app", "the student's own service"},
     {"systemctl start prometheus", "a service of systemd"},

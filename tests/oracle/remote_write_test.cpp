@@ -26,7 +26,8 @@ public:
 
     int port() const { return m_server.port(); }
     Mode mode = Mode::Normal;
-    /// Request counters. A request is undelivered if the store is down.
+    /// The numbers of remote write requests that this proxy rejected, could not deliver because the remote store was
+    /// down, and forwarded.
     int rejectedCount = 0, undeliveredCount = 0, forwardedCount = 0;
 
 private:

@@ -66,8 +66,8 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stopAll(); }
 
-    /// Also verifies that the check is read-only: it sends only GET requests, and leaves silences, configurations and
-    /// flags unchanged.
+    /// `halab check` must report no findings for a healthy HA pair. It must also be read-only: it sends only GET
+    /// requests, and leaves silences, configurations and flags unchanged.
     void healthyPairHasNoFindings()
     {
         for (const int port : {m_prom1Port, m_prom2Port}) // most rules apply only once alerts were sent
@@ -161,7 +161,7 @@ private Q_SLOTS:
         m_proxies.at(1)->secondsAhead = 0;
     }
 
-    /// The finding must not reveal the password in the URL.
+    /// `halab check` must report a server that refuses connections, without revealing the password in the server's URL.
     void reportsUnreachableServer()
     {
         const auto originalUrls = m_checkedUrls;

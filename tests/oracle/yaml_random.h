@@ -21,7 +21,7 @@ struct YamlMapSchema {
     struct Key {
         const char* name;
         QByteArrayList values;
-        int percent = 25; ///< Probability that the key is present.
+        int percent = 25; ///< The probability, in percent, that a randomly generated YAML map contains this key.
     };
     std::vector<Key> keys;
 };
@@ -104,7 +104,8 @@ private:
 
     std::mt19937 m_random;
     const YamlMapSchemas& m_schemas;
-    std::map<QByteArray, QByteArrayList> m_anchors; ///< Anchors defined so far, by map kind.
+    /// The YAML anchors generated so far, keyed by the schema name (kind) of the anchored map.
+    std::map<QByteArray, QByteArrayList> m_anchors;
     int m_anchorCount = 0;
 };
 

@@ -67,7 +67,8 @@ class NotifierReleasesTest : public QObject {
         return offset < 0 ? -1 : page.mid(offset + name.size() + 2).section('\n', 0, 0).toDouble();
     }
 
-    /// Runs until `page` receives its first request. Returns false on timeout.
+    /// Runs the simulation until the fake Alertmanager endpoint `page` receives its first request. Returns false on
+    /// timeout.
     static bool awaitAlerts(Bench& bench, const Page& page)
     {
         bench.world->runUntil([&] { return !page.requests.empty(); }, 60s);
@@ -141,8 +142,8 @@ private Q_SLOTS:
         QVERIFY(bench.find(kind::alertPostFailed, "error", "parse \"" + url + "\": invalid URL escape \"%7B\""));
     }
 
-    /// One of two Alertmanager sets responds with 500. Until 3.3, alerts did not count as dropped if any set accepted
-    /// them.
+    /// Prometheus has two `alertmanagers` entries, and one entry's Alertmanager responds with 500. Until Prometheus
+    /// 3.3, alerts did not count as dropped if any entry accepted them.
     void countsDroppedAlertsByRelease_data()
     {
         QTest::addColumn<QByteArray>("release");
@@ -192,7 +193,8 @@ private Q_SLOTS:
         QTEST(metricValue(bench, "prometheus_notifications_dropped_total"), "dropped");
     }
 
-    /// After a reload, 2.x has no Alertmanagers until the next discovery update.
+    /// After a configuration reload, Prometheus 3.x keeps its discovered Alertmanagers. Prometheus 2.x has none until
+    /// the next service discovery update.
     void reloadRetainsAlertmanagersOnlyIn3x_data()
     {
         QTest::addColumn<QByteArray>("release");

@@ -111,8 +111,9 @@ private Q_SLOTS:
         }
     }
 
-    /// When a reload removes a job, rule group or remote-write queue, its series must disappear from /metrics. The
-    /// exception is a series that upstream keeps: `staysSince` is the first release that does so.
+    /// When a reload removes a job, rule group or remote-write queue, its series must disappear from /metrics. Newer
+    /// Prometheus releases keep some of these series. For such a series, `staysSince` is the first release that keeps
+    /// it.
     void removesObsoleteSeriesAfterReload_data()
     {
         QTest::addColumn<QString>("series");

@@ -14,7 +14,8 @@ using namespace std::chrono_literals;
 class PhaseTest : public QObject {
     Q_OBJECT
 
-    /// Adds a data row. `first` and `second` are expected offsets from the start of an interval, in nanoseconds.
+    /// Adds a test data row. `first` is the expected offset of a rule evaluation or scrape within its interval.
+    /// `second` is the expected scrape offset of a second replica. Both are in nanoseconds.
     static void addRow(const char* release, const char* hash, qint64 first, qint64 second = 0)
     {
         QTest::newRow(release) << release << hash << first << second;

@@ -307,7 +307,8 @@ private Q_SLOTS:
                 sender.store.requests.at(1).headers.value("Retry-Attempt"), std::string(release == "3.5" ? "1" : ""));
     }
 
-    /// 2.42 responds to a 2.0 message with 204 and stores nothing. The sender must detect that.
+    /// Prometheus 2.42 responds to a remote write 2.0 message with status 204, but stores nothing. The sender must
+    /// count those samples as failed.
     void detectsStoreThatIgnoresV2()
     {
         RemoteWriterFixture sender;

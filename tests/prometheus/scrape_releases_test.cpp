@@ -70,7 +70,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("fallback");
-        QTest::addColumn<QString>("expectedFormat"); ///< The format that 3.5 selects, or its error.
+        /// The exposition format that Prometheus 3.5 must select, or the expected error message.
+        QTest::addColumn<QString>("expectedFormat");
         QTest::newRow("text") << "text/plain"
                               << ""
                               << "text";

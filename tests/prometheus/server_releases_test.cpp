@@ -157,7 +157,8 @@ private Q_SLOTS:
         QCOMPARE(notificationsOf(0).last(), QString("Prometheus is shutting down holds"));
     }
 
-    /// The Vary header tells caches that a response depends on the request's Origin.
+    /// Prometheus 3.5 must send "Vary: Origin" in API responses, and 2.42 must not. The header tells caches that a
+    /// response depends on the request's Origin.
     void setsVaryHeaderIn3x()
     {
         Bench bench;

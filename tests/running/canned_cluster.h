@@ -16,7 +16,7 @@ public:
     struct Alert {
         std::string name, state = "firing";
     };
-    /// The state that a Prometheus reports. A non-empty `error` makes it unreachable.
+    /// The state that a fake Prometheus reports. If `error` is not empty, the server is unreachable.
     struct Prometheus {
         std::string name, error = {};
         std::vector<Alert> alerts = {};
@@ -24,7 +24,7 @@ public:
         int sentAlerts = 7, sendErrors = 0;
         std::string startTime = "2026-12-18T08:00:00Z";
     };
-    /// The state that an Alertmanager reports. A non-empty `error` makes it unreachable.
+    /// The state that a fake Alertmanager reports. If `error` is not empty, the server is unreachable.
     struct Alertmanager {
         std::string name, peerName, error = {};
         std::vector<Alert> alerts = {};

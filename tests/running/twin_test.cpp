@@ -229,7 +229,8 @@ private Q_SLOTS:
         row("a bot that updates", hook,
             "  slack_configs:\\n  - api_url: <secret>\\n    channel: deck\\n    update_message: true\\n");
     }
-    /// The copy starts, sends no notification while healthy, and notifies once when a server stops.
+    /// Copies a running cluster into a lab. The lab must start, send no notification while healthy, and notify once
+    /// when a server stops.
     void copiesRealWorldConfigurations()
     {
         QFETCH(const QString, before);

@@ -17,8 +17,8 @@ private Q_SLOTS:
     void acceptsSamplesWithinWindow_data()
     {
         QTest::addColumn<qint64>("window");
-        /// The timestamp of the appended sample. Its series ends at 90 minutes, and the head's newest sample is at 100
-        /// minutes.
+        /// The timestamp of the sample that the test appends. Before the append, the newest sample of the same series
+        /// is at 90 minutes. The newest sample in the whole TSDB head is at 100 minutes.
         QTest::addColumn<qint64>("timestamp");
         QTest::addColumn<int>("outcome");
         QTest::newRow("no window") << qint64{0} << 80 * minute << int(AppendOutcome::OutOfOrder);

@@ -82,7 +82,8 @@ private Q_SLOTS:
         QCOMPARE(fastTail.lostSegments() + slowTail.lostSegments(), std::uint64_t{0});
     }
 
-    /// A reader whose segments were deleted continues with the remaining ones and counts the loss.
+    /// If WAL segments are deleted before a LogTail has read them, it must continue with the remaining segments and
+    /// count the lost segments.
     void skipsDeletedSegments()
     {
         WalFixture fixture;

@@ -15,7 +15,8 @@ namespace halab::test {
 
 class WebAppTab : public Browser {
 public:
-    static constexpr int timeoutMs = 120'000; ///< Generous, because the machine may be busy.
+    /// The timeout for waiting on the web app. It is generous because the test machine may be busy.
+    static constexpr int timeoutMs = 120'000;
 
     using Browser::Browser;
 

@@ -346,9 +346,9 @@ void LabController::stopWaitingBeforeStep()
         setPaused(false);
 }
 
-/// Updates the pause state if the engine has paused itself. Messages that were sent at the start of the pause freeze in
-/// mid-flight. At the end of a step or before a question, those messages arrive instead, so that the views are up to
-/// date.
+/// Updates the GUI's pause state if the engine has paused the lab by itself. The animations of messages sent just as
+/// the pause began normally freeze in mid-flight. If the pause is at the end of a step or before a question, these
+/// animations finish instead, so that the views are up to date.
 void LabController::handleEnginePause(const lab::Snapshot& snapshot)
 {
     const auto& pause = snapshot.pause;

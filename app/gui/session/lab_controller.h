@@ -121,7 +121,8 @@ public:
     void removeNode(const QString& node, QObject* context, std::function<void()> done);
     /// Undoes removeNode().
     void restoreNode(const QString& node);
-    /// Applies a change to the machines or zones. Calls `done` with the session's result, but not on an error.
+    /// Applies a change to the cluster's machines or zones. On success, calls `done` with the name of the added machine
+    /// or zone, or the destination of a move. On failure, reports the error and does not call `done`.
     void redesign(const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done);
     /// Exports the current cluster as a lab folder and calls `done` with the file contents by path.
     void fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
@@ -137,7 +138,8 @@ Q_SIGNALS:
     /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the
     /// history.
     void rawSnapshotReceived(const halab::lab::SnapshotPtr& snapshot);
-    /// Delivers events without waiting for animations, before the snapshot that reflects them.
+    /// Emitted with new trace events immediately, without waiting for message animations. It is emitted before the
+    /// snapshot that includes the effects of these events.
     void rawEventsReceived(const halab::lab::EventBatch& events);
     /// Delivers events once the views may show them, in step with the message animations.
     void eventsArrived(const halab::lab::EventBatch& events);
@@ -167,13 +169,13 @@ private:
     void resetRunState();
     /// Marks the lab as paused and shows `pauseText`. Sends no command to the engine.
     void enterPausedState(const QString& pauseText);
-    /// Resumes the lab if waitsBeforeStep() is true.
+    /// Resumes the lab if it was paused to wait for the guide to show the next step.
     void stopWaitingBeforeStep();
     /// Returns a function with which the engine thread posts a callback to the GUI thread. The callback is dropped if
     /// `context` has been destroyed or the lab closed by then.
     std::function<void(std::function<void()>)> makeGuiDispatcher(QObject* context);
-    /// Shows the first notable event in `events` as the pause text. Called when animated messages arrive because the
-    /// user stepped to the next event.
+    /// Sets the text shown while the lab is paused to a description of the first notable event in `events`. Called when
+    /// the user steps to the next event and animated messages reach their destination.
     void describeArrivalInPauseText(const std::vector<Event>& events);
     /// Updates the pause state if `snapshot` shows that the engine has paused itself.
     void handleEnginePause(const lab::Snapshot& snapshot);
@@ -193,7 +195,8 @@ private:
     /// True while a run is restored by replaying it. A pause reported by the next snapshot is then outdated, and is
     /// ignored.
     bool m_isRestoringRun = false;
-    /// The user stepped to the next event, which is the arrival of an animated message.
+    /// True while the paused lab waits for animated messages to arrive, after the user stepped to the next event. The
+    /// pause text then describes the arrival.
     bool m_isAwaitingArrival = false;
     bool m_lastFrameHadMessages = false;
     bool m_waitsForReader = false;

@@ -12,8 +12,8 @@ namespace halab::app {
 
 namespace {
 
-/// The longest time that an event is held back, as a multiple of the duration of one message animation. Two is enough
-/// for a notification and the log entry that follows it.
+/// The longest time that the GUI delays showing an event, as a multiple of the duration of one message animation. Two
+/// animations are enough for a notification and the gossiped log entry that follows it.
 constexpr int chainedMessagesMax = 2;
 constexpr std::chrono::milliseconds waitTimeoutMargin{300};
 /// Events that arrive this soon after a pause began were already in progress, and are not user actions.
@@ -272,10 +272,11 @@ lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
-/// Returns the snapshot that the guide displays. This is normally the last snapshot before `sequence`.
+/// Returns the lab snapshot that the exercise guide displays. This is normally the last snapshot before the queue item
+/// numbered `sequence`.
 /// If the views have already received the start of a newer exercise step, returns that step's first snapshot instead.
-/// This may reveal the effects of messages that are still being animated. It is necessary because no further snapshot
-/// follows during a pause.
+/// That snapshot may reveal the effects of messages that are still being animated. The guide needs it anyway, because a
+/// paused lab sends no further snapshot.
 lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {
     const auto firstWithStep = std::find_if(

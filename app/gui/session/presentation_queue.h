@@ -67,8 +67,8 @@ public:
     /// Ends the animations of old messages after a jump in time. A message counts as arrived if it was sent before
     /// `event` and also before lab time `at`.
     void landBefore(EventId event, Time at);
-    /// Lets the in-flight messages arrive without ending the pause. Does nothing if no updates are waiting for a
-    /// message.
+    /// Lets the running message animations finish while the lab stays paused. Does nothing unless view updates are
+    /// waiting for an animated message to arrive.
     void landAll();
     /// Returns true if updates for the views are held back until an animated message reaches its destination.
     bool hasDelayedUpdates() const { return !m_queue.empty(); }
@@ -86,10 +86,11 @@ private:
     struct Item {
         Sequence sequence = 0;
         Clock::time_point queuedAt;
-        lab::EventBatch batch; ///< The batch that holds the event; nullptr if the item is a response.
+        /// The event batch that contains the queued event. nullptr if this item is an API response instead of an event.
+        lab::EventBatch batch;
         /// Index of the event in `batch`.
         std::size_t index = 0;
-        /// Whether startAnimation() has handled this item.
+        /// True once startAnimation() has been called for this queue item. Keeps its message from being animated twice.
         bool isLaunched = false;
         PendingResponse response;
 
@@ -97,22 +98,25 @@ private:
     };
     struct SentMessage {
         std::string from;
-        Time at = zeroTime; ///< Lab time at which it was sent.
-        /// True for a scrape. Unlike other messages, a scrape changes the state of the node that sent it.
+        Time at = zeroTime; ///< The lab time at which the message was sent.
+        /// True if the message is a scrape. Unlike other messages, a scrape changes the state of its sender.
         bool isPull = false;
         /// The message caused at least one non-routine event.
         bool hasEffect = false;
     };
 
-    /// Records which message caused each event, and which messages had an effect.
+    /// Records, for each of `events`, which network message between nodes caused it. Also marks each message that
+    /// caused a non-routine event.
     void trackCauses(const std::vector<Event>& events);
-    /// Releases an event immediately if nothing blocks it, and otherwise queues it.
+    /// Passes the event in `item` on to the views. Queues it instead if earlier items are queued, or if the message
+    /// that caused it is still being animated.
     void add(Item item, Clock::time_point now);
-    /// Returns true if the message that caused `item` is still in flight and the item has not timed out. Items do not
-    /// time out during a pause. A message with only routine effects blocks nothing.
+    /// Returns true if the event in `item` must not be shown yet, because the network message that caused it is still
+    /// being animated. The wait ends after a timeout, except while the lab is paused. A message that caused only
+    /// routine events delays nothing.
     bool mustWait(const Item& item, Clock::time_point now) const;
-    /// Returns true if the animated `message` counts as arrived because of a jump in time. This applies to messages
-    /// sent before both the event and the time last passed to landBefore().
+    /// Returns true if a jump in time has cut short the animation of `message`, so that it counts as arrived.
+    /// landBefore() records the event and the time of the jump. The message must have been sent before both.
     bool hasLanded(EventId message) const;
     void startAnimation(Item& item, Clock::time_point now);
     void rememberForReplay(const Event& event);
@@ -122,7 +126,8 @@ private:
     bool hasQueuedEvents(const std::string& node) const { return m_queuedEventCounts.contains(node); }
     bool isUserActionDuringPause(const Event& event, Clock::time_point now) const;
     void adjustQueuedCount(const Item& item, int delta);
-    /// Removes the records of messages that have arrived, and of the events that they caused.
+    /// Stops tracking the messages between nodes whose animation has finished. Also forgets which events those messages
+    /// caused.
     void pruneLandedMessages();
     /// Returns the events in m_ready as one batch, or nullptr if there are none.
     lab::EventBatch takeEvents();
@@ -130,26 +135,31 @@ private:
     /// the newest snapshot. Rolls each node and the exercise guide back to the state before the queued events. Routine
     /// events cause no rollback.
     lab::SnapshotPtr composeSnapshot();
-    /// Returns the newest snapshot taken before item `sequence`, or the oldest snapshot if there is none.
+    /// Returns the newest lab snapshot taken before the queue item with the number `sequence`. If no snapshot is that
+    /// old, returns the oldest snapshot.
     lab::SnapshotPtr snapshotBefore(Sequence sequence) const;
-    /// Returns the snapshot that the exercise guide should show. Normally this is the newest snapshot taken before item
-    /// `sequence`. If the views have already received the start of a later step, it is the first snapshot with that
-    /// step, so that the guide never jumps back.
+    /// Returns the snapshot that the exercise guide should show. Normally this is the newest snapshot taken before the
+    /// queue item numbered `sequence`. If the views already know that a later step has started, returns the first
+    /// snapshot of that step instead, so that the guide never jumps back.
     lab::SnapshotPtr guideSnapshotBefore(Sequence sequence) const;
 
     MessageAnimator m_animator;
     std::deque<Item> m_queue;
-    std::vector<Item> m_ready; ///< Released items that take() has not returned yet.
+    /// The updates that are no longer held back by a message animation. take() returns them next.
+    std::vector<Item> m_ready;
     std::map<std::string, int> m_queuedEventCounts; ///< Number of queued non-routine events by node name.
-    /// Snapshots, each with the sequence number of the last item that preceded it.
+    /// The queued snapshots of the lab. Each is paired with the sequence number of the last Item that was added before
+    /// the snapshot.
     std::deque<std::pair<Sequence, lab::SnapshotPtr>> m_snapshots;
     /// The tracked messages between nodes, keyed by the ID of each message's send event.
     std::unordered_map<EventId, SentMessage> m_sentMessages;
     /// Maps an event to the message that caused it, directly or indirectly.
     std::unordered_map<EventId, EventId> m_causingMessage;
-    std::vector<Event> m_lastMessages; ///< The send events for replayLastMessage(). All have the same cause.
+    /// The send events of the most recent messages between nodes, which replayLastMessage() animates again. All were
+    /// caused by the same event.
+    std::vector<Event> m_lastMessages;
     Sequence m_lastSequence = 0;
-    /// Sequence number of the last released event that started a step or finished the lab.
+    /// The queue sequence number of the latest "step started" or "lab finished" event that was passed on to the views.
     Sequence m_stepSequence = 0;
     double m_speed = 1;
     /// The event ID cutoff of the last jump in time, set by landBefore(). A message counts as arrived if it was sent

@@ -25,7 +25,7 @@ struct RunMark {
     Time at = zeroTime;
     Icon icon;
     QString colorName; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
-    QString text; ///< One-line description, or the step's ID for Kind::Step.
+    QString text; ///< A one-line description of the marked event. For Kind::Step, holds the exercise step's ID instead.
     /// A language-independent key that replaces `text` when two runs are compared. It is set only if `text` was stored
     /// in the event, because a recorded event may use older wording.
     QString comparisonKey{};
@@ -35,7 +35,7 @@ struct RunMark {
 /// Returns the marker that represents `event` on the timeline. Most events have no marker and give std::nullopt.
 std::optional<RunMark> runMarkOf(const Event& event);
 
-/// Draws the mark's icon, `size` wide and centred on `at`.
+/// Draws the icon of the timeline marker `mark`. The icon is centred on `at`, and is about `size` pixels wide.
 void drawRunMark(QPainter& painter, const QPointF& at, qreal size, const RunMark& mark);
 
 } // namespace halab::app

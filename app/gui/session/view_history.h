@@ -48,7 +48,8 @@ public:
 private:
     /// The successive values of one object, sorted by time. std::nullopt means that the object did not exist.
     template <class Value> using Track = std::deque<std::pair<Time, std::optional<Value>>>;
-    /// Source node, destination node and layer.
+    /// Identifies a link in the topology by source node, destination node and kind of traffic, such as scrapes or
+    /// gossip.
     using LinkKey = std::tuple<std::string, std::string, lab::LinkLayer>;
     struct ResponseHistory {
         std::shared_ptr<const std::string> latestBody;
@@ -65,7 +66,9 @@ private:
     Time estimateChangeTime(const std::string& name, const Track<Value>& track, Time detectedAt, Duration lag) const;
     void enforceMemoryLimit();
 
-    lab::Snapshot m_baseSnapshot; ///< The fields that are constant throughout the run.
+    /// Holds the snapshot fields that never change during a run, such as the seed. Every reconstructed snapshot starts
+    /// as a copy of it.
+    lab::Snapshot m_baseSnapshot;
     std::deque<std::pair<std::string, Track<lab::NodeView>>> m_nodes; ///< Node states by name, in the lab's node order.
     std::deque<std::pair<LinkKey, Track<lab::LinkView>>> m_links;
     /// History of the machines and zones.

@@ -10,7 +10,8 @@ constexpr int tickIntervalMs = 10;
 /// The maximum real time that one timer tick accounts for. Any excess since the previous tick is dropped, so a busy
 /// machine slows the lab down.
 constexpr qint64 tickGapMaxMs = 100;
-constexpr qint64 fastForwardSliceMs = 12; ///< Real time spent per tick, limited so that requests are served in between.
+/// The real time that fast-forwarding may use per timer tick. The limit lets requests be served between ticks.
+constexpr qint64 fastForwardSliceMs = 12;
 /// Lab time simulated between two checks of the real clock.
 constexpr auto fastForwardStep = std::chrono::milliseconds{100};
 constexpr auto eventWaitTimeout = std::chrono::minutes{30};

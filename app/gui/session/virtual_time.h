@@ -20,7 +20,8 @@ class VirtualTime : public QObject {
 public:
     explicit VirtualTime(QObject* parent = nullptr);
 
-    /// Starts driving the clock of `session`, which must stay alive until end(). Does nothing for real-time worlds.
+    /// Starts advancing the simulated clock of `session`. The session must stay alive until end(). Does nothing if the
+    /// session runs in real time.
     void begin(lab::Session& session);
     void end();
 

@@ -81,7 +81,8 @@ private:
     FirePanel* m_firePanel;
     lab::SnapshotPtr m_snapshot;
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
-    /// Current step of the exercise. Changes in earlier steps are replayed on resume, so they are not unsaved work.
+    /// The index of the exercise's current step, or -1. Only changes made in this step count as unsaved work, because
+    /// earlier steps are replayed when the run is resumed.
     int m_step = -1;
     bool m_isFinished = false, m_isDiscardConfirmed = false;
 };

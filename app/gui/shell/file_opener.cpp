@@ -47,7 +47,8 @@ bool isSingleProgressFile(const QStringList& paths)
 }
 bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && readLinkFile(paths.front().toStdString()); }
 
-/// Returns true if all paths are named like Alertmanager logs or snapshots, which the story page explains.
+/// Returns true if `paths` is not empty and every file name suggests an Alertmanager log or snapshot. Such files open
+/// in StoryPage, which explains the notifications in them.
 bool areLogs(const QStringList& paths)
 {
     return !paths.isEmpty() &&

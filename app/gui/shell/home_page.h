@@ -39,7 +39,8 @@ public:
     /// Gives the keyboard focus to the button of the suggested exercise.
     void focusFirst();
     void focusSearch();
-    /// Returns the selected timing, which applies to all labs.
+    /// Returns the name of the selected timing preset, such as "classroom" (short waits) or "workshop" (longer waits).
+    /// The preset applies to all labs.
     QString timing() const;
     void selectTiming(const QString& timing); ///< Selects `timing` without saving it in the settings.
     /// Returns the selected difficulty level as named in lab files, or an empty string for all levels.

@@ -10,8 +10,8 @@ class QCheckBox;
 
 namespace halab::app {
 
-/// Shows what an external lab will start before it runs, and asks whether its nodes may connect to addresses outside
-/// the lab.
+/// A confirmation dialog shown before an external lab runs. It lists what the lab will start, and asks whether the
+/// lab's nodes may connect to addresses outside the lab.
 class LabConsentDialog : public QDialog {
     Q_OBJECT
 
@@ -20,7 +20,7 @@ public:
 
     /// Returns the network access that the student has granted.
     Reach reach() const;
-    /// Returns true if the student wants a copy added to their own labs.
+    /// Returns true if the student chose to add a copy of the opened lab to their own labs.
     bool shouldImport() const;
 
 private:

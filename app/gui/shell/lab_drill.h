@@ -15,7 +15,8 @@ class RunFiles;
 class TemporaryLabFolder;
 class WindowPages;
 
-/// Opens the drill page for the cluster on screen: an exercise, the user's own cluster or a watched live cluster.
+/// Opens the drill page, which tests the displayed cluster against simulated failures. The cluster may be an exercise,
+/// the user's own cluster or a watched live cluster.
 class LabDrill : public QObject {
     Q_OBJECT
 
@@ -43,7 +44,8 @@ private:
     WindowPages& m_pages;
     RunFiles& m_runs;
     DrillPage* m_page = nullptr;
-    std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the recording that is being viewed.
+    /// The temporary folder with the recording of the drill run that the user is viewing.
+    std::shared_ptr<TemporaryLabFolder> m_folder;
 };
 
 } // namespace halab::app

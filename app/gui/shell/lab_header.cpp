@@ -51,7 +51,8 @@ bool isNarrow(const QWidget& page)
     return page.width() / double(Theme::letter()) < narrowWidthMax;
 }
 
-/// Translates the standard timing names. A lab's custom timings keep their names.
+/// Returns the display name of a timing preset. "classroom" and "workshop" are translated, and other names are returned
+/// unchanged.
 QString timingName(const QString& timing)
 {
     return timing == u"classroom" ? LabHeader::tr("classroom")
@@ -255,7 +256,8 @@ void LabHeader::showEnded()
     updateTimeControls();
 }
 
-/// Updates the text with the course position and the timing. An exercise shows it in the "More" menu.
+/// Updates the label that shows the lab's position in the course ("Exercise 3 of 12") and its timing preset. During an
+/// exercise, this text appears in the "More" menu.
 void LabHeader::updatePositionLabel()
 {
     constexpr double fullTextWidthMin = 96; // in characters
@@ -292,7 +294,8 @@ void LabHeader::placeTitle()
     titleRow->insertWidget(titleRow == row() ? 2 : 1, title(), titleRow == row() ? 0 : 1);
 }
 
-/// Hides the step text or the summary of a cluster if the title needs the space.
+/// Hides the header's secondary label if the title needs the space. That label is the step counter in an exercise, and
+/// the cluster summary in a user's own cluster.
 void LabHeader::fitTitle()
 {
     auto* optionalLabel = m_isExercise && m_steps ? m_steps->text() : m_positionLabel;

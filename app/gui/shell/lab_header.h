@@ -29,7 +29,7 @@ public:
         int number = 0, count = 0;
         /// True if the lab is a challenge. Challenges are numbered separately: "Challenge `number` of `count`".
         bool isChallenge = false;
-        /// The title of the user's own cluster, which says what the cluster was created from. Empty for other labs.
+        /// For a user's own cluster, a title that says what the cluster was created from. Empty for other labs.
         QString cluster = {};
         /// The chapter title for a lab outside the course. The header shows it instead of the lab's number.
         QString chapter = {};
@@ -47,11 +47,12 @@ public:
     /// Sets the state of the Details button. Only an exercise has the button; a cluster always shows the details.
     void setHasDetails(bool hasDetails, bool isExercise);
     void setSteps(StepBar* steps);
-    /// Sets the layer toggles that the "More" menu offers with the details.
+    /// Sets the buttons that show or hide each kind of link in the topology view. The "More" menu has an entry for each
+    /// button while "Details" is switched on.
     void setLayers(const QList<QToolButton*>& chips) { m_layerToggles = chips; }
 
     QMenu* timeMenu() const;
-    /// Sets the menu whose entries "More" offers in place of the menu bar.
+    /// Sets the window's main menu. The header's "More" menu lists its entries, as a replacement for the menu bar.
     void setWindowMenu(QMenu* menu) { m_windowMenu = menu; }
     Worlds* worlds() const { return m_worlds; }
 
@@ -101,7 +102,9 @@ private:
     QComboBox* m_speed;
     QToolButton* m_details;
     QToolButton* m_worldBadge;
-    Worlds* m_worlds; ///< Provides the menu of m_worldBadge.
+    /// Controls the header's runtime badge (m_worldBadge). The badge's menu switches the lab between runtimes, such as
+    /// simulated and loopback.
+    Worlds* m_worlds;
     QToolButton* m_export;
     QToolButton* m_more; ///< Opens a menu with the controls that do not fit.
 };

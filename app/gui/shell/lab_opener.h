@@ -47,7 +47,8 @@ public:
         lab::SavedRun resume = {};
         /// The runtime for the lab, such as "simulated". If empty, the runtime from LabOpener::setOptions() is used.
         std::string runtime = {};
-        /// URL fragment of the link that the lab comes from, if any. The tab stores nothing for such a lab.
+        /// The URL fragment of the share link from which the lab is opened, or an empty string. The browser tab saves
+        /// no state for a lab opened from a link.
         QString link = {};
     };
     void open(const QString& labId, const OpenOptions& overrides);

@@ -59,8 +59,8 @@ public:
     void showChart(const QString& node, const QString& expression);
     /// Shows a line of a node's file in the inspector, or the node's flags if `file` is empty.
     void showLine(const QString& node, const QString& file, int line);
-    /// Shows or hides the additional tabs and time controls, and saves the choice. A user's own cluster always has
-    /// them.
+    /// Switches the detailed view on or off, and saves the choice. That view adds more tabs and time controls. It is
+    /// always on for a user's own cluster.
     void setDetails(bool on);
     bool hasDetails() const;
     /// Moves the focus to the next (1) or previous (-1) pane, as F6 does.
@@ -93,7 +93,8 @@ Q_SIGNALS:
     void exportRequested();
     void drillRequested();
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
-    void modeChanged(); ///< Emitted on a switch between a user's own cluster and an exercise.
+    /// Emitted when the page switches between showing an exercise and showing a user's own cluster.
+    void modeChanged();
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -120,7 +121,8 @@ private:
     /// Identifies the progress that was saved last, to avoid saving it again.
     QString m_savedProgress;
     bool m_isPresented = false;
-    /// The student chose to start over, so the saved earlier attempt may be overwritten.
+    /// True if the student chose to restart the exercise from the beginning. The saved run of the earlier attempt may
+    /// then be overwritten.
     bool m_hasStartedOver = false;
     bool m_hasDetails; ///< Whether exercises use the detailed view.
 

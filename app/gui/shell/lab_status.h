@@ -8,7 +8,8 @@ namespace halab::app {
 
 class ElidedLabel;
 
-/// The lab's status bar, which shows how many nodes are running and which are stand-ins. Hidden in small windows.
+/// The lab's status bar. It shows how many nodes are running, and which real external services the lab only imitates.
+/// Hidden in small windows.
 class LabStatus : public QFrame {
     Q_OBJECT
 

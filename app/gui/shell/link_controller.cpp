@@ -51,8 +51,8 @@ void LinkController::promptForLink()
     askForLink(m_pages.window(), [this](const QString& text) { open(text); });
 }
 
-/// Opens the link in `text`. The link is first replayed in the background, with resource limits. The current lab keeps
-/// running until the replay has succeeded.
+/// Opens the shared lab link in `text`. The run that the link describes is first replayed in the background, with
+/// resource limits. The current lab keeps running until the replay has succeeded.
 void LinkController::open(const QString& text)
 {
     setOpening(false);

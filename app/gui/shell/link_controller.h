@@ -42,7 +42,7 @@ Q_SIGNALS:
     void openingChanged(bool isOpening);
 
 private:
-    /// A link that has been replayed and is open in the window.
+    /// A share link whose recorded run has been replayed and is open in the window.
     struct OpenedLink {
         QString fragment;
         links::ShareLink link = {};
@@ -61,7 +61,7 @@ private:
     OpenedLink* visibleLink();
     void updateStrip();
 
-    /// Opens the link dialog with the links that can be made for the running lab.
+    /// Opens the dialog in which the user creates a share link for the running lab.
     void offerLab();
     /// Opens the link dialog with the links that can be made for the open recording.
     void offerRecording();
@@ -74,7 +74,7 @@ private:
     LabDrill& m_drill;
     QString m_labsFolder;
     LinkStrip* m_strip;
-    /// Replays a link in the background.
+    /// Replays the lab run of a share link in the background.
     LinkJobRunner m_work;
     bool m_isOpening = false;
     /// The open share link to a lab, and the open share link to a drill finding. If both are open, the finding is shown

@@ -89,9 +89,9 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     openInitialUrl();
 }
 
-/// Returns true if leaving the page needs a confirmation. Always returns false with ?embed. Inside an iframe (a blog or
-/// learning platform), finished steps do not count as unsaved work, because the tab is not responsible for storing them
-/// there.
+/// Returns true if the browser should ask for confirmation before leaving the page. Always returns false if the URL has
+/// the `embed` parameter. If the app runs in an iframe (in a blog or learning platform), it is not responsible for
+/// storing finished steps, so they do not count as unsaved work.
 bool Navigation::shouldConfirmLeave() const
 {
     return m_sessionStore->shouldConfirmLeave(!m_bar->isFramed()) && !m_urlParameters.embed;

@@ -55,7 +55,8 @@ private:
     QList<PageLocation> m_trail; ///< The locations in the browser history up to its current entry. Never empty.
     /// Size of m_trail once the pending moveInHistory() completes; 0 if none is pending.
     qsizetype m_expectedTrailSize = 0;
-    bool m_isLinkOpening = false; ///< While true, the URL is left unchanged.
+    /// True while a share link is being opened. The browser's URL is not updated during that time.
+    bool m_isLinkOpening = false;
 };
 
 /// Returns a UrlParameterChoices that lists the supported languages. Its other members keep their defaults.

@@ -4,17 +4,19 @@
 
 namespace halab::app {
 
-/// Identifies what the window shows, in the terms of the page's URL. If `lab` and `page` are empty, it is the start
-/// page.
+/// Identifies what the window shows, using the values that appear in the web app's URL. If `lab` and `page` are both
+/// empty, the location is the start page.
 struct PageLocation {
-    QString lab = {}; ///< ID of an exercise listed on the start page.
+    QString lab = {}; ///< The ID of the open exercise, if that exercise is listed on the start page. Otherwise empty.
     QString page = {}; ///< Name of the page, such as PageLocation::clusters. Used only if `lab` is empty.
     QString link = {}; ///< Fragment of the link that opened the page, without the "#".
 
-    static constexpr QLatin1String clusters{"clusters"}; ///< The page for building or opening a user's own cluster.
+    /// The value of `page` while the window shows the page for building or opening a user's own cluster.
+    static constexpr QLatin1String clusters{"clusters"};
     /// The value of `page` while the lab page shows a user's own cluster.
     static constexpr QLatin1String cluster{"cluster"};
-    static constexpr QLatin1String ownLab{"own-lab"}; ///< An exercise that is not listed on the start page.
+    /// The value of `page` while the open exercise is not one of those listed on the start page.
+    static constexpr QLatin1String ownLab{"own-lab"};
     /// A page on top of another, such as a drill or a recording. It has the URL of the page beneath it.
     static constexpr QLatin1String overlay{"front"};
 

@@ -17,7 +17,7 @@ public:
 
     static bool isProgressFile(const QString& path);
 
-    /// Asks for a file name and saves the progress there.
+    /// Asks for a file name, and saves the student's course progress to that file.
     void save();
     void saveTo(const QString& path);
     /// Asks for a progress file and loads it.

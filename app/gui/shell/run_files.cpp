@@ -36,7 +36,7 @@ QString runningLabTitle(const LabController& controller)
     return snapshot ? sanitizeLine(snapshot->guide.title) : QString();
 }
 
-/// Returns true if the listed `lab` still has the same files as the recorded one.
+/// Returns true if the files of the locally installed `lab` still equal the copies stored in a recording, `recorded`.
 bool matchesRecordedLab(const LabInfo& lab, const lab::RecordedLab& recorded)
 {
     if (lab.isInCourse() && lab.id != QString::fromStdString(recorded.id)) // only course labs are listed under that ID

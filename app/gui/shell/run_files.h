@@ -25,7 +25,8 @@ public:
     /// Asks for a recording and opens it.
     void choose();
     void save();
-    /// Saves a report of the recording on screen, or of the running lab.
+    /// Saves a report of the recording that is currently shown. If no recording is shown, saves a report of the running
+    /// lab.
     void report();
     /// Returns the page that shows a recording, or nullptr if no recording has been opened yet.
     RecordingPage* page() const { return m_page; }

@@ -12,7 +12,8 @@ class LabOpener;
 class WatchPage;
 class WindowPages;
 
-/// Opens the page for watching a live cluster. Failures are tried on a copy of it, in a separate lab or a drill.
+/// Opens the page for watching a live cluster. To test failures, the user opens a copy of the cluster in a separate lab
+/// or in a failure drill.
 class RunningClusters : public QObject {
     Q_OBJECT
 

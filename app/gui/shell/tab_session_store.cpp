@@ -57,8 +57,8 @@ lab::SavedRun savedRunIn(const QCborMap& record)
     return lab::parseSavedRun(record.value(runField).toString().toStdString()).value_or(lab::SavedRun());
 }
 
-/// Returns the options for resuming a lab from this tab's run. If that run has no finished steps and no edits, falls
-/// back to the saved run that all tabs share.
+/// Returns the options for resuming a lab from the progress stored in this browser tab. If the tab has no finished
+/// steps and no edits, uses the saved progress that all tabs share.
 LabOpener::OpenOptions resumeOptionsFor(const QString& labId, const QString& timing)
 {
     const auto record = readTabRecord(labStorageKey(labId));
@@ -171,9 +171,8 @@ bool TabSessionStore::store(const QCborMap& record)
     return m_isStored && m_hasLabFiles;
 }
 
-/// Fetches the running cluster's files and node settings into m_cluster. The files are stored with their original
-/// contents, because a lab cannot start if a node rejects an edited file. The user's changes are restored later as
-/// edits.
+/// Fetches the running cluster's files and node settings into m_cluster. Stores each file as it was before the user
+/// edited it, because an invalid edit would keep the lab from starting again. The user's edits are reapplied later.
 void TabSessionStore::fetchClusterState()
 {
     const auto snapshot = m_controller.snapshot();

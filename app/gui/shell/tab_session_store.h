@@ -28,8 +28,8 @@ class TabSessionStore : public QObject {
 public:
     TabSessionStore(LabController& controller, WindowPages& pages, LabOpener& labs);
 
-    /// Called before a lab starts. The browser tab may have stored a run of this lab at the same step. If so, copies
-    /// the stored run's settings into `options`, and later restores the student's edits.
+    /// Called before a lab starts. Checks whether the browser tab's storage holds a run of this lab at the step that is
+    /// being opened. If so, copies that run's settings into `options`, and later restores the student's edits.
     void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
     /// Stores the running lab now. This also happens automatically every few seconds. Returns false if a reload would
     /// still lose the lab.
@@ -42,15 +42,20 @@ public:
     /// lab. `timing` applies to an exercise that starts from the beginning.
     bool reopen(const PageLocation& location, const QString& timing = {});
 
-    /// Returns true if the browser should ask before leaving the page. Browsers do not distinguish a reload from
-    /// closing the tab. With `includeSteps`, finished steps also count as work.
+    /// Saves the session, and returns true if the browser should ask for confirmation before leaving the page. That is
+    /// the case if the user's cluster has unsaved changes, or if work could not be stored in the tab. With
+    /// `includeSteps`, finished exercise steps also count as work. Browsers do not distinguish a reload from closing
+    /// the tab.
     bool shouldConfirmLeave(bool includeSteps);
-    /// Returns true if the tab has stored a cluster with unsaved changes that is not running now.
+    /// Returns true if this browser tab's storage holds unsaved changes to a user's cluster, and that cluster is not
+    /// running now.
     bool hasUnsavedClosedCluster() const;
 
 Q_SIGNALS:
     void noticePosted(const QString& text); ///< Tells the user what was restored and what started afresh.
-    void noticeOutdated(); ///< Emitted when the last notice no longer applies because the step has changed.
+    /// Emitted when the notice about the restored session (noticePosted()) no longer applies, because the exercise step
+    /// has changed.
+    void noticeOutdated();
 
 private:
     struct ClusterState {
@@ -74,9 +79,10 @@ private:
     QString m_labId;
     QString m_key; ///< Storage key of the running lab; empty if the lab is not stored.
     QString m_reopeningKey; ///< Storage key of the lab that reopen() is opening.
-    QCborMap m_record; ///< The record that was written last.
-    bool m_isStored = false; ///< Whether m_record will survive a reload.
-    bool m_hasLabFiles = false; ///< Whether the lab's files will be available after a reload.
+    QCborMap m_record; ///< The session state that was last written to the browser tab's storage.
+    /// True if m_record was written to the browser tab's storage, and so will survive a page reload.
+    bool m_isStored = false;
+    bool m_hasLabFiles = false; ///< True if the lab's files will still be available after the browser tab is reloaded.
     /// Progress of restoring m_record into the running lab.
     enum class RestoreState { None, Pending, InProgress } m_restoreState = RestoreState::None;
     std::optional<int> m_noticeStep; ///< The step to which the last notice refers.

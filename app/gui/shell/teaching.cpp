@@ -205,8 +205,8 @@ QList<LabInfo> Teaching::exercises() const
     return labs;
 }
 
-/// Builds the class's task and the bundle of lab files, and passes both to `then`. Built-in labs are bundled too,
-/// because a student's installation may lack them.
+/// Prepares `lab` as an assignment for the class. Passes the assignment (ClassTask) and the packed lab files to the
+/// callback `then`. Built-in labs are packed too, because a student's installation may lack them.
 void Teaching::prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then)
 {
     if (!lab.error.isEmpty())

@@ -34,21 +34,22 @@ public:
     Teaching(LabController& controller, WindowPages& pages, LabOpener& labs);
     ~Teaching() override;
 
-    /// Presents the open lab on a projector, sentence by sentence (see gui/teach/present). On the class page, toggles
-    /// the projector view that the class sees while it works.
+    /// Presents the open lab on a projector, sentence by sentence (see gui/teach/present). If the teacher's class page
+    /// is shown, instead toggles the projector view that the students see while they work.
     void present();
     void endPresentation();
     /// Returns the windows of the running presentation, or nullptr if no presentation is running.
     PresentationWindows* stage() const { return m_stage; }
 
-    /// Asks for an address and hosts a class there, with the open exercise or the next one.
+    /// Asks the teacher for a network address and starts hosting a class on it. The class works on the open exercise,
+    /// or else on the next exercise. If a class is already open, only shows that class.
     void openClass();
     /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
     bool hasUnsavedResults() const;
     /// Joins a class as a student. Normally shows a dialog for the address and the student's name. There is no dialog
-    /// if this machine already has a seat in the class at `address`. In that case, the tab that took the seat rejoins
-    /// at once, and any other tab offers to rejoin.
+    /// if a student on this machine joined the class at `address` earlier and can rejoin. The browser tab that joined
+    /// then rejoins at once, and any other tab offers to rejoin.
     void joinClass(const QString& address = {});
     /// Returns the object that hosts the teacher's class, or nullptr if no class has been opened yet.
     ClassHost* classHost() const { return m_classHost; }

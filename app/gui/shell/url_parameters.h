@@ -9,10 +9,12 @@
 
 namespace halab::app {
 
-/// The languages, labs and timings that URL parameters may name. They depend on the installation.
+/// The languages, labs and timing presets that URL parameters may select. The available values depend on the
+/// installation.
 struct UrlParameterChoices {
-    QStringList languages; ///< Language codes.
-    QMap<QString, QStringList> timingsByLab = {}; ///< Maps each lab ID to the lab's timings.
+    QStringList languages; ///< The codes of the UI languages that a URL parameter may select.
+    /// Maps each lab ID to the names of the lab's timing presets, such as "workshop".
+    QMap<QString, QStringList> timingsByLab = {};
     QMap<QString, QString> labIdsByFolder = {}; ///< Maps lower-case folder names to lab IDs.
 };
 

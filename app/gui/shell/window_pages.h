@@ -45,9 +45,11 @@ public:
         connect(page, &Page::themeToggleRequested, this, toggleTheme);
         return page;
     }
-    /// Shows an overlay page. `link` is the fragment of the link that its content comes from, if any.
+    /// Shows `page` as an overlay, and pauses a lab that it covers. If the page's content came from a share link,
+    /// `link` is that link's URL fragment.
     void showOverlay(QWidget* page, const QString& link = {});
-    /// Makes an overlay stay on the back stack when another overlay opens, instead of being replaced by it.
+    /// Keeps the overlay `page` on the back stack when another overlay opens. By default, a new overlay replaces the
+    /// current overlay.
     void setStackable(QWidget* page) { m_stackable << page; }
     /// Returns true if `page` is on the back stack, beneath the current overlay.
     bool isCovered(QWidget* page) const { return isOverlayShown() && m_backStack.contains(page); }

@@ -14,8 +14,9 @@ constexpr Time earliestShiftableTime{std::chrono::hours{24 * 365}};
 bool isTimestampField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }
 bool isUserTextField(std::string_view name) { return name == "labels" || name == "annotations"; }
 
-/// Returns `date` shifted by `shift`, or unchanged if it is invalid or outside the shiftable range. The result has
-/// three decimals if the input had three, otherwise as many as needed.
+/// Adds `shift` to the RFC 3339 timestamp `date`. Returns `date` unchanged if it is invalid, is before
+/// earliestShiftableTime, or would overflow. The result has three fractional digits if `date` has three, otherwise as
+/// many as needed.
 std::string shiftTimestamp(std::string_view date, Duration shift)
 {
     auto shifted = parseApiDateTime(date);

@@ -25,15 +25,16 @@ public:
         : m_step(std::move(step))
     {
     }
-    /// Creates a response whose slow `backgroundWork` runs on a worker thread before the first step.
+    /// Creates an API response that first runs the slow `backgroundWork` on a worker thread. The callback `step` is
+    /// called only after that work is done.
     DeferredResponse(std::function<void()> backgroundWork, Step step)
         : m_backgroundWork(std::move(backgroundWork))
         , m_step(std::move(step))
     {
     }
 
-    /// Moves out the work that must run before the first step. The result is empty if there is none or it was already
-    /// taken.
+    /// Hands the caller the background task that must run before the first runStep() call. Returns an empty function if
+    /// there is no such task, or if it was already taken.
     std::function<void()> takeBackgroundWork() { return std::exchange(m_backgroundWork, {}); }
 
     /// Runs the next step. Call it repeatedly until it returns the response.

@@ -15,7 +15,8 @@ class ApiV2;
 
 namespace api {
 
-/// Number of alerts or silences written in one step, which takes a few milliseconds.
+/// The number of alerts or silences that are written to an API list response in one batch. A batch takes a few
+/// milliseconds.
 inline constexpr std::size_t itemsPerBatch = 500;
 
 /// Writes the next batch of items. Returns false if there are no more.

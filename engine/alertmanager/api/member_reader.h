@@ -61,7 +61,8 @@ public:
             out = value.text();
     }
 
-    /// Appends the labels in `value` to `out`, so that repeated members are merged. A JSON null clears `out`.
+    /// Reads the JSON object `value` as a label set and appends the labels to `out`. Appending merges the label sets if
+    /// their JSON key occurs twice. A JSON null clears `out`.
     void read(const JsonValue& value, std::vector<model::Labels::View>& out)
     {
         if (value.isNull())

@@ -87,7 +87,8 @@ bool areHeadersAllowed(std::string_view list)
     return true;
 }
 
-/// Builds the preflight response of 0.33 and later, which match methods and header names exactly.
+/// Builds the CORS preflight response as Alertmanager 0.33 and later do. These releases match methods and header names
+/// exactly.
 http::Response strictPreflightResponse(const http::Request& request)
 {
     http::Response response{.status = 204,

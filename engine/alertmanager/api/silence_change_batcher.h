@@ -13,8 +13,8 @@
 
 namespace halab::alertmanager::api {
 
-/// Batches the changes that arrive in one event loop iteration, and stores them with a single write before responding.
-/// A synced write takes milliseconds, however small it is.
+/// Collects the silence changes that the API receives in one event loop iteration. Saves them with a single disk write,
+/// and then sends the responses. Batching helps because even a tiny synced write takes milliseconds.
 class SilenceChangeBatcher {
 public:
     /// Applies one change and returns its response.

@@ -64,7 +64,8 @@ struct SilenceParser {
     const Traits& traits;
     pb::Silence silence;
     std::string error, missingMatcherField;
-    std::map<std::string_view, bool> present; ///< For each field name, whether it has a non-null value.
+    /// Maps each field name in the silence's JSON to true if that field has a non-null value.
+    std::map<std::string_view, bool> present;
     std::size_t matcherCount = 0;
 };
 

@@ -21,7 +21,8 @@ const Schema& pagerdutyImage()
     return schema;
 }
 
-/// Adds the default entries that `details` does not define. They list the alerts as text, or since 0.30 as JSON.
+/// Adds the missing default entries, such as "firing" and "num_firing", to the `details` map of a PagerDuty
+/// configuration. The defaults list the alerts as text, or as JSON since Alertmanager 0.30.
 void addDefaultDetails(SettingValue& details, const Traits& traits)
 {
     using DetailMap = std::map<std::string, std::string>;

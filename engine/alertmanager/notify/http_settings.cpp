@@ -11,7 +11,7 @@ namespace halab::alertmanager {
 
 namespace {
 
-/// Returns the setting `key` together with its alternative, `key`_file.
+/// Reads a setting that can be given inline or as a file path. Returns the values of both `key` and `key` + "_file".
 outbound::ValueOrFile readInlineOrFile(const Settings& settings, const std::string& key)
 {
     return {settings.text(key), settings.text(key + "_file")};
@@ -73,7 +73,8 @@ constexpr std::string_view signedGrantType = "urn:ietf:params:oauth:grant-type:j
 
 bool usesSignedGrant(const Settings& oauth2) { return oauth2.text("grant_type") == signedGrantType; }
 
-/// Returns the error about the missing secret manager if `block` sets `key`, otherwise an empty string.
+/// Returns Alertmanager's "cannot use secret ref without manager" error if the settings in `block` include `key`, a
+/// secret reference such as ca_ref. Otherwise returns an empty string.
 std::string secretRefErrorForKey(const Settings* block, const char* key, const char* description)
 {
     return block && block->isSet(key)

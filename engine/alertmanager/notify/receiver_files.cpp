@@ -16,7 +16,9 @@ struct StartupToken {
     std::string_view integration;
     const char* key;
     const char* fileKey;
-    bool errorIncludesPath; ///< Whether the error message includes the path: `could not read F: …`.
+    /// True if the error for an unreadable token file starts with the file's path: `could not read PATH: …`. If false,
+    /// the error names the configuration key instead.
+    bool errorIncludesPath;
 };
 constexpr std::array<StartupToken, 3> startupTokens{{
     {"incidentio", "alert_source_token", "alert_source_token_file", false},

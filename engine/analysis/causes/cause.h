@@ -15,7 +15,8 @@ namespace halab::deploy {
 /// A suggested edit of the user's files, and the result of repeating the drill with it.
 struct DrillRepair {
     std::vector<edit::TextEdit> edits;
-    std::vector<edit::ChangedLines> changedLines; ///< The same edits as changed lines, for display.
+    /// The lines that `edits` changes, for showing the repair to the user.
+    std::vector<edit::ChangedLines> changedLines;
     /// True if the repair works. To find out, the same failures are injected again with the edits applied. The repair
     /// works if that drill finds no avoidable violation of the affected guarantees (DrillPromise).
     bool isEffective = false;
@@ -39,7 +40,8 @@ struct RootCause {
     std::string keyword;
     std::string explanation;
     std::string advice = {}; ///< How to fix it; empty if not known.
-    std::vector<QuotedLocation> locations = {}; ///< The responsible lines. The one to change comes first.
+    /// The lines in the user's files that cause the problem. The line to change comes first.
+    std::vector<QuotedLocation> locations = {};
     std::optional<DrillRepair> repair = {};
     /// The findings that this cause explains, as indices into DrillReport::findings. The cause's texts describe the
     /// first of them.

@@ -30,9 +30,9 @@ bool wereAllRulesRead(const Deployment& deployment)
     });
 }
 
-/// Returns the options for the drill's runs, which get four fifths of the time budget. DrillPromise::Noticed checks
-/// that a failure itself gets reported. If some alerting rules were not read, that check is skipped unless `options`
-/// requests it explicitly.
+/// Returns `options` adjusted for the drill's simulation runs. The runs get four fifths of the time budget. If some
+/// alerting rules could not be read, the runs do not check that each failure raises an alert (DrillPromise::Noticed),
+/// unless `options` requests that check explicitly.
 drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
 {
     options.timeBudget -= options.timeBudget / 5;

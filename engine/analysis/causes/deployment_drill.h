@@ -20,8 +20,8 @@ namespace halab::deploy {
 
 struct DeploymentDrillResult {
     lab::drill::DrillReport report;
-    /// Causes of the avoidable findings, in the order of the findings. Several findings can share a cause. Empty until
-    /// all runs are done.
+    /// The root causes of the drill's findings, in the order of the findings. Only findings that a better configuration
+    /// could avoid have a cause. Several findings can share a cause. Empty until all runs are done.
     std::vector<RootCause> causes;
 
     /// Returns the cause of a finding, or nullptr if the finding is unavoidable or has not been analyzed yet.
@@ -30,21 +30,23 @@ struct DeploymentDrillResult {
 
 class DeploymentDrill {
 public:
-    /// Prepares the drill. If `options` has a time budget, a fifth of it is reserved for finding the causes.
+    /// Prepares the drill. If `options` has a time budget, a fifth of the budget is reserved for the root cause
+    /// analysis of the drill's findings.
     DeploymentDrill(DrillInput input, lab::drill::DrillOptions options);
     ~DeploymentDrill();
     DeploymentDrill(const DeploymentDrill&) = delete;
     DeploymentDrill& operator=(const DeploymentDrill&) = delete;
 
-    /// Does one step, and returns true when everything is done. A step that analyzes a finding takes as long as a
-    /// complete run.
+    /// Does the next piece of the failure drill or of its root cause analysis. Returns true when both are finished. A
+    /// call that analyzes a finding takes as long as a complete simulation run.
     bool advance();
     /// Runs all remaining steps. Calls `progress` between them, and stops early if `isCancelled` returns true.
     void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCancelled = {});
 
     std::size_t runCount() const;
     std::size_t completedRunCount() const;
-    bool isAnalyzing() const; ///< Returns true if the runs are finished and the causes are being analyzed.
+    /// Returns true if all failures have been simulated and the root causes of the findings are still being analyzed.
+    bool isAnalyzing() const;
     DeploymentDrillResult result() const;
     std::shared_ptr<const lab::drill::Scenario> scenario() const;
     const DrillInput& input() const;

@@ -28,7 +28,8 @@ struct FindingContext {
         const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding,
         const TraceQuery& runTrace);
 
-    /// Returns the nodes of this kind that are still available at windowEnd.
+    /// Returns the nodes of this kind that survive the injected failure, meaning that they are available at the time
+    /// `windowEnd`.
     NodeNameList survivors(ServerKind kind) const;
     /// Returns all nodes of this kind that the cluster starts.
     NodeNameList nodes(ServerKind kind) const;

@@ -22,7 +22,8 @@ const lint::CheckFinding* addCheckFinding(
 /// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
 void setFlag(
     const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);
-/// Suggests changing the duration under `key`, in the mapping that begins at `map`.
+/// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
+/// the key's mapping begins. If the key is missing, only records that location.
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration);
 /// Suggests removing the list item that begins at `item`.
@@ -37,12 +38,14 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
 void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure);
 /// Suggests that every Prometheus drop these external labels from its alerts. Discards any earlier edits of `cause`.
 void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
-/// Suggests also publishing Compose ports for UDP. The locations already in `cause` identify the TCP ports.
+/// Adds suggested edits to `cause` that publish Compose ports for UDP as well as TCP. `cause.locations` must already
+/// point to the TCP entries in the `ports` lists.
 void publishUdpPorts(const FindingContext& context, RootCause& cause);
 /// Adds the source locations of the storage settings of the `lost` nodes to `cause`. If the input is a lab, also adds
 /// edits that give these nodes a volume.
 void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost);
-/// Suggests giving the Prometheus `node` the target or job that `alert` needs.
+/// Adds a suggested repair to `cause`: the Prometheus `node` gets the missing scrape target or job that `alert` needs
+/// in order to fire.
 void copyScrapeTarget(
     const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
 /// Suggests copying the rule of `alert` to the Prometheus `node`. The first server in alert.servers must have the rule.
@@ -50,7 +53,8 @@ void copyRule(
     const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
 /// Suggests resetting each configured timeout for sending alerts to the default, 10s.
 void resetSendTimeouts(const FindingContext& context, RootCause& cause);
-/// Suggests a new alerting rule for every Prometheus that already has alerting rules.
+/// Adds a suggested repair to `cause`: a new alerting rule with `name` and `expression`. The rule goes to each
+/// Prometheus that already has alerting rules.
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 

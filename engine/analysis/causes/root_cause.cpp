@@ -10,7 +10,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Builds the fallback cause, which reports how far the alert got according to the trace.
+/// Builds the fallback root cause for a drill finding that no known cause explains. It reports how far the alert got,
+/// according to the run's event trace.
 RootCause unknownCause(const FindingContext& context)
 {
     const auto decisions = context.receiverEvents(kind::decision);

@@ -19,7 +19,7 @@ namespace drill = lab::drill;
 /// Maximum number of trace events that are stored. Later events are dropped.
 constexpr std::size_t retainedEventsMax = 100'000;
 
-/// What an event is about, which decides how it is filtered.
+/// Whether a trace event is about a node, an alert or an alert group. The scope determines how the event is filtered.
 enum class EventScope { Node, Alert, Group };
 
 const std::map<std::string_view, EventScope>& scopeByEventKind()

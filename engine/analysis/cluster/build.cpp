@@ -16,7 +16,8 @@ namespace {
 
 using lab::NodeKind, lab::NodeSpec;
 
-/// Adds `count` nodes one at a time, so that the existing nodes are configured to know each new one.
+/// Adds `count` nodes of `kind` to `nodes`. They are added one at a time, so that each new node is entered in the
+/// configurations of the nodes before it.
 void addWorkshopNodes(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
 {
     for (int i = 0; i < std::clamp(count, 1, clusterCountMax); ++i)
@@ -24,7 +25,8 @@ void addWorkshopNodes(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
             nodes = std::move(*extended);
 }
 
-/// The order of nodes in lab.yaml, as in the labs of the workshop's chapter.
+/// The order in which a generated lab.yaml lists the kinds of node. It matches the labs in the course's workshop
+/// chapter.
 constexpr std::array nodeKindOrder{NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
 
 /// Gives every Alertmanager the same peer list, including itself, as is common practice.
@@ -39,7 +41,8 @@ void setFullPeerLists(std::vector<NodeSpec>& nodes)
             node.arguments = lab::withFlags(node.arguments, {{"cluster.peer", peers}});
 }
 
-/// Creates the machines and zones, and places replicas as far apart as they allow.
+/// Creates the machines and zones that `counts` asks for, and returns them. Spreads the Prometheus and Alertmanager
+/// replicas in `nodes` over them as widely as possible.
 lab::Site spreadOverMachines(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
 {
     lab::Site site;
@@ -64,8 +67,8 @@ lab::Site spreadOverMachines(std::vector<NodeSpec>& nodes, const ClusterCounts& 
     return site;
 }
 
-/// Returns the `timings` section of lab.yaml: the workshop's timing, and a faster one for the classroom. group_interval
-/// must be longer than the last member's peer wait.
+/// Returns the `timings` section of lab.yaml for a cluster of `members` Alertmanagers. It has two presets: "workshop"
+/// and the faster "classroom". In both, group_interval must be longer than the last Alertmanager's peer wait.
 std::string formatTimingsYaml(int members)
 {
     const int lastPosition = std::clamp(members, 1, clusterCountMax) - 1;

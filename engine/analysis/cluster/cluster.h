@@ -24,16 +24,18 @@ struct ClusterCounts {
 /// The files of a lab folder, by their path in it: "lab.yaml", "conf/alertmanager.yml".
 struct ClusterFiles {
     std::map<std::string, std::string> files;
-    /// Sentences that describe the faults that the lab reproduces, and how it differs from the real deployment.
+    /// Notes for the user. They say which faults of the real deployment the lab reproduces, and how the lab differs
+    /// from that deployment.
     std::vector<std::string> notes;
 };
 
 inline constexpr int clusterCountMax = 9; ///< Maximum number of nodes of each kind.
-/// Maximum number of machines: enough for one per server.
+/// Maximum number of machines in a generated cluster. It allows a separate machine for each Prometheus and each
+/// Alertmanager.
 inline constexpr int clusterMachinesMax = 2 * clusterCountMax;
 
-/// Builds a cluster with the configuration of the workshop's chapter. Node counts are clamped to the range 1 to
-/// clusterCountMax.
+/// Builds the files of a lab cluster with the numbers of nodes in `counts`. The nodes are configured as in the course's
+/// workshop chapter. Each node count is clamped to the range 1 to clusterCountMax.
 ClusterFiles buildCluster(const ClusterCounts& counts);
 
 /// Settings for a small lab cluster that reproduces how one alert group was notified. The lab shows why the
@@ -47,9 +49,10 @@ struct NotificationReplaySpec {
 };
 ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
-/// Converts a deployment into a lab folder. The servers run with their own configuration files, whose addresses resolve
-/// to lab nodes. An address that is unreachable in the deployment stays unreachable. Stand-ins replace receivers and
-/// targets. Errors come from our Prometheus and Alertmanager, with the user's file and line.
+/// Converts a deployment into the files of a lab folder. The servers keep their configuration files, and the addresses
+/// in these files resolve to lab nodes. An address that is unreachable in the deployment stays unreachable. Receivers
+/// and scrape targets are replaced by simulated nodes. If our Prometheus or Alertmanager rejects a configuration, the
+/// error names the user's file and line.
 Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.

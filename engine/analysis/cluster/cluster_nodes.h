@@ -14,7 +14,8 @@
 
 namespace halab::deploy {
 
-/// Host names with this suffix are unreachable.
+/// A suffix that makes a host name unreachable in the lab. A copy of a live cluster appends it to addresses that fail
+/// in the real cluster.
 inline constexpr std::string_view unreachableHostSuffix = ".unreachable.invalid";
 
 /// A silence that is created when the cluster starts.
@@ -28,7 +29,8 @@ struct ClusterSilence {
 struct ClusterNodes {
     std::vector<lab::NodeSpec> nodes;
     lab::Site site;
-    /// Maps the name of a server in the deployment to that of its first node.
+    /// Maps each deployed server's name to the name of the lab node that represents it. If several nodes represent one
+    /// server, the first node is used.
     std::map<std::string, std::string> nodeNameByServer;
     /// Maps each lab node's name to the name of the deployed server that it represents. Several nodes can represent one
     /// server.
@@ -48,7 +50,8 @@ struct ClusterNodes {
 /// error with the user's file and line.
 Result<ClusterNodes> makeClusterNodes(const Deployment& deployment);
 
-/// Returns true if an alert fires only because the lab lacks the real targets.
+/// Callback that returns true if an alert is spurious: it fires only because the deployment's real scrape targets do
+/// not exist in the lab.
 using SpuriousAlertPredicate = std::function<bool(const std::string& alert, const std::string& labels)>;
 /// Runs the cluster in the simulated world until it has settled. Adds a silence and a note for the active alerts that
 /// `isSpurious` selects.

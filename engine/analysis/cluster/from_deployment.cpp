@@ -39,7 +39,8 @@ Duration settlingTimeOf(const Deployment& deployment)
     return start + 2 * std::min(longest, intervalMax);
 }
 
-/// Adds notes about the findings that the lab does not reproduce: one per rule, with all its locations.
+/// Adds notes about the lint findings whose faults do not occur in the simulated lab. There is one note per lint rule,
+/// which lists the locations of that rule's findings.
 void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, std::vector<std::string>& notes)
 {
     std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;

@@ -9,8 +9,8 @@
 
 namespace halab::deploy {
 
-/// Maximum number of targets per job when adding those from file_sd_configs. Further targets from those files are left
-/// out and get no stand-in node.
+/// Targets from file_sd_configs files are added to a scrape job only until the job has this many targets. Further
+/// targets from those files are left out, and no lab node imitates them.
 inline constexpr std::size_t fileTargetsMax = 200;
 
 /// Returns true if `file` is a list of targets in the format of `file_sd_configs`.

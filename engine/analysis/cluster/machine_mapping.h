@@ -19,7 +19,8 @@ public:
     /// outlive this object.
     MachineMapping(const Deployment& deployment, std::set<std::string>& takenNames);
 
-    /// Sets the node's machine, placement flags and volume from `server`.
+    /// Sets the lab node's `machine`, `hasOwnLocalhost`, `mayShareMachine` and `hasVolume` to match the deployed
+    /// `server`.
     void assignPlacement(const DeployedServer& server, lab::NodeSpec& node) const;
     /// Returns the machine that `from` reaches under the name or address `host`, or an empty string if it is unknown or
     /// ambiguous.
@@ -33,7 +34,7 @@ private:
     std::string machineOf(const DeployedServer& server) const;
 
     const Deployment& m_deployment;
-    /// The lab's machine names, keyed by site and machine name in the deployment.
+    /// Maps each machine of the real deployment to its name in the lab. The keys come from machineKey().
     std::map<std::string, std::string> m_machineNames;
     /// The machines that have each host name or address.
     std::map<std::string, std::set<std::string>> m_machinesByAddress;

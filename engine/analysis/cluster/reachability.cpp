@@ -10,7 +10,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// Returns true if peers cannot use the address that the server advertises.
+/// Returns true if the lint `findings` show that the Alertmanager `server` advertises a gossip address that its peers
+/// cannot use.
 bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, const DeployedServer& server)
 {
     const SourceValue* advertised = server.flag("cluster.advertise-address");

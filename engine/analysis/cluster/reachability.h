@@ -15,7 +15,7 @@ namespace halab::deploy {
 enum class ServerPortRole {
     Web,
     Gossip,
-    Closed, ///< Nothing listens there.
+    Closed, ///< Nothing listens on the port.
     Other, ///< The port is not the server's, but another program on the same machine or pod may listen on it.
 };
 

@@ -13,7 +13,8 @@ namespace halab::deploy {
 
 namespace {
 
-/// The URL that replaces the content of a *url_file within one section of the configuration.
+/// A dummy URL that replaces the content of a secret URL file, such as api_url_file. It applies to one section of
+/// alertmanager.yml, such as slack_configs.
 struct StandInUrl {
     std::string_view section, integration, url;
 };
@@ -56,7 +57,8 @@ public:
         }
     }
 
-    /// The services that the stand-in URLs and the token_url settings point to.
+    /// The external services found in the configuration. They come from `token_url` settings, and from the dummy URLs
+    /// that replace the content of secret URL files.
     std::vector<lab::NotificationEndpoint> services;
 
 private:

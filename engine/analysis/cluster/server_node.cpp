@@ -53,8 +53,8 @@ const yaml::Node* findOriginalYamlNode(const yaml::Node& reparsed, const yaml::N
     return out == nullptr && reparsed.line == line ? &original : out;
 }
 
-/// Maps a line of the document's text to a line of the user's file, or returns 0. The document may be embedded in that
-/// file or generated from a chart's values.
+/// Converts a line number in `document` to a line number in the user's file. Returns 0 if the line is unknown. The
+/// numbers can differ, because the document may be embedded in the file or generated from Helm values.
 int lineInFile(const SourceDocument& document, int line)
 {
     if (line <= 0 || document.location.line <= 0)
@@ -178,8 +178,8 @@ std::vector<std::string> candidateReleases(const DeployedServer& server)
         std::string(prometheus::defaultRelease().name)};
 }
 
-/// Sets the node's --like to the first candidate release that accepts the server's files and flags. If all candidates
-/// reject them, returns the first candidate's error.
+/// Chooses the release that `node` emulates, and sets its --like flag. Takes the first release from candidateReleases()
+/// that accepts the server's files and flags. If no release accepts them, returns the first release's error.
 Status chooseRelease(const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node,
     std::vector<std::string>& notes)
 {
@@ -223,7 +223,8 @@ void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, 
             I18n::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
 }
 
-/// Gives the workshop's configuration to a node whose server has no configuration file.
+/// Gives the lab node HA Lab's built-in workshop configuration, and says so in `notes`. Used if the configuration file
+/// of the user's `server` is not available.
 void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, std::vector<std::string>& notes)
 {
     auto workshop = lab::workshopNode(node.kind, {});

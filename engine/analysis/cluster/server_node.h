@@ -19,8 +19,9 @@ std::string claimNodeName(std::string_view preferred, std::set<std::string>& tak
 /// Returns true if the lab controls this flag itself: the configuration path, the addresses and TLS.
 bool isLabManagedFlag(std::string_view name);
 
-/// Builds the node for `server`. The caller sets its aliases and peers. Errors come from our Prometheus and
-/// Alertmanager, with the location in the user's file. Appends what was left out to `notes`.
+/// Builds the lab node that simulates `server`. The caller sets the node's aliases and peers. If HA Lab's Prometheus or
+/// Alertmanager rejects the configuration, returns that error with its location in the user's file. Appends notes about
+/// omitted settings to `notes`.
 Result<lab::NodeSpec> makeServerNode(
     const DeployedServer& server, std::set<std::string>& taken, std::vector<std::string>& notes);
 

@@ -19,13 +19,15 @@ namespace {
 
 /// Maximum number of synthetic series that a simulated scrape target exposes to keep absent() alerts from firing.
 constexpr std::size_t standInSeriesMax = 200;
-/// Maximum number of silences for the spurious series of one alert. If the alert has more spurious series and no
-/// genuine series, a single silence on the alert's name is used instead.
+/// Maximum number of silences for the spurious series of one alert. A series is spurious if it fires only because the
+/// cluster runs in the lab. If an alert exceeds this limit and all its series are spurious, a single silence on the
+/// alert's name is used instead.
 constexpr std::size_t silencesPerAlertMax = 5;
 constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 
-/// Calls `visit(rule, selector)` for each selector that can make its alerting rule fire by matching no series. In an
-/// expression with absent_over_time, unless or vector(), every selector counts.
+/// Calls `visit(rule, selector)` for each PromQL selector whose empty result can make an alerting rule fire, as in
+/// absent(). If the rule's expression contains `absent_over_time`, `unless` or `vector(`, all of its selectors are
+/// visited.
 template <class Visitor> void forEachAbsenceSelector(const Deployment& deployment, const Visitor& visit)
 {
     std::set<std::string> seen; // Replicas have the same rules.
@@ -45,8 +47,8 @@ template <class Visitor> void forEachAbsenceSelector(const Deployment& deploymen
     }
 }
 
-/// Returns true if a target could expose `metric`. Excludes series that Prometheus generates, recorded series, and the
-/// servers' own metrics.
+/// Returns true if an ordinary scrape target could expose `metric`. Returns false for synthetic series such as `up`,
+/// for the output of recording rules, and for the metrics of Prometheus and Alertmanager themselves.
 bool isTargetMetric(const std::string& metric)
 {
     constexpr auto builtInPrefixes =
@@ -108,8 +110,8 @@ DryRunAlerts dryRunCluster(const ClusterNodes& cluster)
     return out;
 }
 
-/// Adds silences for the spurious alerts in `fired`, and returns the names of the silenced alerts. Each silence is
-/// created on every Alertmanager, because gossip may be broken.
+/// Silences the alerts in `fired` that `isSpurious` selects, which fire only because the lab lacks some series. Returns
+/// the names of the silenced alerts. Each silence is created on every Alertmanager, because gossip may be broken.
 std::set<std::string> addSpuriousAlertSilences(
     ClusterNodes& cluster, const LabelSetsByAlert& fired, const SpuriousAlertPredicate& isSpurious, Duration duration)
 {

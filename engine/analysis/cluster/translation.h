@@ -35,7 +35,7 @@ enum class AddressPurpose { Gossip, Alerts, Scrape };
 enum class AddressResolution {
     PortClosed, ///< A server has the host name but does not listen on the port.
     NoSuchHost, ///< No server has the host name.
-    Unknown, ///< The address may belong to a server that was not read.
+    Unknown, ///< The address cannot be resolved, but may belong to a server outside the files that were read.
     Found,
 };
 
@@ -56,8 +56,8 @@ public:
     {
     }
 
-    /// Runs all steps. The result's notes list the faults first, then `earlierNotes`, then the differences that the
-    /// translation introduced.
+    /// Converts the deployment into lab nodes. The result's notes are in this order: the deployment's faults,
+    /// `earlierNotes`, and the ways in which the lab differs from the deployment.
     Result<ClusterNodes> run(const std::vector<std::string>& earlierNotes);
 
 private:
@@ -95,20 +95,22 @@ private:
     /// Routes the connections that the server `from` makes to `endpoint`, so that they reach port `nodePort` of the lab
     /// node `node`.
     void routeToNode(NodeSpec& node, const DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
-    /// Records the notification services of `from` that need a stand-in.
+    /// Records the external services, such as Slack, to which the server `from` sends notifications. The lab later
+    /// imitates these services with stand-in nodes.
     void addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
     void addStandIns();
     /// Gives a Prometheus node the default configuration files from lab::workshopNode(), adapted to the existing nodes.
     void assignWorkshopFiles(NodeSpec& prometheus) const;
-    /// Adds nodes for the services, targets and Alertmanagers that are referenced but were not read. If there is no
-    /// Prometheus, also adds a Prometheus and a target, so that an alert can fire.
+    /// Adds stand-in nodes for notification services, scrape targets and Alertmanagers that the deployment refers to
+    /// but does not define. If there is no Prometheus, also adds a Prometheus and a target, so that an alert can fire.
     void addMissingNodes();
     /// Publishes each server's web UI on its default port, or on the next free one.
     void publishWebPorts();
     /// Shortens a server's "host:port" aliases to "host" if they use only the server's own web or gossip port. Also
     /// drops invalid aliases.
     void simplifyAliases();
-    /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
+    /// Handles an address at which nothing answers in the real deployment. If possible, makes that address unreachable
+    /// in the lab too. Adds a note that tells the user whether this worked.
     void keepUnreachable(const UnreachableAddress& unreachable);
 
     /// Returns the machine that the server `from` reaches at `host`, or an empty string if that is unknown. If `from`
@@ -138,7 +140,8 @@ private:
     /// either a load balancer, or a server known only from its configuration file.
     std::set<std::string> m_takenNames, m_servedAddresses;
     MachineMapping m_machines{m_input.deployment, m_takenNames};
-    /// The services and targets on one machine that need a stand-in.
+    /// The notification services and scrape targets of one machine that do not exist in the lab. They need a stand-in
+    /// node that simulates them.
     struct MissingEndpoints {
         std::vector<lab::NotificationEndpoint> services;
         /// The scrape targets that need a stand-in node, keyed by job name.
@@ -150,7 +153,8 @@ private:
     /// Addresses of Alertmanagers that are referenced but were not read.
     std::vector<std::string> m_missingAlertmanagers;
     std::vector<UnreachableAddress> m_unreachable;
-    /// Pairs of a Prometheus and a node that its alerts reach.
+    /// The working alert connections. Each entry holds a Prometheus and the name of a lab node that receives its
+    /// alerts.
     std::set<std::pair<const DeployedServer*, std::string>> m_alertLinks;
     /// Notes for the user. m_faultNotes describes the deployment's faults. m_notes describes how the lab differs from
     /// the deployment.

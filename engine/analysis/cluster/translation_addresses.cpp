@@ -38,7 +38,8 @@ bool isMachineLocalName(const Deployment& deployment, const DeployedServer& from
 
 namespace {
 
-/// Returns true if `host` is the name of the server or its machine, or appears in its own flags or published ports.
+/// Returns true if `host` refers to `server`. It may be the name of the server or its machine, the address of a
+/// published port, or the host in any of the server's flags except --cluster.peer.
 bool claimsHost(const DeployedServer& server, const std::string& host)
 {
     const bool isMachine =
@@ -304,9 +305,9 @@ void DeploymentTranslator::blockGossip(const DeployedServer& server)
     }
 }
 
-/// Keeps an address unreachable in the lab if it is unreachable in the deployment. This is needed because a lab node
-/// can have a name that the original server lacks. Only links that carry alerts can be blocked. A note says whether the
-/// address stays unreachable.
+/// Tries to make an address that is unreachable in the user's deployment unreachable in the lab too. The address might
+/// otherwise work, because a lab node can have a host name that the original server lacks. Only links that carry alerts
+/// can be blocked. Adds a note that tells the user whether the address stays unreachable.
 void DeploymentTranslator::keepUnreachable(const UnreachableAddress& unreachable)
 {
     const lab::NodeNameResolver names(m_nodes);

@@ -13,7 +13,7 @@ namespace halab::deploy::translation {
 
 namespace {
 
-constexpr std::size_t instancesMax = 9; ///< Maximum number of nodes created from one configuration.
+constexpr std::size_t instancesMax = 9; ///< The maximum number of lab nodes created from one server configuration.
 
 /// Returns true if only the server's configuration is known, and neither its flags nor its host names.
 bool isConfigOnly(const DeployedServer& server) { return !server.areNamesKnown && !server.areFlagsKnown; }

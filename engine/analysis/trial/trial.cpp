@@ -29,7 +29,8 @@ using Verdict = PromiseOutcome::Verdict;
 /// The time resolution of the trial run. Reported waiting times are rounded up to a multiple of it.
 constexpr Duration trialTimeStep = std::chrono::seconds{5};
 constexpr Duration clusterFormationTimeout = minutes{3};
-/// Minimum time for which a server stays stopped. It must cover the last test alert, which begins after three minutes.
+/// Minimum time for which a server stays stopped in the simulated test of an export. The outage must include the last
+/// test alert, which begins after three minutes.
 constexpr Duration stopDurationMin = minutes{4};
 constexpr Duration resolvedNotificationTimeout = minutes{40};
 constexpr char trialAlertName[] = "TryIt";
@@ -79,7 +80,8 @@ Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const Tri
 class Trial {
 public:
     Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
-    /// Tests the next promise and returns std::nullopt. Returns all outcomes once no promise is left.
+    /// Tests the next expected behaviour (promise) of the exported deployment and returns std::nullopt. Once nothing is
+    /// left to test, returns the outcomes of all tests instead.
     std::optional<std::vector<PromiseOutcome>> testNextPromise();
 
 private:
@@ -94,15 +96,16 @@ private:
 
     /// Starts a run and simulates it for as long as its failure lasts.
     void simulate(drill::DrillRun run);
-    /// Evaluates `promises` on the latest run. Returns the outcome for the first violation that has no exemption. If
-    /// there is no such violation, returns testAlertDelivery().
+    /// Checks the guarantees in `promises` against the latest simulated run. Returns a failed outcome for the first
+    /// violation that a better configuration could have prevented. If there is no such violation, returns the success
+    /// outcome from testAlertDelivery().
     PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome for `finding`, with its root cause if that can be found.
     PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
     /// Builds the success outcome for the latest run, without checking anything. It reports the delay and the receivers
     /// of the last test alert.
     PromiseOutcome testAlertDelivery();
-    /// Calls the progress callback. Returns false if the trial has been cancelled.
+    /// Calls the progress callback. Returns false if this simulated test of the exported files has been cancelled.
     bool shouldContinue();
 
     TrialPlan m_plan;
@@ -119,16 +122,19 @@ private:
     std::optional<PromiseOutcome> m_baselineOutcome;
     std::optional<drill::Scenario> m_scenario;
     std::optional<drill::PromiseEvaluator> m_judges;
-    std::optional<drill::RunSimulator> m_player; ///< Simulates the latest run.
+    std::optional<drill::RunSimulator> m_player; ///< The simulator of the most recently started test run.
     drill::DrillRun m_run;
     std::vector<drill::RunResult> m_previousResults;
-    /// The first notification about the stopped Prometheus.
+    /// The first notification that reports the outage of the Prometheus stopped by this test.
     std::optional<drill::DrillNotification> m_stopNotification;
 
-    /// Target health as the first Prometheus sees it, keyed by node and instance.
+    /// Whether each scrape target is up, as the first Prometheus sees it. The key is the target's node name and
+    /// `instance` label.
     std::map<std::pair<std::string, std::string>, bool> m_isTargetUp;
     Time m_lastTargetChange{}; ///< When the first Prometheus last saw a target go up or down.
-    lab::HeadlessCluster m_stage; ///< Runs the startup checks. Declared after the members that its listeners write to.
+    /// The simulated cluster on which the startup checks run. Its event listeners write to other data members, so it is
+    /// declared after them.
+    lab::HeadlessCluster m_stage;
     Time m_startTime;
 };
 
@@ -258,7 +264,8 @@ PromiseOutcome Trial::testAlertDelivery()
     return out;
 }
 
-/// Simulates the run without a failure, which is the baseline for the others. The outcome is cached.
+/// Tests that a test alert is notified exactly once when nothing fails. This simulation is the baseline for the runs
+/// with failures. The outcome is cached.
 PromiseOutcome Trial::testNotification()
 {
     if (m_baselineOutcome)
@@ -305,7 +312,8 @@ PromiseOutcome Trial::testPrometheusStop()
             I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver})};
 }
 
-/// Continues the run of testPrometheusStop() until the alert is notified as resolved.
+/// Tests that a "resolved" notification arrives after the stopped Prometheus starts again. Continues the simulation
+/// that testPrometheusStop() began.
 PromiseOutcome Trial::testPrometheusRestart()
 {
     if (!m_stopNotification)

@@ -14,8 +14,8 @@
 
 namespace halab::deploy {
 
-/// Progress callback, called repeatedly with the promise being tested and the number completed. Return false to cancel
-/// the trial.
+/// Progress callback for a simulated test of exported files. Called repeatedly. `current` is the guarantee being
+/// tested, and `done` of `total` guarantees are finished. Return false to cancel the test.
 using TrialProgress = std::function<bool(ExportPromise current, std::size_t done, std::size_t total)>;
 
 /// A function that tests exported files in a simulation, one guarantee (ExportPromise) per call. A call can take a

@@ -9,7 +9,7 @@
 
 namespace halab::edit {
 
-/// Why a line was added or changed.
+/// Explains why HA Lab added or changed a line of a configuration file.
 struct EditReason {
     /// The reason for the edit, as a sentence for the user: "Without it, an alert may fire half a minute late."
     std::string_view text;

@@ -126,7 +126,8 @@ private:
     std::vector<std::string> reindent(std::string_view block, std::size_t indent) const;
     void insertLines(std::size_t line, const std::vector<std::string>& texts, const EditReason& reason);
     void replaceRange(TextPosition from, TextPosition to, std::string_view text, const EditReason& reason);
-    /// Replaces a member's block or null value with `text` on the key's line. A comment on that line is preserved.
+    /// Replaces the value of the mapping key `found` with `text`, written on the key's line. The old value is either an
+    /// indented block or null. A comment on the key's line is preserved.
     void replaceBlock(const PathMatch& found, const std::string& text, const EditReason& reason);
     Status addToFlowCollection(
         const yaml::Node& node, std::string_view block, const EditReason& reason, InsertAt where);

@@ -88,10 +88,11 @@ std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
 
 bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
 
-/// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one map per existing
-/// node of a kind, and `sibling` is the name of the last node. With several nodes, a key counts if no other node has
-/// the last node's value. With one node, a key counts if its name suggests a replica or its value equals `sibling`.
-/// Values that contain "$" never count.
+/// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one name-to-value map
+/// per existing replica. `sibling` is the node name of the last replica.
+/// - With several replicas, a name is returned if the last replica's value for it is unique.
+/// - With one replica, a name is returned if it suggests a replica label, or if its value equals `sibling`.
+/// A name whose value contains "$" is never returned.
 std::set<std::string> findReplicaKeys(
     const std::vector<std::map<std::string, std::string>>& siblingValues, const std::string& sibling)
 {
@@ -174,7 +175,7 @@ void forEachTargetList(
     }
 }
 
-/// A target to add, and the list to add it to.
+/// A planned edit of prometheus.yml: the address `target` is to be added to the target list at the YAML path `list`.
 struct TargetInsertion {
     YamlPath list;
     std::string target;
@@ -282,7 +283,8 @@ std::string_view alertmanagerListFlag(const NodeSpec& node)
     return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
 }
 
-/// Returns true if --cluster.listen-address is empty. Such a member gets no peers.
+/// Returns true if the Alertmanager's --cluster.listen-address is explicitly set to an empty value. Such an
+/// Alertmanager gets no peers.
 bool hasGossipDisabled(const NodeSpec& member)
 {
     const auto listen = flagValuesOf(member, "cluster.listen-address");

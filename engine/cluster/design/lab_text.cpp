@@ -84,7 +84,8 @@ std::string noteAsComment(const std::string& note)
     return out + "\n";
 }
 
-/// The sections of a node in lab.yaml that can be moved to the defaults of its kind.
+/// The `files`, `args` and `environment` sections of a node in lab.yaml. Entries that all nodes of one kind share can
+/// be moved to that kind's defaults.
 struct NodeYamlSections {
     YamlEntries files, arguments, environment;
 
@@ -108,8 +109,8 @@ void removeCommonEntries(YamlEntries& values, const YamlEntries& common)
     std::erase_if(values, [&](const auto& entry) { return common.contains(entry.first); });
 }
 
-/// Adds `text` to `files` and returns its path, such as "conf/rules.yml". If a different file has that path, uses
-/// "conf/prometheus-2/rules.yml".
+/// Adds a file with the content `text` to `files` and returns its path, such as "conf/rules.yml". If a file with
+/// different content has that path, uses a subfolder named after `node`, such as "conf/prometheus-2/rules.yml".
 std::string storeFile(
     const std::string& wanted, const NodeSpec& node, const std::string& text, std::map<std::string, std::string>& files)
 {

@@ -13,8 +13,8 @@ namespace {
 
 using edit::YamlEditor;
 
-/// The start of a final catch-all route to the root's receiver. The route is needed because Alertmanager no longer uses
-/// the root's receiver once a child route matches.
+/// The YAML text of a final catch-all route, up to the receiver name. This route sends the remaining alerts to the root
+/// route's receiver. It is needed because Alertmanager no longer uses that receiver once a child route matches.
 constexpr char fallbackRoutePrefix[] = "# All that the routes above do not take.\n- receiver: ";
 
 std::string scalarAtKey(const yaml::Node& map, std::string_view key)
@@ -62,8 +62,8 @@ bool isCopyAllRoute(const yaml::Node& route)
     return route.members.size() == 2 && scalarAtKey(route, "continue") == "true";
 }
 
-/// Makes all existing routes children of the fallback route. If they were its siblings, an alert that matches a route
-/// with `continue` would also reach the fallback.
+/// Moves the existing routes in alertmanager.yml under the catch-all fallback route. They cannot be siblings of the
+/// fallback, because an alert that matches a route with `continue` would then also reach the fallback.
 Status nestRoutes(YamlEditor& file, const std::string& path)
 {
     const auto& members = file.at({"route"})->members;

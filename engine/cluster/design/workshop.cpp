@@ -28,7 +28,8 @@ std::vector<std::string> webAddressesOf(const std::vector<NodeSpec>& nodes, std:
     return out;
 }
 
-/// Replaces the workshop's own targets in `list` with `targets`.
+/// Edits the YAML list at the path `list` so that it holds exactly `targets`. This replaces the targets of the default
+/// (workshop) configuration.
 void setTargets(YamlEditor& file, const YamlPath& list, const std::vector<std::string>& targets)
 {
     const auto has = [](const std::vector<yaml::Node>& items, const std::string& target) {

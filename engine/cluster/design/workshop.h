@@ -10,12 +10,13 @@
 
 namespace halab::lab {
 
-/// The title of a cluster that uses the workshop's files. It indicates that the intervals are the workshop's, not the
-/// user's.
+/// The title of a cluster that is built from HA Lab's default (workshop) configuration files. The title also serves as
+/// a marker: the cluster's timing settings come from those files, not from the user.
 inline constexpr char workshopTitle[] = "Your own cluster";
 
-/// Returns the first node of its kind for a cluster, such as "prometheus-1", "alertmanager-1", "webhook" or "app". It
-/// is configured to scrape and send to the nodes in `others`.
+/// Creates the default spec for a cluster's first node of the given kind. The node is named "prometheus-1",
+/// "alertmanager-1", "webhook" or "app", for example. Its configuration refers to the nodes in `others`, as scrape
+/// targets or as destinations for alerts and notifications.
 NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others);
 
 } // namespace halab::lab

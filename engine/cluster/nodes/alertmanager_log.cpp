@@ -23,8 +23,8 @@ using explain::HistoryEventKind;
 /// Maximum number of alert groups that are tracked per Alertmanager. Further groups get no timer to detect that a flush
 /// sent nothing.
 constexpr std::size_t trackedGroupsMax = 10'000;
-/// Extra time to wait after a flush, beyond the longest peer wait, before concluding that nothing was sent. It can be
-/// short, because an Alertmanager logs any send attempt immediately after its peer wait.
+/// A flush is assumed to have sent nothing if no send attempt is logged within the longest peer wait plus this margin.
+/// The margin can be short, because an Alertmanager logs any send attempt immediately after its peer wait.
 constexpr Duration sendGracePeriod = std::chrono::seconds{1};
 
 /// Maps the reason text that notifications carry since 0.32 to our reason constant. Returns an empty string if it is

@@ -28,7 +28,8 @@ private:
     void processHistoryEvent(const explain::LogLine& line, explain::HistoryEvent historyEvent);
     void startFlushDeadline(const std::string& group);
     void recordSendAttempt(const explain::LogLine& line);
-    /// Records that the group's open flush, if there is one, sent no notification.
+    /// If the alert group has a flush whose outcome is still unknown, records a trace event saying that the flush sent
+    /// no notification.
     void concludeFlush(const std::string& group);
     void cancelFlushDeadline(const std::string& group);
     void record(Event event);
@@ -43,7 +44,9 @@ private:
     /// One timer per flush whose outcome is not known yet, keyed by group key. If the timer expires before a send
     /// attempt is logged, the flush is taken to have sent nothing.
     std::map<std::string, Timer> m_flushDeadlines;
-    std::map<std::string, explain::LogEventConverter::Delivery> m_deliveries; ///< the latest delivery, by group key
+    /// The details of each alert group's latest notification, such as its destination, status and alert counts. Keyed
+    /// by group key.
+    std::map<std::string, explain::LogEventConverter::Delivery> m_deliveries;
     /// The address of each Alertmanager in the cluster, including this one, keyed by peer name.
     std::map<std::string, std::string> m_peerAddresses;
 };

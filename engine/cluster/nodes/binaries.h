@@ -15,8 +15,9 @@ namespace halab::lab {
 /// Returns true if a real program can run as a node of this kind. HA Lab always implements the other kinds itself.
 bool hasRealBinary(NodeKind kind);
 
-/// Returns the first installed binary of the release that the node requests. Its `release` is set to the closest
-/// release that HA Lab emulates. The error explains what is missing and how to provide it.
+/// Returns the first installed binary that matches the release requested by `node`. The result's `release` is set to
+/// the closest release that HA Lab emulates. If no binary matches, returns an error that explains what is missing and
+/// how to provide it.
 Result<InstalledProgram> findBinaryFor(const NodeSpec& node, ProgramLauncher& programs);
 
 /// Returns the arguments for the real binary, with the most detailed logging that `release` supports.

@@ -109,7 +109,8 @@ Status applyCutOff(Fleet& fleet, LinkFaultController& /*linkController*/, const 
     return fleet.setCutOff(target == Target::Zone, command.machineOrZone, isCut);
 }
 
-/// Returns true if the machine, or a machine of the zone, is not yet in the requested power state.
+/// Returns true if `command` would switch at least one machine on or off. `target` says whether the command names a
+/// machine or a zone, and `isOn` is the requested power state.
 template <Target target, bool isOn> bool changesPower(const Snapshot& lab, const LabCommand& command)
 {
     return std::ranges::any_of(lab.site.machines, [&](const MachineView& candidate) {
@@ -148,7 +149,8 @@ template <bool isCordoned> bool hasCordonState(const Snapshot& lab, const LabCom
         std::ranges::count(lab.nodes, NodeKind::Kubernetes, &NodeView::kind) > 0;
 }
 
-/// Returns true if the receiver is visibly slow or failing, or if the lab has hidden faults.
+/// Returns true if the receiver `command.node` may be slow or failing. That is the case if the snapshot shows such a
+/// fault, or if the lab hides faults from the student.
 bool mayHaveReceiverFault(const Snapshot& lab, const LabCommand& command)
 {
     const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);

@@ -24,9 +24,9 @@ struct Snapshot;
 /// Describes one kind of fault or repair, and how to apply it.
 struct FaultDefinition {
     enum class Target {
-        Node, ///< one node
-        Pair, ///< the link between two nodes, in both directions
-        Link, ///< the link from one node to another
+        Node, ///< The fault applies to one node.
+        Pair, ///< The fault applies to the network link between two nodes, in both directions.
+        Link, ///< The fault applies to one direction of the network link between two nodes.
         Clock, ///< The fault applies to the clock of one node.
         File, ///< a configuration file of a node
         Flags, ///< the command-line flags of a node
@@ -41,7 +41,8 @@ struct FaultDefinition {
         /// The parameter's key in lab.yaml, such as "port". Empty if the fault has no parameter.
         std::string_view key = {};
         std::string_view label = {}; ///< the label of its input field, marked for translation
-        std::string_view defaultText = {}; ///< the initial text of its input field
+        /// The initial text of the input field for this fault parameter, such as "30s".
+        std::string_view defaultText = {};
         bool isDuration = false;
         /// The parameter's smallest and largest allowed value. For a duration, both are in seconds.
         int min = 0, max = 0;
@@ -58,15 +59,16 @@ struct FaultDefinition {
     /// Returns true if the fault can be applied to a node in this state. Link faults allow any state.
     bool (*isPossibleIn)(NodeState state);
     Status (*apply)(Fleet& fleet, LinkFaultController& linkController, const LabCommand& command, Actor by);
-    std::array<std::string_view, 2> eventKinds = {}; ///< the specific event kinds that applying the fault records
+    /// The kinds of trace event that are recorded when this fault is applied, apart from the generic `fault` event.
+    std::array<std::string_view, 2> eventKinds = {};
     /// The message of the generic `fault` event, worded to follow "You", for example "switched off the machine
     /// {place}". Empty if the events in `eventKinds` describe the fault completely.
     std::string_view pastTenseText = {};
     std::string_view undoKeyword = {}; ///< the keyword of the fault that reverts this one; empty if there is none
     Parameter parameter = {};
     std::optional<NodeKind> requiredNodeKind = {}; ///< if set, the fault applies only to nodes of this kind
-    /// Returns true if the command would change the lab's current state. Checked in addition to `isPossibleIn`. nullptr
-    /// means always.
+    /// Returns true if the command would change the lab's current state. Checked in addition to `isPossibleIn`. If this
+    /// pointer is nullptr, the command is assumed to always have an effect.
     bool (*wouldHaveEffect)(const Snapshot& lab, const LabCommand& command) = nullptr;
 
     /// Returns true if the fault is recorded by trace events of its own, and so needs no generic `fault` event.
@@ -93,9 +95,11 @@ Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, 
 
 /// Returns the fields of the `fault` event that records the command.
 Fields faultEventFields(const LabCommand& command, Actor by);
-/// Reconstructs the command of a `fault` event, without its parameter.
+/// Reconstructs the lab command that a `fault` trace event records. Restores the keyword and the targets, but not the
+/// fault's parameter, such as a duration.
 LabCommand commandFromFaultEvent(const Event& event);
-/// Returns true if `event` reverts the `fault` event `earlier`, by applying its undo fault to the same target.
+/// Returns true if `event` reverts the fault that `earlier` injected. Both must be `fault` events for the same target,
+/// and the command in `event` must be the earlier fault's `undoKeyword`.
 bool undoes(const Event& event, const Event& earlier);
 
 } // namespace halab::lab

@@ -57,7 +57,8 @@ public:
     /// Restarts the node, or starts it if it is down. Its names resolve to the new address, and the old address stops
     /// working.
     Status restartWithNewAddress(const std::string& node, Actor by);
-    /// Restarts or starts the node. Nothing listens on its host for `startupTime`.
+    /// Restarts the node, or starts it if it is down. Simulates a slow startup: the node's ports stay closed for
+    /// `startupTime`.
     Status restartSlowly(const std::string& node, Duration startupTime, Actor by);
     /// Sets a receiver's response delay and HTTP status, which persist across restarts. std::nullopt leaves a setting
     /// unchanged, and zero restores normal behaviour.
@@ -103,7 +104,8 @@ public:
     /// Changes the node's state from starting to running. Called when its HTTP API has responded.
     void markReady(const std::string& node);
 
-    /// The actions to perform once a node has stopped, in declaration order.
+    /// The actions to perform once a node has stopped. Each is optional. Their order is: wipe the disk, change the
+    /// address, start again.
     struct AfterStopActions {
         bool wipesDisk = false, changesAddress = false, starts = false;
         Duration startupTime{};
@@ -114,19 +116,24 @@ public:
     struct NodeSlot {
         NodeSpec* spec = nullptr;
         Host* host = nullptr;
-        std::unique_ptr<Host> sharedDiskHost; ///< wraps `host` if the node stores its data on another host's disk
+        /// A wrapper around the node's host that stores the node's data on another host's disk. If it is set, `host`
+        /// points to it. nullptr if the node uses its own disk.
+        std::unique_ptr<Host> sharedDiskHost;
         std::unique_ptr<Node> node;
         NodeState state = NodeState::Stopped;
         NodeState stateBeforePause = NodeState::Running;
         Time stateSince = zeroTime;
         EventId startedEvent = 0;
-        std::vector<std::string> startArguments; ///< The flags in effect. `spec` has those for the next start.
+        /// The command-line flags with which the node was last started. `spec` holds the flags for the next start.
+        std::vector<std::string> startArguments;
         std::string changedBy; ///< the name of the actor that caused the current state
         std::string error; ///< the reason for the state Failed
         AfterStopActions afterStop;
-        bool startsWithMachine = false; ///< the machine is off, and the node starts when it is switched on
+        /// True if the node is to start as soon as its powered-off machine is switched on.
+        bool startsWithMachine = false;
         std::optional<Duration> responseDelay; ///< If set, overrides the response delay from a receiver's flags.
-        std::optional<int> responseStatus; ///< If set, overrides the HTTP status from a receiver's flags.
+        /// If set, the HTTP status with which a receiver node responds. It overrides the status in the node's flags.
+        std::optional<int> responseStatus;
         /// True if the lab's setup caused the receiver's fault, so that the student must not see it.
         bool isResponseFaultHidden = false;
         bool hasData = false; ///< True if the node has run since its disk was last wiped.
@@ -161,7 +168,8 @@ private:
     /// Stops the node and then performs the `afterStop` actions. If the node is already down, performs them at once.
     Status restartWith(const std::string& node, const AfterStopActions& afterStop, Actor by);
     Status runAfterStopActions(NodeSlot& slot, const AfterStopActions& afterStop, Actor by);
-    /// Enters the state Starting, and calls launch() after `startupTime` or a WAL replay.
+    /// Puts the node into the state Starting, and launches its program after a delay. The delay is `startupTime`. If
+    /// that is zero, the delay is the duration of the node's simulated WAL replay, if any.
     Status beginStart(NodeSlot& slot, Duration startupTime, Actor by);
     /// Creates and starts the node's program.
     Status launch(NodeSlot& slot, Actor by);
@@ -173,7 +181,8 @@ private:
     World& m_world;
     const Exercise& m_exercise;
     std::set<std::string> m_poweredOffMachines, m_cutMachines, m_cutZones;
-    /// maps each (from, to) link to the isolated machine or zone that cuts it
+    /// The links already reported as cut because a machine or zone is isolated. Maps each (from, to) pair of nodes to
+    /// that machine or zone.
     std::map<std::pair<std::string, std::string>, std::string> m_reportedCutLinks;
     Host& m_studentHost;
     std::function<void(const std::string&)> m_onNodeDestroyed;
@@ -181,7 +190,9 @@ private:
     /// is restored.
     std::vector<NodeSlot> m_slots, m_removedSlots;
     std::set<std::string> m_formerAddresses;
-    std::string m_sharedDiskHostName; ///< the host whose disk is shared; empty if there is none
+    /// The name of the host whose disk stores the data of all nodes with NodeSpec::sharesDisk. Empty if no disk is
+    /// shared.
+    std::string m_sharedDiskHostName;
     /// True for a user's own cluster, false for an exercise.
     bool m_isCluster = false;
     kubernetes::ClusterController* m_controller = nullptr;

@@ -38,7 +38,8 @@ struct NodeKindInfo {
     bool answersQueries = false; ///< true if it serves PromQL queries
     /// possible file names of the real program; empty if only HA Lab implements it
     std::span<const char* const> binaryNames = {};
-    /// Returns the program's own error message for invalid flags.
+    /// Validates the command-line arguments for this kind of node. If they are invalid, the error has the message that
+    /// the node's program would print.
     Status (*validateArguments)(const std::vector<std::string>& arguments);
     std::vector<FlagInfo> (*flags)();
     Result<std::unique_ptr<Node>> (*createNode)(const NodeSpec& spec, Host& host);
@@ -50,7 +51,7 @@ const NodeKindInfo& kindOf(NodeKind kind);
 const NodeKindInfo* kindNamed(std::string_view keyword);
 
 std::vector<NodeKind> allNodeKinds();
-/// Returns the kinds that serve PromQL queries.
+/// Returns the kinds of lab nodes that serve PromQL queries.
 std::vector<NodeKind> queryableKinds();
 
 /// Returns the route prefix that the node's flags set, such as "/alertmanager", or an empty string for the root.

@@ -7,7 +7,7 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns the value of the event's `state` field, which exercises match on.
+/// Returns "cut", "healthy" or "bad" for the `state` field of a link.changed event. Exercises match on that field.
 std::string linkStateKeyword(const LinkFaults& faults)
 {
     return faults.cut ? "cut" : faults.isHealthy() ? "healthy" : "bad";

@@ -20,15 +20,15 @@ public:
     {
     }
 
-    /// Sets the faults of one direction of a link. Fails with NotFound for an unknown node, and with InvalidInput if
-    /// both are the same.
+    /// Sets the faults of the network link in the direction `from` → `to`. Fails with NotFound for an unknown node, and
+    /// with InvalidInput if `from` equals `to`.
     Status set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
     Status setBothDirections(const std::string& first, const std::string& second, const LinkFaults& faults, Actor by);
     /// Blocks `port`, or all UDP if it is std::nullopt, in both directions. Keeps the link's other faults.
     Status block(const std::string& first, const std::string& second, std::optional<std::uint16_t> port, Actor by);
 
-    /// Returns the faults that the student may see. A link that the lab's setup broke appears healthy until another
-    /// actor changes it.
+    /// Returns the faults of the link from `from` to `to` that the student may see. Faults injected by the lab's hidden
+    /// setup are omitted until someone else, such as the student, changes the link.
     LinkFaults visibleFaults(const std::string& from, const std::string& to) const;
     void revealHiddenFaults() { m_linksWithHiddenFaults.clear(); }
 

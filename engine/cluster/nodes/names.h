@@ -25,7 +25,7 @@ public:
 
     /// Returns the names of the nodes that `from` reaches at `address`, in lab order. Empty if it is not a lab node.
     std::vector<std::string> resolve(const NodeSpec& from, const Endpoint& address) const;
-    /// Resolves an address of the form "host:port".
+    /// Returns the names of the lab nodes that the node `from` reaches at `address`, given as "host:port".
     std::vector<std::string> resolve(const NodeSpec& from, const std::string& address) const;
 
 private:

@@ -71,16 +71,17 @@ public:
     const std::string& lastError() const override { return m_lastError; }
 
 private:
-    /// Treats a non-JSON line as an error. It comes from the flag parser or the system, before logging is set up.
+    /// Records a non-JSON line of the program's output as an error. Such lines come from the flag parser or the
+    /// operating system, before logging is set up.
     void processPlainLine(std::string_view text)
     {
         m_lastError = text;
         m_host.trace().log("error", "", text);
     }
 
-    /// Records config.reloaded if `message` reports a configuration load other than the initial one. Newer
-    /// Alertmanagers do not log the initial load. Every release logs "Listening on" after that load, so this line also
-    /// marks the initial load as done.
+    /// Records a config.reloaded event if the log line `message` reports a successful or failed configuration load. The
+    /// initial load at startup is ignored. Newer Alertmanagers do not log the initial load, so their "Listening on"
+    /// line also marks it as done. Every release logs that line after the initial load.
     void detectReload(const std::string& message, const std::string& error)
     {
         if (m_alertmanagerTranslator && message.starts_with("Listening on"))

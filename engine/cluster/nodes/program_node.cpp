@@ -81,7 +81,8 @@ private:
     const NodeSpec& m_spec;
     Host& m_host;
     ProgramLauncher& m_programs;
-    std::string m_diskHost; ///< the host whose disk holds the data; empty for the node's own
+    /// The name of the host whose disk stores this node's data. Empty if the node uses its own disk.
+    std::string m_diskHost;
     std::unique_ptr<ProgramLog> m_log;
     std::unique_ptr<ProgramHandle> m_program;
     std::function<void()> m_onStopped;

@@ -12,7 +12,7 @@ namespace halab::lab {
 
 namespace {
 
-/// How often the state of each Prometheus is requested. This limits how long a change goes unnoticed.
+/// The interval at which each Prometheus is polled for its state. It limits how long a change goes unnoticed.
 constexpr Duration refreshInterval = std::chrono::milliseconds{300};
 
 /// Returns the host name in `url`, such as "alertmanager-1" for "http://alertmanager-1:9093/api/v2/alerts".

@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// Records the changes since the last call. Call it continuously.
+    /// Polls the API of each running Prometheus and records what has changed since the last call. Call it continuously.
     void poll();
 
 private:
@@ -32,7 +32,8 @@ private:
         std::string state;
         model::Labels labels;
     };
-    /// The numbers of alerts that a Prometheus has sent to one Alertmanager.
+    /// A Prometheus server's counters for sending alerts to one Alertmanager: prometheus_notifications_sent_total and
+    /// prometheus_notifications_errors_total.
     struct SendCounters {
         double total = 0, failed = 0;
     };

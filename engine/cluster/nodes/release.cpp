@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::string_view likeFlagPrefix = "--like=";
 
-/// Returns the value of the last --like flag, which wins as it does in the programs.
+/// Returns the value of the node's --like flag, which selects the release to emulate. If the flag is repeated, the last
+/// value wins, as it does in the servers.
 std::string_view likeFlagValue(const NodeSpec& node)
 {
     std::string_view like;

@@ -14,8 +14,8 @@ struct NotificationEndpoint {
     Endpoint endpoint; ///< The host and port that the integration sends to, such as hooks.slack.com:443.
 };
 
-/// Returns the distinct endpoints in receiver order, or an empty list if the configuration is invalid. Omits addresses
-/// that are stored in separate files.
+/// Returns the distinct hosts and ports to which an Alertmanager configuration sends notifications, in the order of its
+/// receivers. Omits addresses that are stored in separate files. Returns an empty list if the configuration is invalid.
 std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml);
 
 } // namespace halab::lab

@@ -52,7 +52,8 @@ private:
 
     Disk& m_ownDisk;
     Disk& m_sharedDisk;
-    std::vector<std::string> m_ownFolders; ///< path prefixes that stay on m_ownDisk, such as "/etc/prometheus/"
+    /// The folders that are stored on the node's own disk instead of the shared disk, such as "/etc/prometheus/".
+    std::vector<std::string> m_ownFolders;
 };
 
 /// Wraps a host and replaces its disk. Neither the wrapper nor the disk may outlive the host.

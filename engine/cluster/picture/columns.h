@@ -11,7 +11,8 @@ namespace halab::lab {
 struct Snapshot;
 
 inline constexpr std::size_t columnCount = 6;
-/// The column of the middle one of three Alertmanagers. It is right of the other two, so that they form a triangle.
+/// The diagram column for the second Alertmanager in a cluster of three. This column is to the right of the other two
+/// Alertmanagers, so that the three form a triangle.
 inline constexpr std::size_t triangleApexColumn = 4;
 
 constexpr std::size_t columnOf(NodeKind kind)

@@ -64,7 +64,8 @@ struct DiagramFocus {
     /// The selected frame, or the frame under a dragged node. Points into DiagramPlan::frames.
     const DiagramFrame* highlightedFrame = nullptr;
     std::set<LinkLayer> hiddenLayers = {};
-    std::set<std::string> cardsWithScrapeCount = {}; ///< cards that show how often they are scraped
+    /// The names of the node cards that display how often their node is scraped.
+    std::set<std::string> cardsWithScrapeCount = {};
     double idleOpacity = 0.34; ///< the opacity of a link without traffic
 };
 
@@ -73,7 +74,8 @@ Figure lineFigure(LinkLayer layer, Polyline points, bool isBusy);
 
 /// Returns the frame's title with its state, such as "machine a · cut off".
 std::string titleOf(const DiagramFrame& frame);
-/// Returns a width that fits the title in any state of the frame, plus an icon after it.
+/// Returns the width to reserve for the title of a machine or zone in the diagram. Includes space for the longest state
+/// suffix, such as "cut off", and for an icon.
 double titleWidth(const DiagramFrame& frame, double em, const TextWidthFunction& textWidth);
 Figure titleFigure(const DiagramScene& scene, std::size_t frame);
 void addFrames(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);

@@ -10,10 +10,11 @@ namespace halab::lab::picture {
 namespace {
 
 constexpr double sideMargin = 14, topMargin = 12, roundTargetGap = 4;
-/// Upper limits for widening the space between rows and frames. Nodes that are further apart are hard to take in at a
-/// glance.
+/// The maximum gaps when the diagram is stretched: between rows of nodes, and between the frames around machines or
+/// zones. Nodes that are further apart are hard to take in at a glance.
 constexpr double rowGapMax = 110, frameGapMax = 36;
-/// The share of the spare width that lengthens the links. The rest is added to the side margins.
+/// The fraction of the diagram's unused width that goes to lengthening the links between nodes. The rest is added to
+/// the side margins.
 constexpr double linkWidthShare = 0.88;
 /// The share of the spare width that goes before each column. Alert links fan out and need the most room, while
 /// notification links converge and need less.
@@ -22,7 +23,8 @@ constexpr std::array<double, columnCount> columnGapWeights{0, 1.2, 1.0, 1.6, 0.6
 constexpr double machinePadding = 0.55, zonePadding = 0.65, titleHeight = 1.3, frameGap = 0.6, emptyFrameHeight = 1.6;
 constexpr double machineHeaderHeight = 2, zoneHeaderHeight = 2;
 
-/// A card, or a frame with its contents if `card` is nullptr.
+/// A box to position in the topology diagram. If `card` is set, the box is a node's card. Otherwise it is the frame
+/// around a machine or zone, including its contents.
 struct LayoutBlock {
     const NodeView* card = nullptr;
     std::size_t frameIndex = 0;
@@ -33,8 +35,8 @@ struct LayoutBlock {
     std::vector<LayoutBlock> children = {};
 };
 
-/// Stacks the blocks from the top down and returns the total height. Each block goes below all earlier blocks that
-/// share a column with it.
+/// Stacks the diagram's cards and frames (`blocks`) from the top down, and returns the total height. If two blocks
+/// share a column, the later block goes below the earlier block.
 double stackBlocks(const std::vector<LayoutBlock*>& blocks, double extraGap)
 {
     std::array<const LayoutBlock*, columnCount> lowest{};
@@ -178,9 +180,9 @@ private:
         }
     }
 
-    /// Computes the height and column span of a frame whose children have all been added. The span includes the columns
-    /// of `minimumSpan`. If the span is still empty, the frame goes into the Prometheus column, or into the
-    /// Alertmanager column if the Prometheus column is unused.
+    /// Computes the height and column span of the frame around a machine or zone. Call it after adding all children.
+    /// The frame spans the columns of its children and of `minimumSpan`. If there are no such columns, it takes the
+    /// Prometheus column, or the Alertmanager column if the Prometheus column is unused.
     LayoutBlock finishFrame(LayoutBlock frame, const LayoutBlock& minimumSpan)
     {
         const double em = m_metrics.em;
@@ -205,7 +207,8 @@ private:
         return frame;
     }
 
-    /// Sets the minimum gap after each column, and returns the total width.
+    /// Sets the minimum horizontal space after each used column of the diagram. Returns the resulting width of the
+    /// whole diagram.
     double measureGaps()
     {
         for (std::size_t column = 0; column < columnCount; ++column)

@@ -24,7 +24,8 @@ struct DiagramMetrics {
     std::map<std::string, Card> cards = {};
     /// The title width of each machine or zone frame, in the order of DiagramPlan::frames.
     std::vector<double> titleWidths = {};
-    /// minimum distances between columns, cards and Alertmanager cards
+    /// Minimum gaps in the diagram. `columnGap` separates the columns, and `rowGap` separates the node cards within a
+    /// column. Alertmanager cards use `alertmanagerGap` instead of `rowGap`.
     double columnGap = 0, rowGap = 0, alertmanagerGap = 0;
 };
 
@@ -36,7 +37,7 @@ struct CardGeometry {
 
 struct FrameGeometry {
     Box box, title;
-    std::size_t column = 0; ///< the column that contains the title
+    std::size_t column = 0; ///< Index of the diagram column that contains the title of this machine or zone frame.
 };
 
 struct ColumnGeometry {
@@ -44,7 +45,8 @@ struct ColumnGeometry {
     double gapAfter = 0;
 };
 
-/// The lines of a link bundle: a shared trunk with a stub to each card.
+/// The geometry of several diagram links that are drawn as one bundle. A bundle has a shared line (the trunk) and a
+/// short connecting line (stub) to each node's card.
 struct BundleGeometry {
     /// The short lines that connect each source or target card to the bundle's shared line, by card name. A gossip
     /// bundle uses only `sourceStubs`.

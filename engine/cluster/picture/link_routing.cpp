@@ -56,8 +56,9 @@ void bendTo(Polyline& path, const Point& end)
     curveTo(path, {middle, start.y}, {middle, end.y}, end);
 }
 
-/// Returns the horizontal segment from the card's anchor to the card's edge. A link must not bend inside the card, or
-/// it would cross the name below the anchor.
+/// Returns the horizontal piece of a link that lies inside a node's card. It runs from the anchor (the box to which
+/// links attach) to the card's edge. A link must not bend inside the card, or it would cross the node's name below the
+/// anchor.
 Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
 {
     const double offsetMax = std::max(0.0, cardGeometry.anchor.height / 2 - 2);
@@ -66,9 +67,9 @@ Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
         {isRight ? cardGeometry.card.right() : cardGeometry.card.x, y}};
 }
 
-/// Returns the part of a link that crosses the columns between `from` and `to`. Returns an empty path if no used column
-/// lies between them. The path stays closer to the height of `start` than of `end`, so that two crossing links pass a
-/// card on different sides.
+/// Returns the part of a link's line that passes through the diagram columns between the columns `from` and `to`.
+/// Returns an empty path if none of these columns is in use. The path stays vertically closer to `start` than to `end`,
+/// so that two crossing links pass a node card on different sides.
 Polyline crossInnerColumns(
     const DiagramLayout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
 {
@@ -133,8 +134,8 @@ Polyline routeWithinColumn(const DiagramLayout& layout, const CardGeometry& from
     return path;
 }
 
-/// Returns a straight gossip link between the apex of a triangle and a peer. It ends above or below the middle of each
-/// card, where the other links attach.
+/// Returns the straight path of a gossip link when three Alertmanagers are drawn as a triangle. The link joins the apex
+/// card and one peer. Its ends are shifted up or down, because other links attach at the middle of each card.
 Polyline routeTriangleSide(const CardGeometry& from, const CardGeometry& to)
 {
     const bool isRight = to.column > from.column;
@@ -215,7 +216,8 @@ private:
         return {{box.x, box.y}, {box.x, box.bottom()}};
     }
 
-    /// Returns the nearest column with cards on the given side, or `column` if there is none.
+    /// Returns the nearest non-empty diagram column to the right of `column`, or to the left if `isRight` is false.
+    /// Returns `column` if there is no such column.
     std::size_t adjacentColumn(std::size_t column, bool isRight) const
     {
         for (auto i = column; isRight ? i + 1 < columnCount : i > 0;) {
@@ -226,7 +228,8 @@ private:
         return column;
     }
 
-    /// Returns the x position of the bundle's trunk beside a column. Gossip trunks stay close to their cards.
+    /// Returns the x position of the vertical line (trunk) that the links in `bundle` share. The trunk runs beside
+    /// `column`, a column of node cards. For gossip links, the trunk stays close to the cards.
     double trunkX(const LinkBundle& bundle, std::size_t column, bool isRight) const
     {
         const auto left = isRight ? column : adjacentColumn(column, false), next = adjacentColumn(left, true);

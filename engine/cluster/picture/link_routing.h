@@ -9,7 +9,7 @@ namespace halab::lab::picture {
 
 /// Returns the path of a link that is drawn separately. Empty if one of its ends has no card.
 Polyline routeLink(const DiagramLayout& layout, const LinkView& link);
-/// Returns the path that one link takes through its bundle.
+/// Returns the path of `link` within a bundle, which is a group of links that the diagram draws along a shared line.
 Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link);
 
 // For layOut().

@@ -234,10 +234,11 @@ bool needsBundling(const LinkBundle& bundle)
                                              : from * to > unbundledLinksMax || std::max(from, to) > unbundledCardsMax;
 }
 
-/// Bundles one connected component of links, if the component is large enough. If at least three quarters of the
-/// possible links exist, adds one bundle and marks the absent links as missing. Otherwise, bundles only destinations
-/// that have the same sources. Scrape links are never marked as missing, because servers may divide the jobs among
-/// them.
+/// Adds link bundles (links drawn with a shared line) to `plan` for the connected component `part`, if it is large
+/// enough.
+/// If at least three quarters of the possible links exist, adds one bundle and marks the absent links as missing.
+/// Otherwise, bundles only destinations that have the same sources. Scrape links are never marked as missing, because
+/// the Prometheus servers may scrape different jobs.
 void addBundles(const LinkBundle& part, const SourcesByCard& sources, DiagramPlan& plan)
 {
     if (!needsBundling(part))

@@ -42,14 +42,14 @@ struct JobCard {
 struct DiagramFrame {
     std::string name;
     bool isZone = false;
-    std::string zone = {}; ///< the zone that contains this machine
+    std::string zone = {}; ///< For a machine's frame, the name of the zone that contains the machine.
     bool isOff = false, isCutOff = false, isCordoned = false;
 
     bool operator==(const DiagramFrame&) const = default;
 };
 
-/// The links from every card in `from` to every card in `to`, except DiagramPlan::missingLinks. For gossip, both sets
-/// are equal.
+/// A group of links that the diagram draws together. It links every node card in `from` to every card in `to`, except
+/// for DiagramPlan::missingLinks. For gossip, `from` equals `to`.
 struct LinkBundle {
     LinkLayer layer = LinkLayer::Alert;
     std::set<std::string> from = {}, to = {};
@@ -82,9 +82,11 @@ struct DiagramPlan {
     const NodeView* cardOf(const std::string& node) const;
     const JobCard* jobOf(const std::string& card) const;
     const LinkBundle* bundleOf(const LinkView& link) const;
-    /// Returns the cut-off machine or zone that contains the card, or nullptr.
+    /// Returns the frame of the machine or zone around `card`, if that machine or zone is cut off from the network.
+    /// Otherwise returns nullptr.
     const DiagramFrame* cutOffFrameOf(const std::string& card) const;
-    /// Returns true if the plans differ only in state, so that a layout can be reused.
+    /// Returns true if both diagrams have the same cards, frames and link bundles, so that a layout can be reused.
+    /// Ignores runtime state, such as whether a node is up.
     bool hasSameLayoutAs(const DiagramPlan& other) const;
 };
 

@@ -92,7 +92,8 @@ void addCard(const DiagramScene& scene, const NodeView& node, Figures& out)
     }
 }
 
-/// Adds a text at the bottom of the sheet and widens the sheet if needed. The caller increases the height.
+/// Adds a line of text below the diagram in `sheet`, and widens the sheet if needed. The caller must increase the
+/// sheet's height.
 void addFooterText(const std::string& text, double x, DiagramColor color, DiagramSheet& sheet)
 {
     const Box box{x, sheet.size.height, estimatedWidth(text, smallFontSize, false), sheetLineHeight};

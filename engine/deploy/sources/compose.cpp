@@ -21,7 +21,8 @@ namespace {
 
 using compose::ComposeService;
 
-constexpr int replicasMax = 10; ///< Replicas modelled per service; more would reveal nothing new.
+/// The maximum number of replicas that are modelled for one Compose service. More replicas would reveal nothing new.
+constexpr int replicasMax = 10;
 
 /// Adds the servers of one compose project on one machine to the deployment.
 class ProjectReader {
@@ -285,7 +286,8 @@ private:
         return server;
     }
 
-    /// Adds the servers, the resource and the DNS names of a replicated service.
+    /// Adds a replicated Compose service to the deployment: one server per replica, a WorkloadResource that groups
+    /// them, and the service's DNS names.
     void addReplicas(const ComposeService& service, const DockerContainer& container)
     {
         Deployment& deployment = m_input.deployment;
@@ -338,10 +340,11 @@ private:
     bool m_usesExternalNetwork = false;
 };
 
-/// Assigns server names and host names for a project that runs on several machines. A server is reachable at every
-/// address on which its machine publishes ports. `extraHosts` supplies host names for these addresses. Also restricts
-/// gossip to the published ports, except on the host network. Returns false if `extraHosts` has an address outside the
-/// project.
+/// Assigns server names and host names for a Compose project that runs on several machines. A server is reachable at
+/// every address on which its machine publishes ports. `extraHosts` holds (host name, address) pairs that name these
+/// addresses.
+/// Also restricts gossip to the published ports, except for servers on the host network. Returns false if an address in
+/// `extraHosts` belongs to none of the project's machines.
 bool connectMachines(
     std::span<DeployedServer> servers, const std::vector<std::pair<std::string, std::string>>& extraHosts)
 {

@@ -22,12 +22,13 @@ struct ContainerVolume {
     std::string target; ///< Path inside the container.
     std::optional<SourceDocument> document; ///< The content, if the mounted file is defined inline.
     Tristate isNetworkFileSystem = Tristate::Unknown;
-    bool isCopied = false; ///< True if copied into the image, so writes to it do not persist.
+    /// True if the file was copied into the container image rather than mounted. Writes to such a file do not persist.
+    bool isCopied = false;
     SourceLocation location;
 };
 
-/// The settings of one container, independent of the format they were read from. Fields that DeployedServer also has
-/// are documented there.
+/// The settings of one container, independent of the file format that they were read from. For undocumented fields, see
+/// the DeployedServer fields of the same name.
 struct DockerContainer {
     std::string name, site, machine;
     SourceLocation location;
@@ -52,8 +53,8 @@ struct DockerContainer {
     std::vector<Gap> gaps = {};
 };
 
-/// Parses "[ADDRESS:][HOST_PORT:]CONTAINER_PORT[/PROTOCOL]", which may contain ranges, and adds the result to `ports`.
-/// Unresolved parts stay unspecified.
+/// Parses a Docker port mapping, "[ADDRESS:][HOST_PORT:]CONTAINER_PORT[/PROTOCOL]", and adds it to `ports`. Ports may
+/// be ranges. A part whose value is unknown is left unset.
 void addPublishedPort(std::vector<PublishedPort>& ports, const SourceValue& spec);
 /// Adds `port` to `ports`. If an entry has the same port, host port and address, adds the protocols of `port` to that
 /// entry instead.

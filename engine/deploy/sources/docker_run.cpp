@@ -113,8 +113,9 @@ private:
     std::size_t m_nextIndex;
 };
 
-/// Returns the index of the word after a subcommand such as "docker run" or "sudo podman container run", or 0 if the
-/// command does not match `group` and `verb`.
+/// Matches the command `words` against a Docker subcommand such as "docker run" or "sudo podman container run". In the
+/// second example, `group` is "container" and `verb` is "run". Returns the index of the word after `verb`, or 0 if the
+/// command does not match.
 std::size_t indexAfterSubcommand(const std::vector<SourceValue>& words, std::string_view group, std::string_view verb)
 {
     std::size_t i = 0;
@@ -156,7 +157,8 @@ void parseMountOption(const SourceValue& spec, ContainerVolume& volume)
     }
 }
 
-/// Converts a host path in a command that runs in `folder` to an input path.
+/// Resolves a host path from a Docker command, such as the source of a bind mount, to a path among the user's input
+/// files. `folder` is the command's working directory.
 std::string resolveHostPath(const std::string& folder, const std::string& path)
 {
     return path.starts_with(shell::workingDirectoryMarker) ? shell::stripDirectoryMarker(path)

@@ -19,8 +19,8 @@ struct DockerRun {
     std::vector<std::pair<std::string, std::string>> extraHosts; ///< (host name, address) pairs from --add-host.
 };
 
-/// Parses a `run` or `create` command whose working directory is `folder`. Returns std::nullopt for other commands, or
-/// if the image is missing.
+/// Parses a `docker run` or `docker create` command whose working directory is `folder`. Returns std::nullopt for other
+/// commands, or if the command names no image.
 std::optional<DockerRun> readDockerRun(
     DeploymentInput& input, const std::vector<SourceValue>& words, const std::string& folder);
 

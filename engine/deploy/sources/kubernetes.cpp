@@ -22,9 +22,11 @@ namespace {
 
 using namespace kubernetes;
 
-/// Marks the DNS names of the monitoring namespace as fully known, so that an undefined name there counts as
-/// nonexistent. This requires that exactly one namespace has both a Prometheus and an Alertmanager. The cluster must
-/// also be completely read, and no pod may have custom DNS settings.
+/// Marks the DNS names of the Kubernetes namespace used for monitoring as fully known. A name that the manifests do not
+/// define then counts as nonexistent. Requires all of the following:
+/// - Exactly one namespace has both a Prometheus and an Alertmanager.
+/// - The cluster was read completely.
+/// - No pod has custom DNS settings.
 void addKnownDomains(ClusterContext& site)
 {
     site.deployment.sitesWithExternalNames.push_back(site.cluster.site);
@@ -49,10 +51,11 @@ void addKnownDomains(ClusterContext& site)
             site.deployment.knownDomains.push_back({.name = nameSpace + suffix, .site = site.cluster.site});
 }
 
-/// Records the cluster's gaps (unknown or assumed facts) in the deployment. The cluster's servers start at index
-/// `firstServer`. Gaps with ServerAspect::Other go to the deployment itself, and all other gaps go to each server. A
-/// cluster with servers is also registered as a variant. A cluster without servers keeps only the gaps that mention
-/// Prometheus or Alertmanager.
+/// Copies a Kubernetes cluster's gaps (unknown or assumed facts) to `input.deployment`. The cluster's servers start at
+/// index `firstServer` of the deployment's servers.
+/// Gaps with ServerAspect::Other are added to the deployment itself, and all other gaps to each server. If the cluster
+/// has no servers, only gaps that mention Prometheus or Alertmanager are kept. If it has servers, it is also registered
+/// in `input.variants` as one possible way to deploy them.
 void addClusterGaps(DeploymentInput& input, const ManifestCluster& cluster, std::size_t firstServer)
 {
     std::vector<DeployedServer*> servers;
@@ -100,8 +103,9 @@ bool hasOperatorManagedServer(const ManifestCluster& cluster)
     });
 }
 
-/// Returns the operator resources and Secrets of clusters without an operator-managed server. Rules, jobs, routes and
-/// Secrets are often applied separately from the servers that use them.
+/// Collects Prometheus Operator resources and Secrets from the manifest sets `clusters`. Searches only the sets that
+/// define no operator-managed server. Rules, jobs, routes and Secrets are often applied separately from the servers
+/// that use them.
 std::vector<Manifest> findOrphanResources(const std::vector<ManifestCluster>& clusters)
 {
     std::vector<Manifest> out;
@@ -117,9 +121,9 @@ std::vector<Manifest> findOrphanResources(const std::vector<ManifestCluster>& cl
     return out;
 }
 
-/// Adds `orphans` to `cluster`, except for objects that it already defines. Orphans are operator resources and Secrets
-/// that no file applies together with a server. If an operator resource is added, records in `cluster.gaps` that this
-/// is an assumption.
+/// Adds `orphans` to `cluster`, skipping objects that the cluster already defines. An orphan is a Prometheus Operator
+/// resource or a Secret whose cluster is unknown, because no file deploys it together with a server. Adding an operator
+/// resource is recorded as an assumption in `cluster.gaps`.
 void adoptOrphanResources(const std::vector<Manifest>& orphans, ManifestCluster& cluster)
 {
     std::set<std::pair<std::string, std::string>> existing;
@@ -140,8 +144,9 @@ void adoptOrphanResources(const std::vector<Manifest>& orphans, ManifestCluster&
     }
 }
 
-/// Returns the Helm release name from the `release` label of `orphans`, or an empty string. Orphans are resources that
-/// no file applies together with a server. kube-prometheus-stack selects rules and jobs by that label.
+/// Infers the Helm release name from the `release` label of a Prometheus Operator resource in `orphans`. Returns an
+/// empty string if none has the label. kube-prometheus-stack selects rules and jobs by that label. `orphans` are the
+/// resources that are not deployed together with any Prometheus or Alertmanager.
 std::string inferHelmRelease(const std::vector<Manifest>& orphans)
 {
     for (const Manifest& manifest : orphans)

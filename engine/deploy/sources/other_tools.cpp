@@ -59,7 +59,8 @@ bool isJsonnetFile(std::string_view name, std::string_view)
 struct UnsupportedTool {
     bool (*matchesFile)(std::string_view name, std::string_view text);
     std::string_view name;
-    /// Untranslated message; %1 is the tool's name and %2 an example command.
+    /// The untranslated message that tells the user what to check instead of this tool's files. %1 is the tool's name,
+    /// and %2 is an example command.
     const char* advice;
 };
 
@@ -96,8 +97,10 @@ int findServerStartLine(std::string_view text)
     return 0;
 }
 
-/// Returns a sort key for the relevance of a file: whether it starts a server, whether its name mentions one, and the
-/// number of mentions in its text.
+/// Returns a sort key for how relevant a file is to Prometheus and Alertmanager. The key's elements are:
+/// 1. Whether the file starts either program.
+/// 2. Whether the file name mentions either program.
+/// 3. How often the text mentions the programs.
 std::array<std::size_t, 3> relevanceOf(const std::string& name, const std::string& text)
 {
     const std::string lower = lowerAscii(text);
@@ -131,7 +134,8 @@ std::vector<Gap> unsupportedToolGaps(const DeploymentInput& input)
     return out;
 }
 
-/// Returns the files that a deployment reader has used, or for which a Gap or an error was already reported.
+/// Returns the input files that are already accounted for. A file counts if a deployment reader has used it, or if an
+/// error or a note about missing information (Gap) refers to it.
 std::set<std::string> handledFiles(const DeploymentInput& input)
 {
     std::set<std::string> out = input.usedFiles;

@@ -12,8 +12,8 @@ namespace halab::deploy {
 /// Returns true if `image` contains the name of a supported proxy, such as "nginx".
 bool isProxyImage(std::string_view image);
 
-/// Finds the proxies among the servers from index `firstServer` on, and adds a frontend for each group of backends in
-/// their configurations.
+/// Finds reverse proxies, such as nginx, in `deployment.servers`, starting at index `firstServer`. Adds a
+/// ServiceFrontend (an address in front of several servers) for each group of backends in a proxy's configuration.
 void addProxyFrontends(Deployment& deployment, std::size_t firstServer);
 
 } // namespace halab::deploy

@@ -11,7 +11,8 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr int portRangeSizeMax = 100; ///< A range with more ports than this is treated as "any port".
+/// The maximum number of ports in a container's published port range. A larger range is treated as "any port".
+constexpr int portRangeSizeMax = 100;
 
 struct PublishedRange {
     int first = 0, last = 0; ///< The first and last port of the range, inclusive. 0 if unknown.

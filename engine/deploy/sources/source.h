@@ -35,7 +35,7 @@ struct DeploymentVariant {
     /// A key shared by deployments that may be alternatives to each other. The compose files of one folder share a key,
     /// and so do all Kubernetes deployments.
     std::string family;
-    std::string file; ///< The file that identifies the variant in messages.
+    std::string file; ///< The file by which user-facing messages refer to this variant of the deployment.
 };
 
 /// The state shared by the readers of all deployment formats. It holds the input files and the deployment that has been
@@ -49,10 +49,13 @@ struct DeploymentInput {
     std::set<std::string> unread, individualFiles;
     /// The user's environment variables, which override .env files. Empty by default.
     std::map<std::string, std::string> variables;
-    std::set<std::string> usedFiles; ///< Files that a source has already consumed, such as a mounted prometheus.yml.
+    /// Input files that the reader of a deployment format has already used, such as a prometheus.yml that a Compose
+    /// service mounts.
+    std::set<std::string> usedFiles;
     Deployment deployment;
     std::vector<Error> errors; ///< Errors in files that appear to have a supported format.
-    /// Parse cache shared by all sources; use documentsOf().
+    /// A cache of the parsed documents of each input file, shared by the readers of all deployment formats. Access it
+    /// through documentsOf().
     std::map<std::string, std::vector<SourceDocument>> documents;
     /// The sites that may be alternative ways to deploy the same servers, by site name. A site is a Compose project, a
     /// cluster or a set of machines.
@@ -73,10 +76,10 @@ std::span<const DeploymentSource> deploymentSources();
 /// and links that lead out of a folder.
 Result<InputFiles> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
-/// Adds referenced files to `files` and returns the number added. Follows the references in
-/// InputFiles::individualFiles, such as rules, templates and compose mounts. Also loads the bases of all
-/// kustomizations. If `folder` is set, only paths inside it are loaded. Otherwise relative paths such as "../conf" are
-/// followed.
+/// Loads the files that `files` refers to, adds them to `files`, and returns how many were added. This covers the bases
+/// of all kustomizations. For individually opened files, it also covers references such as rules, templates and Compose
+/// mounts. If `folder` is set, loads only paths inside that folder. Otherwise also follows relative paths such as
+/// "../conf".
 std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files);
 
 /// Finds the servers in `files` by running the reader of every deployment format, such as Compose and Kubernetes. Then

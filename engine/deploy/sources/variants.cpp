@@ -10,17 +10,17 @@ namespace halab::deploy {
 
 namespace {
 
-/// The Prometheus servers and Alertmanagers of one site, such as a Compose project. Stacks are compared to find sites
-/// that deploy the same servers in different ways.
+/// The Prometheus servers and Alertmanagers of one setup (site), such as a Compose project. Used to detect setups that
+/// are alternative deployments of the same servers.
 struct VariantStack {
     std::string site;
     DeploymentVariant variant;
     std::vector<const DeployedServer*> servers;
 };
 
-/// Returns true if an Alertmanager in `stack` has a --cluster.peer outside `stack`. Only a host name with a dot can
-/// count as outside. A stack with such a peer is part of a larger deployment, not an alternative way to deploy the same
-/// servers.
+/// Returns true if an Alertmanager in `stack`, a set of servers deployed together, has a --cluster.peer outside that
+/// set. Only a host name with a dot can count as outside. A stack with such a peer is part of a larger deployment, not
+/// an alternative way to deploy the same servers.
 bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
 {
     std::set<std::string_view> names;
@@ -38,8 +38,9 @@ bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
     });
 }
 
-/// Returns true if `a` and `b` appear to be the same server in two variants. They must have the same kind. They must
-/// also share either the source location or the pod or service name. Namespaces are ignored.
+/// Returns true if `a` and `b` appear to be the same server in two alternative versions of a deployment. They must have
+/// the same kind. They must also have the same source location, or the same name (of the pod or service, ignoring the
+/// namespace).
 bool isSameServer(const DeployedServer& a, const DeployedServer& b)
 {
     const auto nameOf = [](const DeployedServer& server) {
@@ -57,8 +58,8 @@ bool areVariants(const VariantStack& a, const VariantStack& b)
     return a.variant.family == b.variant.family && std::ranges::any_of(a.servers, isInOther);
 }
 
-/// Returns the sets of servers, such as Compose projects, that may be alternative ways to deploy the same servers. The
-/// sets with the most servers come first.
+/// Returns the server setups in the input, such as Compose projects, that may be alternative deployments of the same
+/// servers. The result is sorted by number of servers, largest first.
 std::vector<VariantStack> findVariantStacks(const DeploymentInput& input)
 {
     std::map<std::string, VariantStack> bySite;

@@ -33,7 +33,8 @@ Call failHandshake(Clock& clock, HandshakeCallback done)
 
 } // namespace
 
-/// Always succeeds, because clients create a context even if they never use TLS.
+/// Returns a dummy TLS client context for the browser build, which does not support TLS. Always succeeds, because
+/// clients create a context even if they never use TLS.
 Result<std::shared_ptr<const ClientContext>> makeClientContext(ClientOptions /*options*/)
 {
     return std::make_shared<const ClientContext>();

@@ -96,8 +96,8 @@ std::vector<ZonePeriod> parseTzif(std::string_view bytes)
     return periods;
 }
 
-/// Returns the zone's cached periods, or nullptr for an unknown zone. "Local" is UTC, because the bundled files do not
-/// include the machine's zone.
+/// Loads and caches the UTC offset periods of the time zone `name`. Returns nullptr for an unknown zone. "Local" is
+/// treated as UTC, because the bundled zone files do not include the machine's zone.
 const std::vector<ZonePeriod>* loadZone(std::string_view name)
 {
     static std::map<std::string, std::vector<ZonePeriod>, std::less<>> zones;

@@ -174,7 +174,7 @@ private:
     ResolvConf m_conf;
     std::vector<std::string> m_candidateNames;
     std::size_t m_nameIndex = 0, m_serverIndex = 0;
-    /// Every name tried so far got a definite response.
+    /// True if every DNS name queried so far got a definite response from a name server.
     bool m_allAnswered = true;
     LookupCallback m_done;
     Timer m_nextQueryTimer;

@@ -33,7 +33,8 @@ public:
 
 private:
     bool isLabNode(const SocketAddress& peer) const;
-    /// Returns whether a Host header is an untrusted name.
+    /// Returns true if `authority`, the value of an HTTP Host header, names an untrusted host. An IP address or an
+    /// empty value is always accepted.
     bool isForeignHost(const std::string& authority) const;
     /// Returns whether `url` belongs neither to the requested `authority` nor to a trusted host.
     bool isForeignOrigin(const std::string& url, const std::string& authority) const;

@@ -21,14 +21,16 @@ enum class ParseProgress : std::uint8_t {
 
 class HeadReader {
 public:
-    /// Set `isTrailer` to parse trailers, which have no start line.
+    /// Creates a parser for an HTTP message's start line and headers, limited to `bytesMax` bytes. Set `isTrailer` to
+    /// parse trailers, which have no start line.
     explicit HeadReader(std::size_t bytesMax, bool isTrailer = false)
         : m_bytesMax(bytesMax)
         , m_isTrailer(isTrailer)
     {
     }
 
-    /// Consumes lines from the front of `buffer`, up to and including the empty line.
+    /// Parses lines of an HTTP message head and removes them from the front of `buffer`. Stops after the empty line
+    /// that ends the headers.
     ParseProgress feed(std::string& buffer);
     /// Called when the connection closes early. Parses any unterminated last line, and always records a failure.
     void finish(const std::string& buffer);
@@ -38,7 +40,8 @@ public:
     const Headers& fields() const { return m_fields; }
     Headers takeFields() { return std::move(m_fields); }
 
-    /// Returns Go's error message after a failure, or an empty string if the head exceeded the size limit.
+    /// Returns why parsing the HTTP header section failed, in the wording of Go's error. Returns an empty string if the
+    /// failure was an exceeded size limit.
     const std::string& failure() const { return m_failure; }
 
 private:

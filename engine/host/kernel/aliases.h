@@ -15,9 +15,9 @@ namespace halab::kernel {
 
 class HostAliasTable {
 public:
-    /// The suffix of an alias that resolves only on its host's machine, like a container name. When machine names are
-    /// compared for such an alias, any text after a newline is ignored. That text serves only to give a host its own
-    /// localhost.
+    /// Marks a host alias as local to one machine, like a container name. An alias with this suffix resolves only on
+    /// the machine where its host runs. A machine name may have extra text after a newline, which only serves to give a
+    /// host its own localhost. That text is ignored when such an alias is resolved.
     static constexpr std::string_view machineScopeSuffix = "@machine";
 
     /// The endpoints that an alias resolves to. Endpoint::host is a host's name, or its former IP address after
@@ -29,7 +29,8 @@ public:
     /// Called when `host` moves away from `address`. If an alias of the host is itself an IP address, that alias keeps
     /// pointing to the old address.
     void releaseAddress(std::string_view host, const IpAddress& address);
-    /// Returns the hosts that `endpoint` refers to when used on `machine`, in insertion order. Empty if there are none.
+    /// Resolves the host alias in `endpoint` for a client on `machine`. Returns the matching hosts and ports in the
+    /// order in which the aliases were added, or an empty list.
     Endpoints resolve(std::string_view machine, const Endpoint& endpoint) const;
     /// Returns the host that `endpoint` refers to, or an empty string if there is none or more than one. Port 0 matches
     /// any port.
@@ -46,8 +47,8 @@ public:
 private:
     struct Entry {
         std::string host, machine;
-        /// `port` is the alias's port; 0 matches any port. `targetPort` is the port on the host; 0 keeps the requested
-        /// port.
+        /// The port mapping of a host alias. `port` is the port that a client connects to; 0 matches any port.
+        /// `targetPort` is the port on the host that gets the connection; 0 keeps the port that the client requested.
         std::uint16_t port = 0, targetPort = 0;
     };
 

@@ -130,7 +130,8 @@ private:
     std::string m_output;
 };
 
-/// Waits briefly for output, and reports and removes the first process that has finished.
+/// Waits briefly for output from the child processes that run simulation branches. Passes the result of the first
+/// finished process to `branches.onBranchDone`, and removes that process from `processes`.
 void pollBranchProcesses(std::list<BranchProcess>& processes, const BranchRunSpec& branches)
 {
     std::vector<pollfd> pipes;

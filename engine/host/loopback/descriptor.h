@@ -39,7 +39,8 @@ private:
 /// failure.
 bool writeAll(int fd, std::string_view bytes);
 
-/// Makes a file's name survive a power failure, if the file system supports that.
+/// Calls fsync() on the folder that contains `path`. The file's directory entry then survives a power failure, if the
+/// file system supports that.
 void syncFolderOf(const std::string& path);
 
 /// Returns the message for an errno in Go's style: "address already in use".

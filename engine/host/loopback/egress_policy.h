@@ -9,8 +9,8 @@
 
 namespace halab::loopback {
 
-/// Decides whether traffic to an address outside the lab is allowed. Each world has its own policy. Addresses are
-/// checked after name resolution, so their spelling in a configuration does not matter.
+/// Decides whether traffic to an address outside the lab is allowed. Each World (a lab's runtime environment) has its
+/// own policy. Addresses are checked after name resolution, so their spelling in a configuration does not matter.
 class EgressPolicy {
 public:
     explicit EgressPolicy(Reach reach)
@@ -18,7 +18,8 @@ public:
     {
     }
 
-    /// Returns the range of outside addresses that is always allowed.
+    /// Returns which addresses outside the lab the nodes may always connect to: none, this machine's loopback
+    /// addresses, or all.
     Reach reach() const { return m_reach; }
     bool allows(const SocketAddress& to) const;
 
@@ -31,7 +32,7 @@ private:
     static constexpr std::size_t allowedPeersMax = 1024;
 
     Reach m_reach;
-    /// Outside addresses that have sent a datagram to the lab.
+    /// The addresses outside the lab that the lab may reply to, because they have sent it a datagram.
     std::set<SocketAddress> m_allowedPeers;
 };
 

@@ -40,9 +40,10 @@ private:
     };
 
     ClockReading now() const;
-    /// Returns the lab time that the speed factor calls for at this machine time.
+    /// Returns the time that the lab's clock should show at the real time `machine`, given the lab's speed factor.
     ClockReading targetReading(Duration machine) const;
-    /// Advances lab time towards targetReading(), but not past the next timer.
+    /// Jumps lab time forward to where the speed factor says it should be (targetReading()), but not past the next
+    /// timer.
     void skipIdleTime() const;
     void updateAchievedFactor(const ClockReading& now) const;
 
@@ -53,7 +54,9 @@ private:
     /// A reference pair of machine time and lab time. targetReading() extrapolates the lab time from this pair, using
     /// the speed factor.
     mutable ClockReading m_paceOrigin;
-    mutable ClockReading m_measurementStart; ///< Start of the current speed measurement.
+    /// The machine time and lab time at the start of the current measuring interval. Used to measure how fast lab time
+    /// actually runs.
+    mutable ClockReading m_measurementStart;
     mutable double m_achievedFactor;
     /// How far the machine's wall clock is ahead of the lab's clock. outsideAhead() caches its last non-zero result
     /// here, so that clock jitter does not change the result.

@@ -33,7 +33,8 @@ public:
     AsyncResolver(const AsyncResolver&) = delete;
     AsyncResolver& operator=(const AsyncResolver&) = delete;
 
-    /// Starts a lookup. `done` is called from the reactor, with the trace cause of this call. Destroying the handle
+    /// Starts looking up the host name of `endpoint`. `done` is called from the event loop (the reactor). Trace events
+    /// recorded in `done` get the cause that was current when resolve() was called. Destroying the returned handle
     /// cancels the lookup.
     [[nodiscard]] Call resolve(Endpoint endpoint, Network::ResolveCallback done);
 

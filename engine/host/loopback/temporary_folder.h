@@ -21,7 +21,7 @@ public:
 
 private:
     std::string m_path;
-    int m_lockFd = -1; ///< Descriptor of the folder, which holds the flock().
+    int m_lockFd = -1; ///< An open file descriptor for the folder, used to lock the folder with flock().
 };
 
 } // namespace halab::loopback

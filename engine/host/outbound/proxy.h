@@ -14,7 +14,8 @@ namespace halab::outbound {
 
 /// The proxy variables of a process's environment.
 struct ProxyEnvironment {
-    std::string http, https; ///< HTTP_PROXY and HTTPS_PROXY, or their names in lower case
+    /// The proxy URLs from the environment variables HTTP_PROXY and HTTPS_PROXY, or from http_proxy and https_proxy.
+    std::string http, https;
     std::string noProxy; ///< The hosts that bypass the proxy, from NO_PROXY.
 };
 

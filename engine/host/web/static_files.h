@@ -42,7 +42,8 @@ private:
     };
     class SendQueue;
 
-    /// Returns the best variant of the file that the client accepts, or std::nullopt.
+    /// Selects the Brotli, gzip or uncompressed copy of the file `name`, in that order of preference. Skips compressed
+    /// copies that `acceptEncoding` does not allow. Returns std::nullopt if no suitable copy exists.
     std::optional<FileVariant> findVariant(const std::string& name, const std::string& acceptEncoding) const;
 
     const Disk& m_disk;

@@ -26,7 +26,8 @@ EventId eventIdOrZero(const Event* event) { return event ? event->id : 0; }
 /// own changes may be part of the exercise.
 bool isStudentChange(const Event* change) { return change && change->fieldText("by") == "student"; }
 
-/// Returns whether a step expects this failure, to demonstrate the effect of a broken file.
+/// Returns true if the event `failure` starts the clock of an exercise step. Such a step causes the failure on purpose,
+/// to show the effect of a broken configuration file.
 bool isIntendedFailure(const Event& failure, const Evidence& evidence)
 {
     return std::ranges::any_of(evidence.exercise().steps,

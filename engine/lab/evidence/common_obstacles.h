@@ -14,8 +14,8 @@ namespace halab::lab {
 /// that got a reload instead of a restart. Returns at most one obstacle per node.
 std::vector<Obstacle> findUnappliedChanges(const Evidence& evidence);
 
-/// Returns an obstacle for each unexpired silence that has recently suppressed a notification. Ignores alert groups
-/// that the exercise itself silences.
+/// Finds silences that may block the student's progress. Returns an Obstacle for each unexpired silence that has
+/// recently suppressed a notification. Ignores alert groups that the exercise itself silences.
 std::vector<Obstacle> findUnintendedSilences(const Evidence& evidence);
 
 } // namespace halab::lab

@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, std::variant_size_v<JournalInput>> inputT
 
 constexpr std::array allActors{Actor::Student, Actor::Solve, Actor::Lab, Actor::Setup};
 
-/// Returns a default-constructed input of the alternative with this index.
+/// Returns a JournalInput variant that holds a default-constructed value of its alternative number `typeIndex`.
 template <std::size_t index = 0> JournalInput makeInputByIndex(std::size_t typeIndex)
 {
     if constexpr (index + 1 < std::variant_size_v<JournalInput>) {
@@ -140,7 +140,7 @@ struct FirstParseError {
     }
 };
 
-/// Visitor for fields() that reads each member from a JSON object.
+/// Deserializes a journal struct from a JSON object. fields() calls this visitor once for each member of the struct.
 class JournalFieldReader {
 public:
     JournalFieldReader(const json::Value& object, std::string location, FirstParseError& error)

@@ -29,7 +29,7 @@ struct JournalPosition {
     Duration at{}; ///< Time since the lab started.
     /// Number of simulation steps executed (host/steps.h). Distinguishes positions with the same time.
     std::uint64_t step = 0;
-    EventId event = 0; ///< The newest event in the trace.
+    EventId event = 0; ///< The ID of the newest event that the lab had recorded at this position.
 
     /// Returns the position after everything that happens up to and including the time `at`.
     static JournalPosition endOf(Duration at)
@@ -69,7 +69,7 @@ struct ShowHintInput {
     std::uint64_t index = 0;
 };
 struct SolveStepInput { };
-/// Runs the actions that the current step offers as a button.
+/// A journal input that presses the current exercise step's action button, which runs the step's predefined actions.
 struct PlayInput { };
 struct SkipStepInput { };
 /// Runs one of the exercise's what-if alternatives (Exercise::forks).
@@ -88,7 +88,7 @@ struct RestoreNodeInput {
     std::string node;
     Actor by = Actor::Student;
 };
-/// Changes the machines or zones of the cluster.
+/// A journal input that records an edit of the cluster's machines or zones.
 struct RedesignInput {
     SiteEdit change;
     Actor by = Actor::Student;

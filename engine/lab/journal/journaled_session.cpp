@@ -35,9 +35,9 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
 
 JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
 
-/// Records the journal position at which an exercise step started. A position includes the number of simulator steps
-/// executed. Unless a user input caused the start, a simulator step is still in progress and uncounted, so that number
-/// is increased by 1.
+/// Records the journal position at which an exercise step started. The position includes the number of completed
+/// simulator iterations (`JournalPosition::step`). If no user input is being executed, the exercise step started in the
+/// middle of an iteration, so 1 is added to include that iteration.
 void JournaledSession::onStepStarted(const Event& event)
 {
     auto now = position();

@@ -27,7 +27,8 @@ public:
     ~JournaledSession() override;
 
     const Journal& journal() const { return m_journal; }
-    /// Returns false if the journal overflowed. The run then cannot be replayed beyond its last entry.
+    /// Returns true if the journal holds all inputs of the run. Returns false if the journal overflowed. The run can
+    /// then be replayed only up to the journal's last entry.
     bool isComplete() const { return m_isComplete; }
     JournalPosition position() const; ///< Returns the run's current position.
     const StepStart& stepStart() const { return m_stepStart; } ///< Returns where the most recent step started.
@@ -62,8 +63,8 @@ public:
     Status restoreNode(const std::string& node, Actor by) override;
     Result<std::string> redesign(const SiteEdit& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
-    /// Returns a recording that embeds this session's journal; `other` is ignored. Passwords in edited files are
-    /// removed.
+    /// Returns a recording of the run, with this session's journal (its log of inputs) embedded. The journal passed as
+    /// `other` is ignored. Passwords in edited files are removed.
     Result<std::string> recording(const std::string& other) override;
     const Exercise& exercise() const override { return m_session->exercise(); }
     const Runner& runner() const override { return m_session->runner(); }
@@ -74,7 +75,8 @@ public:
     }
 
 private:
-    /// Marks an input as being executed for the lifetime of this object.
+    /// An RAII guard. While it exists, the session knows that it is executing a recorded input, such as a student's
+    /// command.
     class InputScope {
     public:
         explicit InputScope(JournaledSession& run)

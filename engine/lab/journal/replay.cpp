@@ -12,7 +12,8 @@ namespace {
 
 constexpr auto replaySlice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
 
-/// Advances a simulated world to journal positions, and reports the progress.
+/// Runs a simulated lab forward to given positions in its journal (the log of the run's inputs). Reports the progress
+/// of the replay.
 class ReplayCursor {
 public:
     ReplayCursor(JournaledSession& run, const JournalPosition& until, const ReplayProgressCallback& onProgress)
@@ -54,7 +55,7 @@ private:
     World& m_world;
     const ReplayProgressCallback& m_onProgress;
     Duration m_startTime, m_totalDuration;
-    bool m_isCaughtUp = false; ///< All events that are due by now have run.
+    bool m_isCaughtUp = false; ///< True if the simulation has executed all events that are due at the current lab time.
 };
 
 /// Applies journal inputs to a session, and discards the results.

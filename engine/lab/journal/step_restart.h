@@ -12,23 +12,29 @@ namespace halab::lab::journal {
 
 /// How the state at the start of a step is restored.
 enum class StepRestartMode {
-    ExactReplay, ///< Replays the journal event for event. Real-time runs fall back to FromSolutions.
-    FromSolutions, ///< Applies the lab's own solutions to the finished steps.
+    /// Restores the start of the step by replaying the run's recorded inputs (its journal) exactly. A lab that runs in
+    /// real time uses FromSolutions instead.
+    ExactReplay,
+    FromSolutions, ///< Reaches the start of the step by running the lab's built-in solutions for all earlier steps.
 };
 
 /// Describes how to bring a new run to the start of the current step. Stays valid after the old run is destroyed.
 struct StepRestartPlan {
-    Journal journal; ///< The inputs before the step, and the options for opening the new run (see replayOptions()).
-    /// Where the replay stops. If std::nullopt, the lab solves the finished steps itself (Session::isResuming).
+    /// The recorded inputs from before the step, which the new run replays. Also holds the options for opening that run
+    /// (see replayOptions()).
+    Journal journal;
+    /// The position up to which `journal` is replayed. If std::nullopt, the lab instead applies its own solutions to
+    /// the finished steps (Session::isResuming).
     std::optional<JournalPosition> until;
-    std::vector<int> hints; ///< Indexes of the hints to show again.
+    /// Indexes of the hints that the student had already revealed in this step. They are shown again after the restart.
+    std::vector<int> hints;
 };
 
 /// Returns the plan for restarting the current step, or an error if no step is in progress.
 Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode mode = StepRestartMode::ExactReplay);
 
-/// Brings a newly opened run to the start of the step. For a real-time run, returns immediately; the run reaches the
-/// step later.
+/// Advances the newly opened `run` to the start of the exercise step that `plan` restarts. For a real-time run, returns
+/// immediately; the run reaches the step later.
 Status applyStepRestart(
     JournaledSession& run, const StepRestartPlan& plan, const ReplayProgressCallback& onProgress = {});
 

@@ -41,9 +41,11 @@ std::string chooseMachineForNewNode(NodeKind kind, const Exercise& exercise, con
 
 constexpr std::size_t undoDepthMax = 100;
 
-/// Protects machines and zones that are switched off or cut off. Returns an error if the new layout (`site` and
-/// `nodes`) removes such a machine or zone. Changing the machine's nodes, or the zone's number of machines, is also an
-/// error.
+/// Rejects edits to machines and zones that are switched off or isolated from the network. Returns an error if the new
+/// layout (`site` and `nodes`) does any of the following:
+/// - Removes such a machine or zone.
+/// - Changes which nodes run on such a machine.
+/// - Changes the number of machines in such a zone.
 Status checkFaultySitePartsUnchanged(
     const SiteView& currentSite, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
 {
@@ -89,8 +91,8 @@ Status ClusterEditor::requireEditableCluster() const
         "you can add, move and remove nodes only in a cluster of your own, not in an exercise");
 }
 
-/// Applies the new specs to the existing nodes. Files and flags that the user has not edited are updated in the
-/// baseline too, so they do not show as modified.
+/// Reconfigures the existing nodes to match `specs`. Also updates m_baseline, the reference copy used to detect the
+/// user's edits. Only unedited files and flags are updated in that copy, so that they do not show as modified.
 Status ClusterEditor::applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by)
 {
     for (const NodeSpec& spec : specs) {
@@ -176,7 +178,8 @@ Status ClusterEditor::removeNode(const std::string& node, Actor by)
     return applyNodeSpecs(*wanted, by);
 }
 
-/// Returns the spec of a removed node, updated for the nodes that were added or removed in its absence.
+/// Returns the spec with which to restore the removed node `node`. Its configuration is adapted to the nodes that were
+/// added or removed since then. `nodesAtRemoval` is the cluster just before the removal.
 Result<NodeSpec> ClusterEditor::specForRestoredNode(const std::string& node, std::vector<NodeSpec> nodesAtRemoval) const
 {
     const auto before = nodesAtRemoval;

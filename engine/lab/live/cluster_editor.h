@@ -43,7 +43,8 @@ private:
         std::vector<NodeSpec> before, after;
     };
 
-    /// The machines and zones before a change.
+    /// A copy of the cluster's machines, zones and node placements, taken before an edit so that the edit can be
+    /// undone.
     struct LayoutSnapshot {
         Site site;
         /// Maps each node's name to its machine, and to whether another node of the same kind may run on that machine.
@@ -52,7 +53,8 @@ private:
 
     /// Returns an error unless this is the user's own cluster. The nodes of an exercise are fixed.
     Status requireEditableCluster() const;
-    /// Reconfigures the existing nodes to match `specs`, and updates the baseline of unedited files and flags.
+    /// Reconfigures the existing nodes to match `specs`. Files and flags that the user has not edited still count as
+    /// unmodified afterwards.
     Status applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by);
     /// Returns a removed node's spec, updated for the nodes that were added or removed since.
     Result<NodeSpec> specForRestoredNode(const std::string& node, std::vector<NodeSpec> nodesAtRemoval) const;

@@ -28,7 +28,8 @@ public:
             scenario.cluster.nodes);
     }
 
-    /// Runs one step. Returns the recording or an error at the end, and std::nullopt until then.
+    /// Simulates the next time slice of the drill run that is being recorded. Returns std::nullopt if more calls are
+    /// needed. Otherwise returns the finished recording or an error.
     std::optional<Result<std::string>> advance()
     {
         if (!m_session) {

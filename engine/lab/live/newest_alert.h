@@ -15,7 +15,8 @@ class NewestAlert {
 public:
     void onEvent(const Event& event);
 
-    /// Returns the event in which the alert was first received as firing, or 0 if no alert has fired yet.
+    /// Returns the ID of the event in which an Alertmanager first received the lab's newest alert as firing. Returns 0
+    /// if no alert has fired yet.
     EventId firingEvent() const { return m_firingEvent; }
     const std::string& alertname() const { return m_alertname; }
     const std::string& instance() const { return m_instance; }

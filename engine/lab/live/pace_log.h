@@ -27,7 +27,9 @@ public:
 
 private:
     const World& m_world;
-    std::deque<std::pair<Time, Duration>> m_lagHistory; ///< The cumulative lag, sampled each time it grew.
+    /// How far the lab's clock has fallen behind in total, as pairs of time and lag. An entry is added each time the
+    /// lag grows.
+    std::deque<std::pair<Time, Duration>> m_lagHistory;
     bool m_isSlow = false;
 };
 

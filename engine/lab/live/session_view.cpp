@@ -32,8 +32,8 @@ std::string formatElapsed(Duration d)
 
 std::string formatShortSeconds(double s) { return I18n::formatNumber(s, s < 10 && s != std::floor(s) ? 1 : 0); }
 
-/// Returns the event that started the member's newest unfinished peer wait, or nullptr. Each group and integration has
-/// its own wait.
+/// Returns the event that started the Alertmanager's newest unfinished wait for its peers, or nullptr if it is not
+/// waiting. There is a separate wait for each pair of alert group and integration.
 const Event* findActivePeerWait(const explain::MemberDeliveryState& member, Time now)
 {
     const Event* out = nullptr;
@@ -48,8 +48,8 @@ const Event* findActivePeerWait(const explain::MemberDeliveryState& member, Time
     return out;
 }
 
-/// Returns a text such as "stopped by you, 01:48". Commands of a step's solution are shown as "by the lab", because a
-/// node's card has no space for a longer text.
+/// Returns a text that says who stopped, killed or paused a node, such as "stopped by you, 01:48". Commands from a
+/// step's automatic solution are shown as "by the lab", because the node's card has no space for a longer text.
 std::string nodeFaultText(NodeState state, const std::string& actor, Duration when)
 {
     if (actor == actorName(Actor::Kubernetes))
@@ -92,8 +92,8 @@ std::uint16_t targetPortOf(const LinkView& link, const NodeSpec& target)
     return link.layer == LinkLayer::Gossip || isMail ? otherPort : target.webPort;
 }
 
-/// Describes an injected response delay or status, e.g. "answers 503 after 20s". Returns an empty string if there is
-/// none or it is hidden.
+/// Describes the HTTP response delay or status code injected into a node, e.g. "answers 503 after 20s". Returns an
+/// empty string if the node has no such fault, or if the fault is hidden from the student.
 std::string responseFaultText(const Fleet::NodeSlot& slot)
 {
     const auto delay = slot.responseDelay.value_or(Duration::zero());
@@ -165,8 +165,8 @@ void countNotifications(const EventLog& events, NodeView& out)
     }
 }
 
-/// Returns the last decision of `node` about `alert` after `since`, or nullptr. Skips flushes that had nothing new to
-/// send.
+/// Returns the last event in which the Alertmanager `node` decided whether to notify about `alert`, or nullptr.
+/// Considers only events after `since`. Skips flushes that had nothing new to send.
 const Event* findLastDecisionAfter(
     const EventLog& events, const std::string& node, EventId since, const AlertIdentity& alert)
 {
@@ -431,8 +431,8 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
     fillPeerWaitBadge(slot, out);
 }
 
-/// Sets `areNotPeers` on a gossip link if neither Alertmanager lists the other as a peer. Every pair has a link, peered
-/// or not.
+/// Sets `areNotPeers` on a gossip link if neither Alertmanager lists the other as a peer. The snapshot has a gossip
+/// link for every pair of Alertmanagers, even if they are not peers.
 void SessionView::markUnpeeredLinks(Snapshot& out) const
 {
     std::set<std::pair<std::string, std::string>> peerings; // (node, peer)

@@ -31,13 +31,14 @@ public:
     void onEvent(const Event& event);
     /// Recomputes all links. Call it after nodes were added or removed.
     void rebuildLinks() { m_links = wiringOf(m_exercise); }
-    /// Keeps polling the displayed API paths, whether or not anyone takes snapshots. Call it regularly in a simulated
-    /// world.
+    /// Keeps polling the node API paths whose data the GUI displays, even if snapshot() is never called. Call it
+    /// regularly when the lab runs in the simulation.
     void keepPolling();
 
     std::size_t linkCount() const { return m_links.size(); }
 
-    /// Returns the nodes, links, API responses and times. The session adds the guide and its own state.
+    /// Returns a partial snapshot of the lab, with its nodes, links, API responses and times. The caller (Session) adds
+    /// the exercise guide and the session's own state.
     Snapshot snapshot();
     /// Returns the latest polled API response of `node` for `path`, or nullptr. If the lab runs in real time, the call
     /// also requests regular polling of `path`.
@@ -62,7 +63,8 @@ private:
     /// Returns the status text of a node that is not running, e.g. "not started".
     std::string lifecycleText(const Fleet::NodeSlot& slot) const;
     void fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const;
-    /// Shows the remaining peer wait on an Alertmanager's badge, or calls fillOutcomeBadge() if it is not waiting.
+    /// Sets the status badge of an Alertmanager. While the Alertmanager waits for its peers, the badge shows the
+    /// remaining time. Otherwise it shows how the newest alert was handled.
     void fillPeerWaitBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
     void fillOutcomeBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
 
@@ -79,7 +81,8 @@ private:
     std::vector<LinkView> m_links;
     /// The cached number of healthy targets of one Prometheus.
     struct TargetsUp {
-        std::uint64_t version = 0; ///< Version of the API response that was counted.
+        /// The version of the targets API response from which `count` was computed. Used to detect a stale count.
+        std::uint64_t version = 0;
         int count = 0;
     };
     /// The cached number of healthy targets of each Prometheus, keyed by node name.

@@ -93,9 +93,9 @@ bool StopPoints::matchesRunUntil(const Event& event)
         (event.kind != kind::labPace && !formatNotableEvent(event).empty());
 }
 
-/// Returns true if `event` triggers pause `index` of `step`. A pause triggers again if the student continued without
-/// doing what the step asks. Events less than 5 s apart do not retrigger the pause, because some events occur
-/// constantly and two servers often report the same thing at once.
+/// Returns true if `event` triggers `step.pauses[index]`, a pause defined by the exercise. The pause can trigger again
+/// if the student resumed without doing what the step asks. It does not trigger within 5 s of the previous matching
+/// event, because some events occur constantly and two servers often report the same thing at once.
 bool StopPoints::triggersLabPause(const Step& step, std::size_t index, const Event& event)
 {
     constexpr Duration retriggerGapMin = std::chrono::seconds{5};

@@ -27,10 +27,11 @@ public:
     void setRunUntil(RunUntil until) { m_runUntil = until; }
     /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on) { m_labPausesEnabled = on; }
-    /// Sets whether the lab pauses before a time-dependent step until that step is displayed.
+    /// Sets whether the lab pauses at the start of an exercise step that depends on time. The pause lasts until the GUI
+    /// has displayed the step.
     void setWaitsForReader(bool on) { m_waitsForReader = on; }
-    /// Returns true if the lab must pause until the new current step is displayed. This applies only to time-dependent
-    /// steps after the first step. Also records the pause.
+    /// Returns true if the lab must pause until the GUI has displayed the exercise step that just began, and records
+    /// that pause. Only steps that depend on time cause a pause. The exercise's first step never does.
     bool shouldPauseBeforeStep();
 
     /// Returns true if the lab must pause at `event`, and records that pause. Call it for each event, in order, while

@@ -20,8 +20,8 @@ using std::chrono::minutes;
 
 /// The assumed time from the start of a Prometheus to its first scrape. The actual delay is 5.3 to 6.1 s.
 constexpr Duration firstScrapeDelay = std::chrono::seconds{6};
-/// Shortest safe resend delay if a node is paused: Prometheus waits this long for a hanging Alertmanager before it
-/// resends to the others.
+/// The shortest safe alert resend delay for an exercise that pauses a node. Prometheus waits this long for an
+/// unresponsive Alertmanager before it resends alerts to the other Alertmanagers.
 constexpr Duration resendDelayMinWithPause = std::chrono::seconds{5};
 /// Shortest safe timeout for one of a lab's `ready` checks, if the check cannot pass until Prometheus has scraped.
 constexpr Duration readyTimeoutMin = std::chrono::seconds{10};
@@ -103,7 +103,8 @@ void checkShortGroupInterval(const AdviceContext& context)
                 " for its turn. If an alert is resolved in this time, the receiver gets “firing” again");
 }
 
-/// Warns if repeat_interval expires between a flush and the end of the longest peer wait. Releases differ in that case.
+/// Warns if repeat_interval expires between a flush and the end of the longest peer wait. Alertmanager releases then
+/// differ in which Alertmanager sends the reminder, and how often.
 void checkRepeatDuringPeerWait(const AdviceContext& context)
 {
     const auto& repeat = context.settings.repeatInterval;
@@ -195,9 +196,9 @@ std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
     return std::nullopt;
 }
 
-/// Predicts when `predicate` becomes true after a scrape target goes down. Returns std::nullopt unless an event on a
-/// receiver node starts the step's timer. That node is assumed to be the lost target. The time window is calculated as
-/// if the node were a Prometheus.
+/// Predicts when `predicate` becomes true after a scrape target goes down. Applies only if the step's timer is started
+/// by an event on a receiver node, which is then assumed to be that scrape target. Otherwise returns std::nullopt. The
+/// prediction reuses the calculation for a Prometheus that goes down.
 std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {
@@ -209,8 +210,8 @@ std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     return expectedSpan(context.intervals, stepCopy, predicate);
 }
 
-/// Warns if a check's time window can end before the expected event. Covers only steps that take down a scrape target
-/// or an Alertmanager.
+/// Warns the lab's author if a check may time out before the event that it waits for. Covers only exercise steps that
+/// take down a scrape target or an Alertmanager.
 void checkNarrowWindows(const AdviceContext& context)
 {
     for (std::size_t i = 0; i < context.exercise.steps.size(); ++i) {
@@ -231,8 +232,8 @@ void checkNarrowWindows(const AdviceContext& context)
     }
 }
 
-/// Warns if the deployment linter reports an error that `expect` does not list, or if `expect` lists a rule that is not
-/// violated.
+/// Compares the lint findings for the lab's nodes with the `expect` list in lab.yaml. Warns about each lint error whose
+/// rule is not listed. Also warns about each listed rule that has no finding.
 void checkExpectedFindings(const AdviceContext& context)
 {
     const auto findings = lintNodes(context.exercise.nodes);

@@ -19,10 +19,11 @@ struct LabAdvice {
     int line = 1, column = 1; ///< Position in lab.yaml.
 };
 
-/// Returns the warnings for the timing with which `exercise` was loaded, except for suppressed rules.
+/// Returns warnings for the author of `exercise`. Checks only the timing preset with which the exercise was loaded.
+/// Omits the warnings of suppressed rules.
 std::vector<LabAdvice> adviceFor(const Exercise& exercise);
-/// Returns warnings about texts that are hard to read (readable.h), except for suppressed rules. It checks the English
-/// texts, which are the same in every timing.
+/// Returns warnings about exercise texts that are hard to read (readable.h). Omits warnings that the exercise
+/// suppresses. Checks the English texts, which are the same for every timing preset.
 std::vector<LabAdvice> readabilityAdviceFor(const Exercise& exercise);
 
 } // namespace halab::lab

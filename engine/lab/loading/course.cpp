@@ -112,7 +112,8 @@ std::string folderName(const ExerciseSummary& exercise)
     return exercise.folder.substr(exercise.folder.rfind('/') + 1);
 }
 
-/// Fills in the minutes of the track's labs, and drops missing or unreadable labs. Returns false if no lab remains.
+/// Sets the duration in minutes of each lab in the teaching schedule `track`. Removes labs that are missing or
+/// unreadable. Returns false if no lab remains.
 bool resolveTrackLabs(const std::vector<ExerciseSummary>& exercises, CourseTrack& track)
 {
     for (auto& day : track.days) {

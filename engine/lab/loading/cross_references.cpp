@@ -144,8 +144,8 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
     }
 }
 
-/// Validates the `places` of the check's question. Each entry links a choice to a path in a node's file. Reports an
-/// error if that path does not exist.
+/// Validates the `places` key of the multiple-choice question in `check`. Each entry links an answer choice to a YAML
+/// path in a node's configuration file. Reports an error if that YAML path does not exist.
 void places(const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* question = check.predicate->question();
@@ -157,7 +157,8 @@ void places(const Check& check, const yaml::Node& where, const Exercise& exercis
     }
 }
 
-/// Reports an error if a chart of the step is not `at` a Prometheus or a store. Other nodes cannot answer queries.
+/// Checks that the `at` key of each chart in `step` names a Prometheus or a remote-write store. Reports an error
+/// otherwise, because other nodes cannot answer queries.
 void charts(const Step& step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     for (std::size_t i = 0; i < step.charts.size(); ++i) {
@@ -201,7 +202,8 @@ void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, R
     }
 }
 
-/// Reports an error if the challenge is not the only step of its lab, or if its rules name a node that does not exist.
+/// Validates a step of the kind "challenge". Reports an error if the lab has other steps, or if `rules` name a node
+/// that does not exist.
 void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (exercise.steps.size() > 1)

@@ -13,8 +13,8 @@
 
 namespace halab::lab {
 
-/// A validated set of lab files: the lab loads in each of its timings, is within the limits, and has no path outside
-/// its folder.
+/// A validated set of lab files. The lab loads with each of its timing presets, stays within the size and count limits,
+/// and has no path outside its folder.
 class LabBundle {
 public:
     /// File contents by path relative to the lab folder, e.g. "lab.yaml" or "conf/course/rules.yml".
@@ -22,7 +22,8 @@ public:
 
     static constexpr std::size_t filesMax = 200, pathBytesMax = 200, timingsMax = 20;
     static constexpr std::size_t bytesMax = 4UL * 1024 * 1024; ///< Limit for the total size of the files.
-    static constexpr std::size_t packedBytesMax = bytesMax + 128UL * 1024; ///< Limit for the size of toBytes().
+    /// The maximum size of a serialized bundle (see toBytes()), in bytes.
+    static constexpr std::size_t packedBytesMax = bytesMax + 128UL * 1024;
 
     /// Bundles lab.yaml, the files that it references, its translations and notes.md, and nothing else from `folder`.
     /// Files from "../../conf" move to "conf", and lab.yaml is rewritten to match. An error names the offending file.
@@ -41,7 +42,8 @@ public:
     /// Returns a copy for students, without the teacher's notes.md.
     LabBundle withoutNotes() const;
 
-    /// Writes the files so that `folder` holds lab.yaml. Returns an error if the folder is not empty.
+    /// Writes the bundle's files into `folder`, with lab.yaml at the top level. Returns an error if the folder is not
+    /// empty.
     Status extractTo(Disk& disk, const std::string& folder) const;
     /// Writes the files over an earlier version in `folder`. Other files there are retained.
     Status extractOver(Disk& disk, const std::string& folder) const;

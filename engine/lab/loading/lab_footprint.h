@@ -17,7 +17,8 @@ struct LabFootprint {
     std::vector<std::string> ports;
     std::vector<std::string> files; ///< The nodes' files, by their paths in lab.yaml.
     std::vector<std::string> externalAddresses; ///< Addresses outside the lab in the nodes' configurations and flags.
-    Reach requiredReach = Reach::Lab; ///< The least network access that covers externalAddresses.
+    /// The most restrictive network access level that still lets the lab connect to all `externalAddresses`.
+    Reach requiredReach = Reach::Lab;
 };
 
 LabFootprint footprintOf(const Exercise& exercise);

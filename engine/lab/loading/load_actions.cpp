@@ -44,7 +44,8 @@ void readFlagChanges(const yaml::Node& args, FlagValues& out, Reading& reading)
     }
 }
 
-/// Returns the YAML key that names a fault's target, or the first end of a pair or link.
+/// Returns the lab.yaml key that names what a fault applies to, such as "node" or "zone". For a fault between two
+/// nodes, returns the key for the first node.
 const char* targetKeyOf(FaultDefinition::Target target)
 {
     switch (target) {
@@ -141,7 +142,7 @@ void readSilenceExpire(const yaml::Node& node, Action& out, Reading& reading)
     fields.finish();
 }
 
-/// Parses `silences.save` and `silences.import`, which only name a node.
+/// Parses the lab.yaml action `silences.save` or `silences.import`. Its only field, `at`, names a lab node.
 void readSilenceFileAction(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "the action", reading);
@@ -243,7 +244,8 @@ void readAction(const yaml::Node& node, std::vector<Action>& out, Reading& readi
     }
     fields.optional("when");
     int actionCount = 0;
-    /// Returns the value of `key`, or nullptr if it is absent or the entry already has an action.
+    /// Returns the YAML value of the action keyword `key`, or nullptr if the key is absent. A list entry may have only
+    /// one action, so a second action is reported as an error and also gives nullptr.
     const auto actionValue = [&](std::string_view key) {
         const auto* value = fields.optional(key);
         if (value && ++actionCount > 1)

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::string_view roundPlaceholder = "{{round}}";
 
-/// Returns `node` with each placeholder replaced by the name of the round, recursively.
+/// Returns `node` with every "{{round}}" replaced by `round`, recursively. A round is one repetition of an exercise
+/// step's experiment.
 yaml::Node substituteRound(yaml::Node node, const std::string& round)
 {
     for (auto at = node.scalar.find(roundPlaceholder); at != std::string::npos;
@@ -47,7 +48,8 @@ Action makeWaitAction(Duration time)
     return out;
 }
 
-/// Returns the round that a bare node name stands for: the node is stopped during the round.
+/// Returns a round (one repetition of a step's experiment) that stops `node` at its beginning and starts it again at
+/// its end. Used if lab.yaml gives only a node name for a round.
 RoundDefinition makeStoppedNodeRound(const std::string& node)
 {
     const auto command = [&](const char* fault) {
@@ -124,7 +126,8 @@ void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t numb
     }
 }
 
-/// Reports an error if a check's `in` key names a round that does not exist.
+/// Reports an error if a check's `in` key names a round that is not in `rounds`. A round is one repetition of an
+/// exercise step.
 void validateRoundReferences(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
 {
     for (const auto& item : checkList.items) {

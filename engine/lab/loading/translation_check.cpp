@@ -84,7 +84,8 @@ bool isQuantity(std::string_view text)
     return units.contains(unit);
 }
 
-/// Returns false if, apart from markup, `text` is only a quantity or a node name, or has no letters.
+/// Returns whether a lab text needs translating. Ignores {{…}} placeholders and code in backticks. Returns false if the
+/// rest is just a quantity, is just a node name, or contains no letters.
 bool needsTranslation(std::string text, const std::vector<std::string>& nodes)
 {
     extractSpans(text, "{{", "}}");

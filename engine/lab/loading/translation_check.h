@@ -17,8 +17,8 @@ struct TranslatableTexts {
     std::vector<std::string> nodeNames;
 };
 
-/// Returns all user-visible texts of the lab in `folder`, for any timing. Bare names, numbers and durations are left
-/// out.
+/// Returns all user-visible texts of the lab in `folder`. The result applies to every timing preset. Omits texts that
+/// consist only of a name, a number or a duration.
 Result<TranslatableTexts> collectTranslatableTexts(const Disk& disk, const std::string& folder);
 /// Returns the user-visible texts of the course's chapters and tracks.
 TranslatableTexts collectTranslatableTexts(const CoursePlan& course);

@@ -20,9 +20,9 @@ struct Variation {
     std::optional<std::size_t> sliderValueIndex = {};
 };
 
-/// Loads the exercise, modified for a what-if run. Applies the slider value, if any, to the nodes. Keeps only the
-/// selected fork, which is an alternative list of actions for one step. These actions replace that step's solution.
-/// Sets Exercise::picture to the diagram settings for the run.
+/// Loads the exercise, modified for a what-if run. Replaces one step's solution with the alternative actions (the fork)
+/// that `variation` selects, and drops the other forks. If `variation` selects a slider value, applies that value to
+/// the nodes' settings. Sets Exercise::picture to the diagram settings for the run.
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
 /// Sets the slider's flag or file setting to `value` on each node that the slider names. Returns an error if such a

@@ -25,7 +25,8 @@ public:
     /// Returns who is driving the lab: LabMode::Student, Solving or Resuming. The other modes involve a second run,
     /// which LessonController manages.
     LabMode mode() const;
-    /// Advances the running actions. Call it after each evaluation of the checks.
+    /// Advances any automatic activity, such as solving a step or resuming a saved run. Call it after each evaluation
+    /// of the exercise's checks.
     void tick();
     /// Adds the autopilot's mode, progress and errors to the Runner's guide view.
     void fillGuideView(GuideView& guide) const;
@@ -50,8 +51,8 @@ private:
 
     const Exercise& m_exercise;
     Runner& m_runner;
-    /// These run the lab's setup actions, a step's `play` actions and a step's solution, respectively. They are
-    /// separate so that one solver can act while another waits.
+    /// The executors of scripted actions. m_setupSolver runs the lab's setup, m_playSolver runs a step's `play`
+    /// actions, and m_solver runs a step's solution. They are separate so that one can act while another waits.
     Solver m_setupSolver, m_playSolver, m_solver;
     ExerciseSetup m_setup;
     Resumer m_resumer;

@@ -11,8 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// The speed reported in snapshots during a replay. The replay is delivered in slices of one second, and observers
-/// derive the lab time between two snapshots from the speed.
+/// The lab speed that snapshots report during a replay. Consumers use the speed to estimate the lab time between two
+/// snapshots. A replay is delivered in slices of one second.
 constexpr double reportedReplaySpeed = 7;
 constexpr auto solveTimeSlice = std::chrono::seconds{1};
 constexpr auto solveAllTimeout = std::chrono::hours{1};

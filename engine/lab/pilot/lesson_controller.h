@@ -18,13 +18,14 @@ namespace halab::lab {
 
 class LessonController {
 public:
-    /// Receives the controller's notifications. They are declared in the order in which they occur when a step
-    /// restarts.
+    /// Callback interface for the LessonController. The methods are declared in the order in which they are called when
+    /// a step restarts.
     class Listener {
     public:
         virtual ~Listener() = default;
 
-        /// Reports the progress of a rehearsal or replay, from 0 to 1. Return false to cancel.
+        /// Reports progress, from 0 to 1, while a run is replayed or a step is tried out in a hidden run. Return false
+        /// to cancel.
         virtual bool onProgress(double /*done*/) { return true; }
         /// Called instead of restarting if retrying the step would overwrite the student's own files or flags.
         virtual void onEditsWouldBeLost() { }
@@ -81,7 +82,8 @@ public:
     void restartStep(journal::StepRestartMode beginning);
     void skipStep();
     void setLabPauses(bool on);
-    /// Sets whether the lab pauses until a time-dependent step is displayed. Applies to this run and later runs.
+    /// Sets whether the lab pauses before a timed exercise step until the guide displays that step. Applies to this run
+    /// and later runs.
     void setWaitsForReader(bool on);
 
     /// Returns true if a restart is pending that will replace the current run. First polls the automatic step solution,

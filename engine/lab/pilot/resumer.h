@@ -16,8 +16,9 @@ class Resumer {
 public:
     static constexpr double replaySpeed = 10;
 
-    /// Prepares to replay the saved steps; tick() performs the replay. Drops all steps from the first id that no longer
-    /// matches the exercise. Speeds up the clock if there is anything to replay.
+    /// Prepares to replay the steps of the saved `run`; tick() performs the replay. If a saved step's id no longer
+    /// matches the exercise, drops that step and all later steps. Speeds up the lab's clock if there is anything to
+    /// replay.
     Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world);
 
     void tick();
@@ -26,8 +27,9 @@ public:
     bool isBusy() const { return remainingSteps() > 0; }
     /// Returns true once the student is back at the saved step and its hints are shown again.
     bool isFinished() const { return m_isFinished; }
-    /// Returns the speed to use when the user asks for `requested`. During the replay, the result is at least
-    /// replaySpeed, and the requested speed takes effect afterwards. A request to pause takes effect immediately.
+    /// Returns the lab speed to apply when the user asks for `requested`. While the finished steps of a saved run are
+    /// replayed, the result is at least replaySpeed. The requested speed then takes effect after the replay. A request
+    /// to pause takes effect immediately.
     double speedFor(double requested);
 
 private:
@@ -44,7 +46,7 @@ private:
     std::vector<int> m_hints; ///< Indices of the hints to show again after the replay.
     int m_hintCost = 0;
     double m_speedToRestore = 1;
-    bool m_isStepStarted = false; ///< True once the replay of m_nextStep has started.
+    bool m_isStepStarted = false; ///< True once the replay of the saved exercise step at index m_nextStep has started.
     bool m_isFinished = false;
 };
 

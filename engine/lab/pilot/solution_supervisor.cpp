@@ -83,7 +83,8 @@ std::optional<journal::StepRestartMode> SolutionSupervisor::requestRestart(const
     return journal::StepRestartMode::ExactReplay;
 }
 
-/// Returns why the solution failed, or an empty string if it has not.
+/// Returns why the lab's automatic solution of the current step failed. Returns an empty string if the solution has not
+/// failed.
 std::string SolutionSupervisor::failureReason(journal::JournaledSession& run) const
 {
     if (run.world().now() > m_deadline)

@@ -28,14 +28,14 @@ private:
     enum class State { Idle, Requested, WaitingToStart, Running };
 
     void start(journal::JournaledSession& run);
-    /// Returns the next restart mode to try. If all modes have been tried, gives up: stores an error with `reason`, and
-    /// returns ExactReplay to reset the step for the student.
+    /// Returns how to restart the step for the next attempt at solving it automatically. If all restart modes have been
+    /// tried, gives up: stores an error with `reason`, and returns ExactReplay to reset the step for the student.
     std::optional<journal::StepRestartMode> requestRestart(const std::string& reason);
     std::string failureReason(journal::JournaledSession& run) const;
 
     State m_state = State::Idle;
     int m_step = -1;
-    std::size_t m_restartCount = 0; ///< Restarts of m_step so far.
+    std::size_t m_restartCount = 0; ///< How many times the exercise step being solved (m_step) has been restarted.
     Time m_deadline = zeroTime; ///< The solution counts as failed after this time.
     std::string m_error;
 };

@@ -14,7 +14,8 @@ namespace halab::lab {
 namespace {
 
 constexpr Duration variationTimeSlice = std::chrono::seconds{2};
-constexpr Duration variationTimeMax = std::chrono::hours{2}; ///< Limit for the lab time of the entire run.
+/// The maximum duration of an entire what-if run, in lab time.
+constexpr Duration variationTimeMax = std::chrono::hours{2};
 constexpr int targetFrameCount = 40;
 constexpr std::size_t listedNotificationsMax = 6;
 
@@ -27,7 +28,8 @@ Duration settleTimeOf(const Exercise& exercise)
         intervals.groupInterval;
 }
 
-/// Fills in `summary` and `details` from the notifications received since the first frame.
+/// Describes the notifications of a what-if run in `result.summary` and `result.details`. Counts only notifications
+/// received since the first snapshot in `result.frames`.
 void summarizeNotifications(VariationResult& result)
 {
     const auto from = result.frames.front()->now;

@@ -12,11 +12,13 @@
 namespace halab::lab {
 
 struct VariationResult {
-    std::vector<Event> events; ///< All events of the run, including the preceding steps.
+    /// All trace events of the run, including those of the exercise steps before the “What if” scenario.
+    std::vector<Event> events;
     std::vector<SnapshotPtr> frames; ///< Snapshots of the lab, from the variation's first action to the end of the run.
     TopologyDisplayOptions diagram;
     std::string summary; ///< The run's outcome in one line, such as "2 notifications in 20.0 s".
-    std::string details; ///< When each notification arrived; empty if there were none.
+    /// Display text that lists the arrival times of the notifications. Empty if no notification arrived.
+    std::string details;
 };
 
 class VariationRun {
@@ -40,7 +42,8 @@ private:
     VariationResult m_result;
     /// The lab session that runs the “What if” scenario. It writes its events into m_result.
     std::unique_ptr<Session> m_session;
-    Duration m_settleTime{}; ///< how long the effects of an action may take
+    /// How long the simulation keeps running after an action, so that the action's effects can appear.
+    Duration m_settleTime{};
     Time m_end = zeroTime; ///< When the run ends. It is zeroTime until the actions of the what-if scenario start.
     int m_lastStartedStep = -1; ///< Index of the last step whose solution was started, or -1.
 };

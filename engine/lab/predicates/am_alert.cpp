@@ -94,7 +94,8 @@ private:
 
     std::map<std::string, std::string> m_match;
     std::string m_state;
-    /// Nodes that must have the same alert.
+    /// The Alertmanagers in the predicate's `equal_on` list. Each must also have the matched alert, with the same
+    /// fingerprint.
     std::vector<std::string> m_equalOn;
     CountCondition m_count;
 };

@@ -11,8 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns true if each name and value in `wanted` appears literally in an = or =~ matcher. Regular expressions are
-/// compared as text, not evaluated.
+/// Returns true if a silence's `matchers` include an = or =~ matcher for every label name and value in `wanted`.
+/// Regular expressions are compared as text, not evaluated.
 bool hasMatchers(
     const json::Value& matchers, const std::map<std::string, std::string>& wanted, const Evidence& evidence)
 {

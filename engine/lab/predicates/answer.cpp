@@ -54,7 +54,8 @@ void readPredictionTruth(const yaml::Node& node, PredictionOutcome& out, Reading
             "“check” that proves it");
 }
 
-/// Parses `places: {CHOICE: {at, file, path}}`. `{at}` alone refers to a node's flags.
+/// Parses a question's `places: {CHOICE: {at, file, path}}`, which maps each answer choice to a configuration setting.
+/// `at` names the node. Without `file`, the choice refers to the node's flags.
 void readChoiceLocations(const yaml::Node& map, Question& question, Reading& reading)
 {
     if (map.kind != yaml::Node::Kind::Map)
@@ -143,7 +144,7 @@ void validateChoices(const yaml::Node& node, const Question& question, Reading& 
     }
 }
 
-/// A choice that becomes the right answer while `when` holds.
+/// A choice of a multiple-choice question. It replaces the default correct answer while the condition `when` is true.
 struct ConditionalAnswer {
     std::string choice;
     PredicatePtr when;
@@ -249,7 +250,8 @@ public:
     }
 
 private:
-    /// Evaluates an `all_of` question: true once all right choices are given, and false if the latest answer is wrong.
+    /// Evaluates an `all_of` question, for which the student must submit every correct choice. The result is false if
+    /// the latest answer is wrong. Otherwise it is true once all correct choices are submitted, and unknown until then.
     PredicateResult evaluateAllOf(const Evidence& evidence) const
     {
         const auto given = givenAnswers(m_question, evidence);

@@ -130,7 +130,8 @@ private:
         return out.size() > 1 && out.ends_with('/') ? out.substr(0, out.size() - 1) : out;
     }
 
-    /// Returns true if the node has loaded the file or flags since they were last changed.
+    /// Returns true if `node` has loaded the latest version of the configuration that this predicate checks, which is
+    /// either a file or the flags.
     bool isInUse(const std::string& node, const Evidence& evidence) const
     {
         return m_flag.empty() ? hasReadFile(node, m_file, evidence) : hasReadFlags(node, evidence);

@@ -47,7 +47,8 @@ private:
         return state == m_state || down ? PredicateResult::yes(evidence.now()) : PredicateResult::no();
     }
 
-    /// Checks whether an Alertmanager runs but does not notify yet. Only its status API reveals that.
+    /// Checks whether `node` is a running Alertmanager that is still waiting for gossip to settle, and so does not
+    /// notify yet. Only the Alertmanager's status API reveals this state.
     static PredicateResult evaluateSettling(const std::string& node, const EvidenceScope& scope, Evidence& evidence)
     {
         const auto* spec = evidence.exercise().node(node);

@@ -13,11 +13,11 @@ namespace halab::lab {
 
 class MapReader;
 
-/// The kinds of node to which "any" expands.
+/// The kinds of node that a predicate examines if its `at` key says "any" instead of naming a node.
 using NodeKinds = std::vector<NodeKind>;
 
-/// Resolves the roles and "any" in `at` to node names. Returns an empty list if a role is not resolved yet. Sets
-/// `anyIsEnough` if `at` has "any".
+/// Resolves a predicate's `at` list to node names. An entry is a node name, a role that stands for a node, or "any".
+/// "any" expands to all nodes of `kinds` and sets `anyIsEnough`. Returns an empty list if a role has no node yet.
 std::vector<std::string> resolveNodeNames(
     const std::vector<std::string>& at, const NodeKinds& kinds, const Evidence& evidence, bool& anyIsEnough);
 

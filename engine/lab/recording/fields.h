@@ -62,7 +62,8 @@ public:
         m_isValid = m_isValid && found >= 0;
         return m_isValid ? static_cast<std::size_t>(found) : 0;
     }
-    /// Reads an integer within ±1,000,000,000.
+    /// Returns the integer field `key`. If its value is outside ±1,000,000,000, marks the input as invalid and returns
+    /// `defaultValue`.
     int smallInteger(std::string_view key, int defaultValue = 0)
     {
         const auto found = integer(key, defaultValue);

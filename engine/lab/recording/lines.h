@@ -36,9 +36,11 @@ std::string formatEnd(const RecordedResult& result, Time start);
 
 /// Parses the first line of a recording.
 Result<RecordedLab> readHeader(const json::Value& line);
-/// Parses a body line. Returns nullptr if it is malformed or is a diff against an unknown body.
+/// Parses a recording line that holds an API response body, and returns the body. Returns nullptr if the line is
+/// malformed or is a diff against an unknown body.
 SharedText readBody(const json::Value& value, const BodyLookup& bodyOf);
-/// Parses an entry line. Returns std::nullopt if its kind is unknown or it is malformed.
+/// Parses one line of a recording into an entry, such as an event or an API response. Returns std::nullopt if the line
+/// is malformed or of an unknown kind.
 std::optional<RecordedEntry> readEntry(const json::Value& value, Time start, const BodyLookup& bodyOf);
 std::optional<RecordedResult> readEnd(const json::Value& value, Time start);
 

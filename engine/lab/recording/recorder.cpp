@@ -15,8 +15,8 @@ namespace {
 /// checks need no more precision.
 constexpr Duration lagResolution = std::chrono::milliseconds{10};
 
-/// Returns true if `role` refers to an Alertmanager by its cluster position. Resolving such a role needs the nodes'
-/// responses. The Runner resolves all other roles itself.
+/// Returns true for the roles (symbolic node names) "first" and "second", which select an Alertmanager by its cluster
+/// position. Resolving these two needs the nodes' API responses. The Runner resolves all other roles itself.
 bool isPeerPositionRole(const std::string& role) { return role == "first" || role == "second"; }
 
 /// Serializes the run's translation, so that the recording can be read in the language in which it was played.

@@ -57,9 +57,12 @@ private:
 
     Evidence& m_run;
     std::unique_ptr<RecordingWriter> m_writer;
-    Time m_evaluationTime = zeroTime; ///< Time of the evaluation in progress; zeroTime if there is none.
+    /// The lab time of the ongoing evaluation of the exercise's checks. zeroTime between evaluations.
+    Time m_evaluationTime = zeroTime;
     Time m_lastSnapshotTime = zeroTime;
-    std::vector<PendingEvent> m_pendingEvents; ///< Events of the evaluation in progress, to be written after it.
+    /// The trace events that occurred during the current evaluation of the exercise's checks. They are written to the
+    /// recording once the evaluation ends.
+    std::vector<PendingEvent> m_pendingEvents;
     std::set<std::string> m_changedNodes; ///< Nodes whose files or flags may have changed since they were recorded.
 };
 

@@ -15,7 +15,8 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t recordingEntriesMax = 20'000'000, recordingFilesMax = 500, bodiesMax = 2'000'000;
-/// Limit for the estimated memory of the entries. A small file can decompress to a lot of repeated data.
+/// The maximum estimated memory use of a loaded recording's entries, in bytes. The limit is needed because a small file
+/// can decompress to a lot of repeated data.
 constexpr std::size_t recordingMemoryMax = 2048UL * 1024 * 1024;
 
 tl::unexpected<Error> damagedRecordingError(const std::string& what)

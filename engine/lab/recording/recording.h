@@ -36,7 +36,7 @@ struct RecordedLab {
     bool headless = false, solveCounts = false;
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
-        files; ///< Contents by path relative to the lab folder: "lab.yaml", "../../conf/…".
+        files; ///< The lab's file contents, keyed by path relative to the lab folder: "lab.yaml", "../../conf/…".
 };
 
 /// A trace event in a recording. `isSecret` marks an event that was hidden because the student was meant to discover
@@ -49,12 +49,14 @@ struct RecordedEvent {
 /// A recorded value that the exercise's checks read through Evidence, such as a node's state. It applies from this
 /// point of the recording on.
 struct EvidenceFact {
-    /// What was queried: a node's state, a role, whether a peer is external, the polling delay, the timer lag, or the
-    /// speed.
+    /// The kind of recorded value: a node's state (State), the node that has a role (Role), whether a peer is outside
+    /// the lab (Guest), the polling delay (Delay), the timer lag (Late), or the lab's speed (Speed).
     enum class Kind { State, Role, Guest, Delay, Late, Speed };
 
     Kind kind = Kind::State;
-    std::string argument; ///< The query's argument: a node, role, address or time.
+    /// What the exercise's check asked about when it read this value. Depending on `kind`, it is a node name, a role,
+    /// an address or a time.
+    std::string argument;
     std::optional<std::string> value;
 };
 
@@ -74,7 +76,8 @@ struct RecordedNodeConfig {
     std::vector<std::string> flags;
 };
 
-/// Marks one evaluation of all checks. It caused the next `eventCount` events.
+/// A recording entry that marks one evaluation of all exercise checks. That evaluation caused the next `eventCount`
+/// events in the recording.
 struct RecordedEvaluation {
     Time at = zeroTime;
     std::size_t eventCount = 0;

@@ -15,8 +15,8 @@ namespace {
 /// are always listed.
 constexpr std::size_t momentsPerStepMax = 30;
 
-/// A step's verdict gets its own diagram only if it comes at least this long after the last command. Otherwise both
-/// diagrams would show the same state.
+/// The minimum time between a step's last command and its verdict for the run's report to show a cluster diagram for
+/// each. With less time between them, both diagrams would show the same state.
 constexpr auto decisiveMomentGapMin = std::chrono::seconds{1};
 
 std::string capitalizeFirst(std::string text)

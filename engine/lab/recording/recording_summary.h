@@ -17,12 +17,14 @@ struct NarratedMoment {
     Time at = zeroTime;
     EventId event = 0;
     std::string text;
-    bool isCommand = false; ///< True for a deliberate action, as opposed to its effects.
+    /// True if this event is a command, such as stopping a node, and not an effect in the cluster.
+    bool isCommand = false;
 };
 
 struct RecordedStepSummary {
     StepView step; ///< The step's state at the end of the run.
-    Time from = zeroTime, to = zeroTime; ///< When the step was the current one; zeroTime if it never was.
+    /// The times at which the exercise step started and ended. Both are zeroTime if the step never started.
+    Time from = zeroTime, to = zeroTime;
     std::vector<NarratedMoment> moments; ///< The step's notable events with their descriptions, in chronological order.
     /// Number of events left out of the step's event list, `moments`, because the list was full or they were repeated
     /// reminders.
@@ -34,7 +36,7 @@ struct RecordedStepSummary {
 struct RecordingSummary {
     RecordedLab lab;
     Duration length{};
-    GuideView guide; ///< The result of evaluating the recording again.
+    GuideView guide; ///< The exercise's steps, checks and points, obtained by grading the recording again.
     /// True if evaluating the checks again gave the same points and verdict as the recording stores.
     bool matchesRecordedResult = true;
     /// One summary per exercise step. A recording of a user's own cluster has a single untitled step.

@@ -11,8 +11,8 @@ namespace halab::lab {
 
 namespace {
 
-/// Rounding steps per unit for recorded values, matching the precision that the GUI can show. Message rates are rounded
-/// to 0.5 per second, and peer wait progress to 0.01.
+/// Recorded values are rounded to the precision that the GUI can show. Message rates are rounded to multiples of 1 /
+/// rateSteps (0.5 per second), and peer wait progress to multiples of 1 / waitSteps (0.01).
 constexpr double rateSteps = 2, waitSteps = 100;
 
 /// Texts of at least this size are stored as a diff against their previous version. Shorter ones compress just as well

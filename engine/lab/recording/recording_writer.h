@@ -59,7 +59,7 @@ private:
     Time m_lastEventTime = zeroTime;
     std::size_t m_bodyCount = 0;
     std::map<RequestKey, Body> m_lastBodies;
-    /// Request time and status of the last recorded response.
+    /// The request time and HTTP status of the last recorded API response, for each node and request path.
     std::map<RequestKey, std::pair<Time, int>> m_lastResponses;
     std::map<std::pair<EvidenceFact::Kind, std::string>, std::optional<std::string>> m_lastFacts;
     /// The last recorded files and flags of each node.

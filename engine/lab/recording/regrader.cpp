@@ -166,8 +166,8 @@ void Regrader::apply(const RunnerCommand& command)
     flushPendingEvents();
 }
 
-/// Matches an event that the Runner emits with its recorded counterpart and returns the recorded id. Returns the latest
-/// id if there is no match.
+/// Called when the Runner emits an event during regrading. Applies the matching event from the recording and returns
+/// its id. If no recorded event matches, returns the id of the latest event.
 EventId Regrader::onRunnerEvent(std::string_view kind, const Fields& fields)
 {
     const auto found = std::ranges::find_if(m_pendingEvents,
@@ -182,8 +182,8 @@ EventId Regrader::onRunnerEvent(std::string_view kind, const Fields& fields)
     return recorded->event.id;
 }
 
-/// Applies the pending events of the lab's setup. Returns true if the recording shows that the lab became ready in this
-/// evaluation.
+/// Replays the lab's setup by applying the pending recorded events that precede the labReady event. Returns true if
+/// labReady is among the pending events, which means that the lab became ready in this evaluation.
 bool Regrader::replaySetup()
 {
     while (!m_pendingEvents.empty() && m_pendingEvents.front()->event.kind != kind::labReady) {

@@ -18,13 +18,14 @@ namespace halab::lab {
 
 class Regrader final : private Evidence {
 public:
-    /// Returns an error if the recorded lab cannot be loaded or has no steps. `recording` must outlive the result.
+    /// Creates a Regrader, which evaluates the checks of a recorded run again. Returns an error if the recorded lab
+    /// cannot be loaded or has no steps. `recording` must outlive the Regrader.
     static Result<std::unique_ptr<Regrader>> create(const Recording& recording);
     ~Regrader() override;
 
-    /// Processes the next entry. Returns false at the end.
+    /// Replays the next entry of the recording. Returns false if no entries are left.
     bool step();
-    /// Processes all remaining entries.
+    /// Processes all remaining entries of the recording that is being graded again.
     void finish();
 
     /// Returns the guide as of the current position in the recording.
@@ -79,7 +80,9 @@ private:
     EventLog m_events;
     EventId m_latestEvent = 0;
     std::size_t m_guideRevision = 0;
-    std::deque<const RecordedEvent*> m_pendingEvents; ///< Unprocessed events of the evaluation or command in progress.
+    /// Recorded events that were read ahead and are not processed yet. They belong to the check evaluation or command
+    /// that is being replayed.
+    std::deque<const RecordedEvent*> m_pendingEvents;
     /// True while the lab time must not advance, because a recorded check evaluation or command is being replayed.
     bool m_isTimeFrozen = false;
     std::map<std::pair<EvidenceFact::Kind, std::string>, std::optional<std::string>> m_facts;

@@ -15,8 +15,8 @@ Result<std::string> extractRecordedLab(Disk& disk, const std::string& folder, co
 /// Returns the recording's journal. Returns a user-facing error if the run was in real time or has no journal.
 Result<journal::Journal> journalOf(const Recording& recording);
 
-/// Replays the run up to `moment` and returns its session. `options` supplies the listener and the folder from
-/// extractRecordedLab().
+/// Replays the recorded lab run up to the time `moment`, and returns the resulting session. `options` supplies the
+/// session's listener and lab folder. That folder must come from extractRecordedLab().
 Result<std::unique_ptr<journal::JournaledSession>> resumeRecordingAt(
     const Recording& recording, Time moment, const SessionOptions& options);
 

@@ -15,7 +15,8 @@ using TextDeltaPart = std::variant<std::pair<std::size_t, std::size_t>, std::str
 using TextDelta = std::vector<TextDeltaPart>;
 
 TextDelta computeTextDelta(const std::string& before, const std::string& after);
-/// Writes `before` with `change` applied to `out`. Returns false if a line range is invalid or the result is too large.
+/// Applies `change` to the text `before` and stores the result in `out`. Returns false if a line range is invalid or
+/// the result is too large.
 bool applyTextDelta(const std::string& before, const TextDelta& change, std::string& out);
 
 } // namespace halab::lab

@@ -165,7 +165,8 @@ void writeSiteParts(json::Writer& out, std::string_view key, const std::vector<S
     out.endArray();
 }
 
-/// Parses a list of machines or zones. Invalidates `line` if it is malformed.
+/// Parses a JSON list of machines or zones from a line of a recording. If an element is malformed, marks the reader
+/// `line` as invalid.
 template <class SitePart> std::vector<SitePart> readSiteParts(const json::Value& list, FieldReader& line)
 {
     std::vector<SitePart> out(list.size());

@@ -13,12 +13,13 @@ namespace halab::lab {
 
 namespace {
 
-/// The delay between two slices of a drill's work. It is in lab time, so that a drill of the same nodes always takes
-/// equally long and a simulated run is reproducible.
+/// A drill (a simulated failure test) runs in small increments, with this delay between them. The delay is in lab time.
+/// A drill of the same nodes therefore always takes equally long, and a simulated run is reproducible.
 constexpr auto drillStepInterval = std::chrono::milliseconds{10};
 constexpr std::size_t listedFindingsMax = 3;
 
-/// Converts the action's failure and promise names, which the loader has validated, to drill options.
+/// Builds the options for a failure drill that an exercise requests. `request` names the failures to inject and the
+/// guarantees to test. The lab loader has already validated these names.
 drill::DrillOptions drillOptionsOf(const DrillWish& request)
 {
     drill::DrillOptions out;

@@ -23,7 +23,7 @@ private:
     drill::Drill m_drill;
     Host& m_host;
     std::function<void()> m_onDone;
-    std::size_t m_reportedRuns = 0; ///< Completed runs as of the last progress event.
+    std::size_t m_reportedRuns = 0; ///< The number of drill runs that were complete when progress was last reported.
     Timer m_timer;
 };
 

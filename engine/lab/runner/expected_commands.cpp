@@ -26,7 +26,9 @@ const Event* findCommandEvent(EventId id, const Evidence& evidence)
     return nullptr;
 }
 
-/// Returns true if the node of `event` went down or came up with the machine or zone `targetName`.
+/// Returns true if `event` reports that a node went down or came up together with its machine, and that machine matches
+/// `targetName`. For a zone fault, `targetName` is compared with the machine's zone, and otherwise with the machine's
+/// name.
 bool isOnMachineOrZone(
     const Event& event, const FaultDefinition& fault, const std::string& targetName, const Evidence& evidence)
 {

@@ -86,7 +86,8 @@ std::vector<const Event*> activeFaultEvents(const Evidence& evidence)
     return out;
 }
 
-/// Returns the name of the fault command that undoes `command`, or an empty string.
+/// Returns the name of the lab command that undoes the fault recorded in the event `command`, such as "start" after a
+/// stop. Returns an empty string if there is no such command.
 std::string repairCommandFor(const Event& command)
 {
     const auto allFaults = faults();

@@ -20,7 +20,8 @@ struct PostedAlert {
     std::vector<std::string> nodes; ///< The Alertmanagers to post to.
     std::map<std::string, std::string> labels;
     Duration age{}; ///< How long the alert has been firing when it is first posted.
-    Duration duration{}; ///< Time from the first post to the resolution; 0 for no end.
+    /// How long the alert fires after it is first posted. 0 means that it never resolves by itself.
+    Duration duration{};
     Duration resendInterval{}; ///< How often the alert is posted again. 0 posts it only once.
 };
 
@@ -32,8 +33,9 @@ public:
     {
     }
 
-    /// Posts `alert`. Calls `done` once all nodes have accepted it, or with the first error. Errors of resends are
-    /// ignored, since the next one may arrive. Returns an id for resolve(), or 0 if the alert is posted only once.
+    /// Posts `alert` to the nodes in `alert.nodes`. Calls `done` once all of them have accepted it, or with the first
+    /// error. A failed resend is ignored, because the next resend may succeed. Returns an ID for resolve(), or 0 if the
+    /// alert has no resend interval.
     std::uint64_t post(PostedAlert alert, std::function<void(Status)> done);
     /// Resolves a repeating alert on all its nodes. Returns NotFound if it is already resolved.
     Status resolve(std::uint64_t id);

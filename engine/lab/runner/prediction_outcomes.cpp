@@ -21,9 +21,9 @@ std::string formatTenths(Duration time)
     return out;
 }
 
-/// Returns true if the check has no question, or if the last answer was the question's default correct answer. Returns
-/// false for an answer that is correct only under an `instead` condition. In that case, the cluster is not in the state
-/// that the lab's author expected.
+/// Returns true if the check has no question, or if the student's last answer was the question's default correct
+/// answer. Returns false for an alternative answer from the question's `instead` list. Such an answer is correct only
+/// when the cluster is not in the state that the lab's author expected.
 bool passedWithDefaultAnswer(const Judge& judge, const Evidence& evidence)
 {
     const auto* question = judge.check().predicate->question();

@@ -19,7 +19,8 @@ public:
     void update(const Question& question, const FindJudge& findJudge, Evidence& evidence);
     /// Adds the question's outcome, if known, to `view`.
     void fill(GuideQuestionView& view) const;
-    /// Returns the ids of the checks that measured the outcome of `question`, or nullptr until all of them have passed.
+    /// Returns the IDs of the checks that measured the actual answer to the prediction `question`. Returns nullptr
+    /// until all these checks have passed.
     const std::vector<std::string>* measuredBy(const std::string& question) const;
 
 private:

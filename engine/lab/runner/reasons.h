@@ -10,9 +10,9 @@
 
 namespace halab::lab {
 
-/// Explains the actual outcome of a prediction question. `judges` are the evaluators of the checks that measured the
-/// outcome. If they counted one or two notifications, the explanation comes from the trace if possible. Otherwise it
-/// consists of the messages of the passed checks.
+/// Returns a text that explains the real outcome of an experiment whose result the student predicted. `judges` evaluate
+/// the checks that measured the outcome. If these checks counted one or two notifications, the text is derived from the
+/// event trace when possible. In all other cases, it is the joined messages of the passed checks.
 std::string explainPredictionOutcome(
     PredictionOutcome::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
 

@@ -9,8 +9,9 @@ namespace halab::lab {
 
 namespace {
 
-/// Counts a round's notifications, and measures the time to the first notification. Stores both in `out`. Ignores
-/// notifications after the check's window, because they may belong to the next round.
+/// Counts the notifications in one round (one repetition of a step's experiment), and measures the time to the first
+/// notification. Stores both in `out`. Ignores notifications after the time window of the check that `judge` evaluates,
+/// because they may belong to the next round.
 void countRoundNotifications(const Judge& judge, const Evidence& evidence, RoundView& out)
 {
     const auto& anchor = judge.anchor();

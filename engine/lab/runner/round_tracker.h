@@ -20,8 +20,9 @@ public:
     {
     }
 
-    /// Finds the event that starts the clock of each round in the latest trial, which is one pass through all rounds.
-    /// Ignores a trial that began before `since`. Returns true if a new trial has started.
+    /// Finds the event that starts the timer of each round. A round is one repetition of the step's experiment.
+    /// Considers only the latest pass through the rounds, and only if that pass began at or after `since`. Returns true
+    /// if a new pass has started.
     bool update(EventId since, const Evidence& evidence);
     const Judge::Anchor& anchor(const std::string& round) const;
 
@@ -32,7 +33,9 @@ public:
 
 private:
     const Step* m_step = nullptr;
-    EventId m_trialStart = 0; ///< The first event of the latest pass through the step's rounds, or 0.
+    /// The ID of the event that started the latest pass through the step's rounds, or 0 before the first pass. A round
+    /// is one repetition of the step's experiment.
+    EventId m_trialStart = 0;
     std::string m_currentRound; ///< Name of the round that started last.
     std::map<std::string, Judge::Anchor> m_anchors;
 };

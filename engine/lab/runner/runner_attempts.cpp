@@ -87,10 +87,11 @@ void Runner::restartNow(Progress& progress, StepAttempt::RestartCause cause) con
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
-/// Resets a step if the student started or reloaded a node before being asked to, and that attempt was unsuccessful.
-/// Unsuccessful means that the attempt failed or the started node is down again. A successful early attempt still
-/// counts. Only starts and reloads are discarded, because they can simply be repeated. After other actions, the student
-/// needs to read what went wrong.
+/// Discards an unsuccessful attempt at a step if the student began it too early, by starting or reloading a node before
+/// being asked to. The attempt is unsuccessful if it can no longer pass, or if the started node is down again. A
+/// successful early attempt still counts.
+/// This applies only to starts and reloads, because they can simply be repeated. After other actions, the student needs
+/// to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
     auto& attempt = progress.attempt;
@@ -193,8 +194,10 @@ bool Runner::isUntouched(const Progress& progress) const
         m_diary.lastCommand() == 0;
 }
 
-/// Returns true if a step that retries automatically should be evaluated again now. That is the case if a check was
-/// inconclusive because this computer was too slow, or if the step failed and the student has acted since.
+/// Returns true if the current exercise step should be evaluated again now. Only steps that retry automatically
+/// qualify. There are two reasons for a retry:
+/// - A check was inconclusive because this computer was too slow.
+/// - The step failed, and the student has acted since then.
 bool Runner::wantsRetry(const Progress& progress) const
 {
     const auto& attempt = progress.attempt;

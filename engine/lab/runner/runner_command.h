@@ -11,7 +11,7 @@ namespace halab::lab {
 
 struct RunnerCommand {
     enum class Kind {
-        ShowHint, ///< `number` is the index of the hint in the current step.
+        ShowHint, ///< Reveals a hint. `number` is the index of the hint in the current step.
         Skip,
         Solve, ///< The lab starts to solve the current step.
         Replay, ///< The lab replays the current step to resume a saved run.
@@ -24,7 +24,8 @@ struct RunnerCommand {
     };
 
     Kind kind = Kind::ShowHint;
-    /// The command's numeric argument. Its meaning depends on `kind`.
+    /// The command's argument: the hint's index for ShowHint, the step's index for RestorePoints, and the cost in
+    /// points for RestoreHintCost.
     std::size_t number = 0;
     SavedStep saved = {};
 };

@@ -46,8 +46,8 @@ std::vector<Obstacle> Runner::missedNodes() const
     return out;
 }
 
-/// Returns true if any step in the following range accepts `command`. The first step is the one during which the
-/// command was performed. The last is the step after the current step, because a student may act one step ahead.
+/// Returns true if an exercise step accepts the student's `command`. Checks every step that has been current since the
+/// command was performed. Also checks the next step, because a student may act one step ahead.
 bool Runner::isWanted(const Event& command) const
 {
     const auto current = static_cast<std::size_t>(m_current);

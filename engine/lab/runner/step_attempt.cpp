@@ -10,7 +10,8 @@ namespace {
 using AttemptPhase = StepAttempt::Phase;
 using AttemptRestartCause = StepAttempt::RestartCause;
 
-/// The phase transitions: a row for each Phase, and a column for each Outcome in declaration order.
+/// The state transition table for an attempt at an exercise step. nextPhase[phase][outcome] is the new phase. Rows and
+/// columns follow the declaration order of StepAttempt::Phase and StepAttempt::Outcome.
 constexpr std::array<std::array<AttemptPhase, 4>, 5> nextPhase{{
     {AttemptPhase::Waiting, AttemptPhase::Doubtful, AttemptPhase::Failed, AttemptPhase::Passed},
     {AttemptPhase::Running, AttemptPhase::Doubtful, AttemptPhase::Failed, AttemptPhase::Passed},

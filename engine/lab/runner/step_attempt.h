@@ -29,14 +29,15 @@ public:
     /// The combined result of the step's checks.
     enum class Outcome { Open, Doubtful, Failed, Passed };
 
-    /// Why a new attempt begins. Each value says which event to pass to restart().
+    /// Why a new attempt at the exercise step begins. The comment on each value says which event to pass to restart().
     enum class RestartCause {
-        /// The student has not acted yet. Used at the beginning of a step whose clock needs no event to start it. Also
-        /// used when a check's time window expires before the student acts. Pass the latest event to restart().
+        /// A new attempt at the exercise step begins before the student has acted. This happens in two cases:
+        /// - The step has just begun, and its timer starts without waiting for an event.
+        /// - A check's time window has expired while the student did nothing.
+        /// Pass the latest event to restart().
         Untouched,
-        /// The step is tried again, because it failed and the student has acted since, or because a check was
-        /// inconclusive. Used only for steps that have no anchor event to start their timer. Pass the latest event to
-        /// restart().
+        /// The step is retried in two cases: the student has acted after a failed attempt, or a check was inconclusive.
+        /// Used only for steps that need no anchor event to start their timer. Pass the latest event to restart().
         Retry,
         Anchor, ///< An event matched the step's `anchor` pattern, which starts its clock. Pass that event to restart().
         NewTrial, ///< The step's series of failure experiments (its rounds) is played again. restart() needs no event.
@@ -51,7 +52,8 @@ public:
     /// Adds a check, which must outlive the attempt.
     void addCheck(const Check& check) { m_judges.emplace_back(check); }
 
-    /// Moves to the phase that follows from `outcome`. `newest` is the last event of the trace.
+    /// Updates the phase of this attempt at an exercise step, such as Running or Passed, according to `outcome`.
+    /// `newest` is the ID of the lab's latest event.
     void applyOutcome(Outcome outcome, EventId newest);
     void restart(RestartCause cause, EventId event = 0, Time at = zeroTime, const std::string& node = {});
     /// Records that the step's button was pressed after the event `newest`. The next event that matches the step's
@@ -62,17 +64,19 @@ public:
     Phase phase() const { return m_phase; }
     /// Returns true if this attempt can no longer pass.
     bool isLost() const { return m_phase == Phase::Doubtful || m_phase == Phase::Failed; }
-    /// Returns true if the attempt can no longer pass, and the student has since acted or pressed the step's button.
+    /// Returns true if the student is retrying the step. That is the case if the student acted, or pressed the step's
+    /// action button, after this attempt became unable to pass. `lastAction` is the event of the student's latest
+    /// action.
     bool isRetried(EventId lastAction) const;
     int failureCount() const { return m_failureCount; } ///< Returns the number of failed attempts, including this one.
     const Judge::Anchor& anchor() const { return m_anchor; }
-    /// Returns the node of the event that last started the step's clock.
+    /// Returns the name of the node on which the latest anchor event occurred. An anchor event starts the step's timer.
     const std::string& anchorNode() const { return m_anchorNode; }
     /// Returns where in the trace to start searching for a new attempt's anchor, the event that starts its clock.
     /// Returns std::nullopt if no new anchor is needed. `earliest` is the first event after the previous step's anchor.
     std::optional<EventId> anchorSearchStart(EventId earliest) const;
-    /// Returns true if the attempt is waiting because a node's stop was undone. That stop had started the step's clock,
-    /// and the node was started again at or after `event`.
+    /// Returns true if this attempt was reset because a stopped node was started again at or after `event`. Applies
+    /// only if stopping that node had started the step's timer.
     bool wasStopUndoneSince(EventId event) const
     {
         return m_cause == RestartCause::StopUndone && m_earliestAnchor > event;

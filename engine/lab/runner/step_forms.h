@@ -8,9 +8,9 @@ namespace halab::lab {
 
 class Evidence;
 
-/// Returns the values that the GUI's forms suggest during the step with index `step`; -1 means that no step is current.
-/// They are derived from the steps' solutions. Omits what the student has to find out: the settings of a "diagnose"
-/// step, and all actions that depend on a variable.
+/// Returns the values that the GUI's forms suggest during the exercise step with index `step` (-1 if no step is
+/// current). The values come from the steps' solutions. To avoid revealing answers, ignores the settings changed in a
+/// "diagnose" step, and all solution actions that depend on a lab variable.
 FormDefaultsView formSuggestionsFor(int step, const Evidence& evidence);
 
 } // namespace halab::lab

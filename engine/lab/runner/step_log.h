@@ -27,8 +27,8 @@ public:
     {
     }
 
-    /// Processes a trace event. `solvedStep` is the last step that the lab began to solve, or -1. `isSolving` is true
-    /// while that solution is still running.
+    /// Processes a trace event. `solvedStep` is the index of the last exercise step whose automatic solution was
+    /// started, or -1. `isSolving` is true while that solution is still running.
     void onEvent(const Event& event, int solvedStep, bool isSolving);
     void beginStep()
     {
@@ -44,8 +44,8 @@ public:
     /// Records a command that the lab performed without telling the student. The student's task is to discover what the
     /// lab did.
     void onSecretEvent(const Event& event);
-    /// Returns e.g. "What you had to find out: the lab had cut the link from a to b.", or an empty string if there were
-    /// no hidden commands.
+    /// Returns a sentence that reveals the commands that the lab ran without telling the student. Example: "What you
+    /// had to find out: the lab had cut the link from a to b." Returns an empty string if there were no such commands.
     std::string secretsText() const;
     /// Logs `message` if it indicates a new mistake. `message` is the current text of the check or invariant `checkId`.
     /// An empty message means that the check no longer reports a problem.
@@ -67,7 +67,8 @@ private:
     std::optional<std::string> describeReload(const Event& event);
 
     std::vector<StepEntries> m_steps;
-    std::set<std::string> m_startingNodes; ///< Nodes that are starting; their initial load is not a reload.
+    /// The nodes that are currently starting. Used to avoid reporting their initial configuration load as a reload.
+    std::set<std::string> m_startingNodes;
     std::vector<std::string> m_secretCommands;
     /// A sentence that quotes the student's last answer. Empty if the student's last command was not an answer.
     std::string m_lastAnswer;

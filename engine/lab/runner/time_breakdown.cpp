@@ -17,11 +17,13 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// One stage of the time until a notification, with the event that ended the stage.
+/// One stage in the breakdown of a notification's latency, such as the peer wait. `event` is the trace event that ended
+/// the stage.
 struct StageEnd {
     const Event* event = nullptr;
     const char* label = "";
-    /// The category by which the stage is coloured, e.g. "alert" or "gossip".
+    /// The category that selects this stage's colour in the breakdown of a notification's delay, e.g. "alert" or
+    /// "gossip".
     const char* category = "";
 };
 
@@ -31,7 +33,7 @@ std::string describeStageEvent(const Event& event)
     return sentence.empty() ? event.node + " " + event.kind : prefixWithNode(event, sentence);
 }
 
-/// Returns the notification that satisfied the check of `judge`, or nullptr.
+/// Returns the notification event that made an exercise check pass, or nullptr. `judge` is the check's evaluator.
 const Event* matchedNotification(const Judge& judge, Evidence& evidence)
 {
     const auto at = judge.anchor().at + judge.elapsed();
@@ -60,8 +62,9 @@ const Event* findTargetCommand(const Event& targetEvent, bool resolved, Evidence
     return latest;
 }
 
-/// Appends the Prometheus stages to `out`: scrape, evaluation, pending and sending. They cover the time from the
-/// failure until the alert reaches the Alertmanager of `flush`. The latest stage is appended first.
+/// Appends to `out` the stages of a notification's delay that are spent in Prometheus: scrape, evaluation, pending and
+/// sending. They cover the time from the failure until the alert reaches the Alertmanager that performed `flush`. The
+/// latest stage is appended first.
 void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, const Event& flush, bool resolved,
     Evidence& evidence, std::vector<StageEnd>& out)
 {
@@ -141,7 +144,8 @@ std::optional<explain::GroupDeliveryState> senderGroupState(const Event& arrival
     return found && found->flush ? std::optional(*found) : std::nullopt;
 }
 
-/// Appends the stages from the flush to the receiver, latest first.
+/// Appends the stages of a notification's latency between the group flush and `arrival` at the receiver, latest first.
+/// Examples are the peer wait and failed attempts.
 void addDeliveryStages(
     const explain::GroupDeliveryState& group, const Event& arrival, const EventLog& events, std::vector<StageEnd>& out)
 {
@@ -165,8 +169,8 @@ void addDeliveryStages(
         out.push_back({settled, I18n::trNoop("wait for the cluster"), "gossip"});
 }
 
-/// Returns the label for the time up to the group's previous flush, `earlier`. The label says how that time was spent,
-/// e.g. "group wait", or why that flush did not notify, e.g. "while muted".
+/// Returns the label for one phase of a notification's delay. The phase ends at `earlier`, the alert group's previous
+/// flush. The label says either how the time was spent ("group wait") or why that flush did not notify ("while muted").
 const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const explain::GroupDeliveryState& group)
 {
     for (const auto& [integration, delivery] : earlier.deliveries) {
@@ -202,8 +206,8 @@ void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageE
         out.push_back({&*created, I18n::trNoop("until the group is created"), "pending"});
 }
 
-/// Splits the time until the notification `arrival` into stages, in chronological order. The stages' event pointers may
-/// point into `group`.
+/// Splits a notification's delay into stages, such as scrape and group wait, in chronological order. `arrival` is the
+/// event in which the receiver got the notification. The result may hold pointers to events in `group`.
 std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredicate& predicate,
     const explain::GroupDeliveryState& group, const Event& arrival, Evidence& evidence)
 {
@@ -225,7 +229,8 @@ std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredic
     return out;
 }
 
-/// Rounds the parts to tenths of a second so that they add up to the rounded `total`, and drops parts that become zero.
+/// Rounds the durations in a latency breakdown to tenths of a second, so that they add up to the rounded `total`.
+/// Removes the parts whose duration becomes zero.
 void roundParts(std::vector<LatencyPart>& parts, Duration total)
 {
     constexpr Duration tenth = milliseconds{100};

@@ -45,7 +45,8 @@ std::string outcomeVerb(std::string_view name)
                             : I18n::tr("does not send", "an Alertmanager");
 }
 
-/// Translates a link state or a check's verdict. Returns unknown names unchanged.
+/// Returns the translated display text for a network link's state or an exercise check's verdict, such as "degraded"
+/// for "bad". Returns unknown names unchanged.
 std::string stateOrVerdictText(const std::string& name)
 {
     static const std::map<std::string_view, const char*> texts{{"cut", I18n::trNoop("cut")},
@@ -163,7 +164,8 @@ ExpandedTemplate expandFields(const Event& event, std::string_view text)
     return expanded;
 }
 
-/// Returns the command template for a link change, which depends on the link's new state.
+/// Returns the text template that describes a change to a network link, such as "cut the link from {from} to {to}". The
+/// template depends on the link's new state.
 const char* linkCommandTemplate(const Event& event)
 {
     const auto state = event.fieldText("state");
@@ -404,7 +406,9 @@ const std::map<std::string_view, EventTemplates>& eventTemplates()
 
 namespace {
 
-/// Translates the template `member` for the event's kind, and expands its placeholders and optional parts.
+/// Returns translated text for `event`, built from the text template for its kind. `member` selects which field of
+/// EventTemplates to use. Placeholders are filled from the event's fields, and a part in [brackets] is omitted if one
+/// of its fields is missing.
 std::string expandEventTemplate(const Event& event, std::string_view EventTemplates::*member)
 {
     const auto found = eventTemplates().find(event.kind);

@@ -16,8 +16,8 @@ namespace halab::lab {
 /// The grammatical subject of an event's text. It determines how the node's name is prefixed.
 enum class EventSubject {
     Node, ///< The subject of the sentence is the node on which the event occurred: "prometheus-1 has stopped".
-    /// The subject is not the node but something that it reports on, such as an alert: "prometheus-1: InstanceDown
-    /// fires".
+    /// The subject of the event's sentence is something that the node reports on, such as an alert: "prometheus-1:
+    /// InstanceDown fires".
     Other,
     Lab, ///< The event's text is about no particular node, as in "the link from a to b is cut".
 };
@@ -50,7 +50,8 @@ std::string formatNotableEvent(const Event& event);
 std::optional<std::string> formatEventAsCommand(const Event& event);
 /// Formats the outcome of a decision as "sent", "not sent" or "failed".
 std::string formatOutcomeBrief(std::string_view outcome);
-/// Prefixes the text of `event` with its node's name, according to its EventSubject.
+/// Prefixes `text`, a description of `event`, with the name of the event's node. Depending on the event's kind, the
+/// result is "<node> <text>", "<node>: <text>", or just `text` (see EventSubject).
 std::string prefixWithNode(const Event& event, const std::string& text);
 
 /// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.

@@ -33,8 +33,8 @@ struct StoryPeriod {
 
 class StoryBuilder {
 public:
-    /// Maximum number of stored timeline entries. It applies separately to ordinary blocks, routine flushes and
-    /// scrapes; the oldest are dropped.
+    /// Maximum number of stored timeline entries per category. The categories are routine group flushes, scrapes, and
+    /// all other entries. At the limit, the oldest entries are dropped.
     static constexpr std::size_t blocksMax = 5000;
 
     struct Step {
@@ -59,10 +59,11 @@ public:
     /// Arranges the timeline entries of `period` in rows. Each of `nodes` gets a row, in that order. Links and other
     /// nodes get a row only if they have entries. Scrapes are included only if there are no alerts.
     std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
-    /// Chooses the time range to show for a step. The range covers the step's effects and their causes, and leaves out
-    /// most idle time. For a step with rounds, it covers the last round. `passedAt` is zeroTime until the step passes.
+    /// Chooses the time range of an exercise step's timeline. The range covers the step's effects and their causes, and
+    /// leaves out most idle time. If the step is repeated in several rounds, the range covers the last round.
+    /// `passedAt` is zeroTime until the step passes.
     StoryPeriod period(Time since, Time passedAt, Time until) const;
-    /// Returns a counter that grows whenever the story changes, except for new scrapes.
+    /// Returns a counter that grows whenever the timeline changes. New scrapes do not count as changes.
     std::uint64_t revision() const { return m_revision; }
 
 private:
@@ -117,7 +118,7 @@ private:
     void onGossipSent(const Event& event);
     void onNflogMerged(const Event& event);
 
-    /// Returns a lookup key made of the event's node and `about`.
+    /// Returns a map key that combines the name of the event's node with the string `about`.
     static std::string nodeKey(const Event& event, const std::string& about);
     static std::string groupReceiverKey(const Event& event);
     bool isInCurrentStep(const StoryBlock& block) const;
@@ -156,14 +157,17 @@ private:
     /// The peers that an Alertmanager currently considers dead. Each entry is a nodeKey() made of that Alertmanager and
     /// the peer.
     std::set<std::string> m_lostPeers;
-    /// The event of each active fault, by link and source node.
+    /// The link.changed event of each active network fault. The outer key identifies the link by its two node names.
+    /// The inner key is the sending node of the faulty direction.
     std::map<std::string, std::map<std::string, Event>> m_linkFaults;
-    /// The alert groups whose current flush only repeats their previous flush, keyed by node, group and receiver.
+    /// The keys (node, group and receiver) of the alert groups whose current flush is routine, meaning that it only
+    /// repeats the previous flush.
     std::set<std::string> m_routineFlushes;
     /// The event with which each alert began to fire, by Prometheus, alert name and instance.
     std::map<std::string, EventId> m_firingAlerts;
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
-    /// Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
+    /// The firing alerts that each Alertmanager has received. Each entry is a nodeKey() made of the Alertmanager's name
+    /// and the alert's fingerprint.
     std::set<std::string> m_receivedAlerts;
     /// The Alertmanagers that have a local update to gossip, keyed by nodeKey() of the Alertmanager and "nflog" or
     /// "silence". An entry is removed when its update is shown as lost at a cut link, so each loss is shown only once.

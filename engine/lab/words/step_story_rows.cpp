@@ -135,8 +135,10 @@ Time lastEpisodeStart(const std::vector<StoryBlock>& blocks, Time since, Time un
     return start;
 }
 
-/// Returns where the timeline must begin in order to show what caused the events from `start` on. Looks back a limited
-/// time for blocks that span `start`, such as waits, and for the originals of unwanted notifications.
+/// Returns the time at which the timeline must begin in order to show the causes of the events after `start`. Looks
+/// back a limited time for two kinds of cause:
+/// - A timeline entry still in progress at `start`, such as a wait.
+/// - An earlier notification that an unwanted notification repeats or contradicts.
 Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time start)
 {
     Time first = start;

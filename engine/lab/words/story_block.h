@@ -20,7 +20,7 @@ struct StoryBlock {
         Paused,
         Started, ///< A node was started or resumed.
         Failed, ///< A node failed to start, or its pod is failing or unschedulable.
-        Changed, ///< Any other change of a node, e.g. a new configuration or a wiped disk.
+        Changed, ///< A change to a node that has no Kind of its own, such as a new configuration or a wiped disk.
         ClockSkewed,
         /// A link was cut, degraded or restored.
         Link,
@@ -36,7 +36,8 @@ struct StoryBlock {
         AlertArrival, ///< A new alert arrived in an existing group.
         GroupWait,
         Flush,
-        PeerWait, ///< An Alertmanager waits for the peers at earlier positions.
+        /// An Alertmanager delays its notification, so that the peers ahead of it in the cluster order can send first.
+        PeerWait,
         Notification, ///< An Alertmanager sends a notification.
         Retry, ///< The time from a failed notification attempt to the last attempt.
         FailedRetry, ///< One failed attempt to send a notification, within a series of retries.
@@ -49,10 +50,10 @@ struct StoryBlock {
     };
 
     Kind kind = Kind::Changed;
-    EventId event = 0; ///< The event with which the block starts.
+    EventId event = 0; ///< The ID of the trace event that starts this timeline entry.
     /// The start and end of this timeline entry. `to` is zeroTime until the entry has ended.
     Time from = zeroTime, to = zeroTime;
-    std::string node; ///< The node in whose row the block is shown.
+    std::string node; ///< The node in whose row this timeline entry is shown.
     std::string peer = {}; ///< If this timeline entry is about a network link: the node at the link's other end.
     /// Identifies what this timeline entry concerns, such as an alert's fingerprint, or a group and its receiver.
     std::string subjectKey = {};
@@ -67,10 +68,12 @@ struct StoryBlock {
     /// or contradicts an earlier notification.
     Time originalAt = zeroTime;
     bool showsDuration = false; ///< True if the block's duration is appended to its text.
-    bool isFailed = false; ///< True for a failed notification or scrape, or for lost gossip.
+    bool isFailed = false; ///< True if this timeline entry shows a failed notification, a failed scrape or lost gossip.
     bool isResolved = false; ///< True for a resolved notification.
     bool isReminder = false; ///< True for a notification caused by repeat_interval, or a heartbeat.
-    bool isCommand = false; ///< True for a deliberate action, as opposed to its effects.
+    /// True if this timeline entry is a command by the student or the lab, such as stopping a node. False for the
+    /// effects of a command.
+    bool isCommand = false;
     bool isShown = true;
 
     bool isOpen() const { return isZero(to); }
@@ -84,11 +87,12 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 /// progress, its duration is measured up to `now`.
 std::string storyText(const StoryBlock& block, Time now);
 
-/// Returns alternative labels for `block`, from the most detailed to the shortest, so that the caller can pick one that
-/// fits.
+/// Returns alternative labels for the timeline entry `block`, from the most detailed to the shortest. The caller picks
+/// a label that fits the available space.
 std::vector<std::string> storyLabels(const StoryBlock& block, Time now);
 
-/// Returns a standalone line for `block`, e.g. "You stopped app-1" or "prometheus-1: app-1 is down: pending 4 s".
+/// Describes the timeline entry `block` in one self-contained line, e.g. "You stopped app-1" or "prometheus-1: app-1 is
+/// down: pending 4 s".
 std::string storyLine(const StoryBlock& block, Time now);
 
 /// Returns true if `skipReason` is "already notified" or "nothing to send". These reasons recur at every flush.
@@ -103,7 +107,8 @@ bool isDowntime(StoryBlock::Kind kind);
 /// receipt, or the decision not to send.
 bool isGroupBlock(StoryBlock::Kind kind);
 bool isAlertBlock(StoryBlock::Kind kind);
-/// Returns true for blocks that wait for something: a pending alert, a group wait, a peer wait or a retry.
+/// Returns true for the kinds of timeline entries that show a waiting period: a pending alert, a group wait, a peer
+/// wait or a retry.
 bool isWait(StoryBlock::Kind kind);
 /// Returns true if timeline entries of this kind cover a period of time, as a wait or an outage does.
 bool hasDuration(StoryBlock::Kind kind);

@@ -38,8 +38,8 @@ public:
     static constexpr std::size_t smallResponseSeriesMax = 1000;
 
     /// Builds a response and passes it to `done` on the node's thread, unless the queue is destroyed first. Only a few
-    /// responses are built at a time. The other requests wait in order, with their data still unread, and are dropped
-    /// if their client leaves.
+    /// responses are built at a time. Further requests wait in order, and their `read` is not called until their turn.
+    /// A waiting request is dropped if its client disconnects.
     void enqueue(ReadData read, DoneCallback done, IsClientWaiting isClientWaiting);
 
 private:

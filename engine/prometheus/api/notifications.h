@@ -25,10 +25,11 @@ class WebNotifications {
 public:
     explicit WebNotifications(Services& services);
 
-    /// Activates a notification until withdraw() is called with the same text.
+    /// Shows `text` as a notice in Prometheus' web UI. The notice stays active until withdraw() is called with the same
+    /// text.
     void show(std::string_view text);
     void withdraw(std::string_view text);
-    /// Returns the active notifications as a JSON array.
+    /// Returns the active notifications for Prometheus' web UI as a JSON array.
     std::string toJson() const;
 
     /// Returns false if --web.max-notifications-subscribers has been reached.

@@ -49,7 +49,8 @@ struct ExemplarsBlock {
     Config& config;
 };
 
-/// Describes a YAML block whose values are stored directly in `config`. `Part` is the block's wrapper type.
+/// Returns the descriptor of a nested prometheus.yml block, such as `alerting`, whose values are stored directly in
+/// `config`. `Part` is a wrapper around `config` that selects the block's keysOf() overload.
 template <class Part>
 ConfigVisitor::Block flattenedConfigBlock(
     Config& config, const char* type, bool isPresent, const std::function<void()>& clear,

@@ -62,7 +62,8 @@ struct DockerDiscovery {
     long long port = 80;
     std::vector<Filter> filters;
     std::string hostNetworkingHost = "localhost";
-    bool matchFirstNetwork = true; ///< use only a container's first network; since 2.54
+    /// True if only the first network of a container yields targets (`match_first_network`, since Prometheus 2.54).
+    bool matchFirstNetwork = true;
     Duration refreshInterval = std::chrono::seconds{60};
     outbound::ClientConfig client;
 

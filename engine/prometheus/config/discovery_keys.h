@@ -7,8 +7,8 @@
 
 namespace halab::prometheus {
 
-/// Visits the discovery keys of a scrape job or an Alertmanager block. `groups` holds static_configs, and `discoveries`
-/// holds the supported *_sd_configs.
+/// Visits the service discovery keys of a scrape job or of an `alertmanagers` entry in prometheus.yml. `groups` holds
+/// static_configs, and `discoveries` holds the supported *_sd_configs.
 void visitDiscoveryKeys(ConfigVisitor& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups);
 
 /// Each keysOf() overload visits the configuration keys of one block.

@@ -18,9 +18,9 @@ bool isNullOrEmptyCollection(const yaml::Node& node)
 
 namespace {
 
-/// Returns true for a supported configuration key that --enable-feature=pass-over-unsupported skips anyway, because
-/// existing programs rely on that. The key is skipped only when emulating Prometheus 2.42. It takes effect if --like
-/// selects a newer release.
+/// Returns true if --enable-feature=pass-over-unsupported ignores the configuration key `key` although HA Lab supports
+/// that key. Existing programs rely on this behaviour. Such keys are ignored only when emulating Prometheus 2.42, and
+/// work normally if --like selects a newer release.
 bool isLegacySkippedKey(std::string_view key)
 {
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",

@@ -53,7 +53,8 @@ struct ConfigKey {
         key.alwaysPrintedUntil = version;
         return key;
     }
-    /// Returns a copy that every release prints even if its value is empty or zero.
+    /// Returns a copy of this key, marked as always printed: every Prometheus release includes the key in its printed
+    /// configuration, even if the value is empty or zero.
     constexpr ConfigKey alwaysPrinted() const { return alwaysPrintedBefore(farFutureVersion); }
     constexpr ConfigKey ignored() const
     {
@@ -176,7 +177,8 @@ public:
                 .visitKeys = [&value](ConfigVisitor& keys) { keysOf(keys, value); }});
     }
 
-    /// Type-erased access to a nested block.
+    /// A nested block of prometheus.yml. Its callbacks let a visitor create, clear and visit the block without knowing
+    /// its C++ type.
     struct Block {
         const char* goType;
         bool isPresent;

@@ -14,7 +14,8 @@ namespace halab::prometheus {
 
 class RuleValidator {
 public:
-    /// Errors are appended to `errors`. `traits`, `semantics` and `errors` must outlive the validator.
+    /// Creates a validator for the Prometheus rule file `file`. It appends the problems that it finds to `errors`.
+    /// `traits`, `semantics` and `errors` must outlive the validator.
     RuleValidator(
         std::string file, const Traits& traits, const promql::Semantics& semantics, std::vector<Error>& errors)
         : m_file(std::move(file))

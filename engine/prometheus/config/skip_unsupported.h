@@ -10,7 +10,7 @@
 
 namespace halab::prometheus {
 
-/// The --enable-feature value that turns on lenient parsing.
+/// The --enable-feature value that makes the configuration parser skip unsupported keys instead of rejecting them.
 inline constexpr char skipUnsupportedFeature[] = "pass-over-unsupported";
 
 /// Parses a configuration like readConfig(), but skips unsupported keys and keys that only other releases have. When

@@ -86,9 +86,9 @@ void Discovery::start(Duration interval)
     forwardSoon();
 }
 
-/// Forwards changed Alertmanager targets after a short delay, without waiting for the next update interval. Only some
-/// releases do this. The delay grows by 50% while changes keep arriving. An update interval without changes resets the
-/// delay.
+/// Passes changes in the discovered Alertmanagers to the notifier after a short delay, without waiting for the next
+/// periodic update. Only some Prometheus releases do this. The delay grows by 50% each time while changes keep
+/// arriving. It is reset after a whole update interval without changes.
 void Discovery::forwardSoon()
 {
     const bool forwardsEarly = m_name == "notify" && m_services.options.traits().forwardsDiscoveryEarly;

@@ -12,7 +12,8 @@ namespace halab::prometheus {
 namespace {
 
 constexpr std::size_t dockerResponseBytesMax = 64UL * 1024 * 1024;
-/// The Prometheus releases that added support for shared container networks and for match_first_network.
+/// The Prometheus releases that added two Docker discovery features: shared container networks and match_first_network.
+/// A release is written as major * 100 + minor.
 constexpr int sharesNetworksSince = 300, firstNetworkSince = 254;
 constexpr char unixSocketHostName[] = "api.moby.localhost"; ///< the Host that Docker's own clients send
 

@@ -86,7 +86,8 @@ private:
         }
     }
 
-    /// Returns the container's networks, or those of the container whose network it shares.
+    /// Returns the Docker networks of `container`. If it uses another container's network (mode "container:…") and
+    /// `followsSharedNetworks` is enabled, returns the other container's networks.
     const json::Value& networksOf(const json::Value& container) const
     {
         /// Limits how many "container:" network references are followed, because they may form a cycle.

@@ -14,7 +14,8 @@ namespace {
 /// The first Prometheus release (300 means 3.0) in which the endpoints and endpointslice roles include init containers.
 constexpr int initContainersSince = 300;
 
-/// A resource type of the Kubernetes API, and the role whose selectors apply to it.
+/// A resource type of the Kubernetes API, such as pods. `role` is the role name by which the `selectors` of
+/// kubernetes_sd_configs refer to this type.
 struct ResourceKind {
     std::string_view role, group, plural;
     bool isNamespaced = true;

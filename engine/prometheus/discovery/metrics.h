@@ -33,7 +33,8 @@ struct DiscoveryMetrics {
     void countStaticUpdates(std::size_t listCount);
     /// Counts an update received from a source.
     void countReceivedUpdate();
-    /// Counts an update forwarded to the consumer.
+    /// Increments prometheus_sd_updates_total, which counts the target updates that service discovery passes to its
+    /// consumers.
     void countSentUpdate();
     /// Sets the number of discovered targets for `config`, which names a scrape job or an `alertmanagers` entry.
     void setDiscoveredTargets(const std::string& config, std::size_t targets);

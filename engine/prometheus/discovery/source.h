@@ -36,7 +36,7 @@ struct TargetSourceContext {
 /// The base class of the discovery mechanisms. It reports targets through the callbacks of its context.
 class TargetSource {
 public:
-    /// `mechanism` is the name used in logs and metrics, such as "file".
+    /// Creates a service discovery source. `mechanism` is its name in logs and metrics, such as "file".
     TargetSource(TargetSourceContext context, std::string mechanism)
         : m_context(std::move(context))
         , m_mechanism(std::move(mechanism))
@@ -78,7 +78,8 @@ protected:
     /// Starts a refresh. The implementation must end it with finishRefresh() or failRefresh().
     virtual void refresh() = 0;
     void finishRefresh();
-    /// Ends the refresh as failed, and reports the error for `origin`.
+    /// Ends the current service discovery refresh as failed. Counts the failure, logs `error`, and reports it as coming
+    /// from `origin`.
     void failRefresh(const std::string& origin, const std::string& error);
     Duration interval() const { return m_interval; }
 

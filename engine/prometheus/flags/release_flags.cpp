@@ -22,8 +22,8 @@ constexpr ReleaseFlag addedAround(std::string_view name, int since)
     return {name, since, ReleaseFlag::never, {}, ReleaseFlag::Note::Approximate};
 }
 
-/// The flags that only some releases have, and the flags that have no effect here. A release has the flags of the
-/// upstream build plus Debian's additions: use-lockfile and web.local-assets.
+/// Lists the Prometheus flags that exist only in some releases, and the flags that HA Lab accepts but ignores. Each
+/// emulated release has the upstream flags plus Debian's additions: use-lockfile and web.local-assets.
 constexpr auto flagRows = std::to_array<FlagRow>({
     {{"agent", 300}},
     {addedAround("alertmanager.drain-notification-queue-on-shutdown", 254)},

@@ -27,7 +27,8 @@ Status checkRelease(const Options& options);
 /// Returns the name and value of each flag that the emulated release has.
 std::vector<std::pair<std::string, std::string>> flagsOfRelease(Options options);
 
-/// Returns which releases have the flag, or std::nullopt if neither Prometheus nor our nodes have it.
+/// Returns which Prometheus releases support the command-line flag `name`. Returns std::nullopt if neither the real
+/// Prometheus nor HA Lab's emulation has the flag.
 std::optional<ReleaseFlag> releaseFlag(std::string_view name);
 /// Returns which releases have this --enable-feature value, or nullptr if it is unknown.
 const ReleaseFlag* releaseFeature(std::string_view name);

@@ -42,11 +42,11 @@ public:
     virtual void stop(std::function<void()> done) = 0;
 };
 
-/// Creates the queue of releases up to 3.9. It sends one batch at a time to all Alertmanagers, so the slowest one
-/// delays the others.
+/// Creates the single alert queue that Prometheus uses up to release 3.9. The queue sends one batch at a time to all
+/// Alertmanagers, so the slowest Alertmanager delays the others.
 std::unique_ptr<AlertQueues> makeSharedQueue(Services& services, const AlertmanagerBlocks& blocks);
-/// Creates the queues of 3.10 and later, one per Alertmanager. After add() has returned false, `onResume` is called
-/// once alerts may be added again.
+/// Creates one alert queue per Alertmanager, as Prometheus 3.10 and later do. If AlertQueues::add() returns false,
+/// `onResume` is called as soon as alerts may be added again.
 std::unique_ptr<AlertQueues> makePerAlertmanagerQueues(
     Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume);
 

@@ -46,7 +46,8 @@ public:
         m_isStopped = true;
         m_sendTimer.stop();
     }
-    /// Sends the next batch after stop(), in parallel with any request still in flight.
+    /// Sends the next batch of queued alerts, in parallel with any request still in flight. Used to empty the queue
+    /// after stop().
     void drainOneBatch(std::function<void()> done) { send(m_drainRequest, std::move(done)); }
     void discardQueuedAlerts()
     {
@@ -147,8 +148,8 @@ private:
     std::deque<std::unique_ptr<SendLoop>> m_loopsToDrain;
     /// Stopped send loops whose queues have been drained. They are kept alive until their last request has ended.
     Loops m_drainedLoops;
-    /// Alerts that were added while a removed Alertmanager's queue is being drained. Each rule group adds the alerts of
-    /// at most one evaluation, because the group then waits for the drain to end.
+    /// New alerts that are held back while the queue of a removed Alertmanager is being drained. Each rule group adds
+    /// the alerts of at most one evaluation, because the group then waits for the drain to end.
     std::vector<OutgoingAlert> m_heldAlerts;
     bool m_isDraining = false;
     Timer m_drainTimer;

@@ -51,7 +51,8 @@ private:
     /// The metrics of each remote write queue, keyed by the queue's name and URL.
     std::map<std::pair<std::string, std::string>, std::weak_ptr<WriteMetrics>> m_metrics;
     std::vector<std::unique_ptr<WriteQueue>> m_queues;
-    std::vector<std::unique_ptr<WriteQueue>> m_retired; ///< stopped queues that are still flushing
+    /// Remote write queues that have been stopped but are still sending their remaining samples.
+    std::vector<std::unique_ptr<WriteQueue>> m_retired;
     std::function<void()> m_onStopped;
     Ticker m_ticker;
     Timer m_cleanupTimer;

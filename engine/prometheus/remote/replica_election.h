@@ -21,8 +21,9 @@ public:
     struct Verdict {
         bool isAccepted = true;
         std::string electedReplica;
-        bool isNewlyElected = false; ///< this request caused an election
-        std::string previousReplica = {}; ///< the replaced replica; empty unless this is a failover
+        bool isNewlyElected = false; ///< True if this write request made its sender the elected replica.
+        /// On a failover, the name of the previously elected Prometheus replica. Otherwise empty.
+        std::string previousReplica = {};
         Duration previousIdleTime{}; ///< On a failover, how long the previously elected replica had been silent.
     };
 

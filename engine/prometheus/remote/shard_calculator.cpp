@@ -11,7 +11,8 @@ namespace {
 constexpr double ewmaWeight = 0.2;
 /// A relative change of the shard count up to this size is not worth resharding.
 constexpr double reshardTolerance = 0.3;
-/// The fraction of the backlog to send per second.
+/// The fraction of its backlog of unsent samples that a remote write queue aims to send per second. Used to calculate
+/// the number of shards.
 constexpr double backlogCatchUpFraction = 0.05;
 /// A remote write queue does not reduce its number of shards while it lags by more than this many seconds.
 constexpr double scaleDownDelaySecondsMax = 10;

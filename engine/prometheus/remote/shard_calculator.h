@@ -37,7 +37,9 @@ public:
     void recordDropped() { m_droppedRate.add(1); }
 
     struct DesiredShards {
-        std::optional<double> exact; ///< the unrounded estimate; std::nullopt until something was sent
+        /// The estimated number of remote-write shards needed, before rounding. std::nullopt until samples have been
+        /// sent.
+        std::optional<double> exact;
         long long shards = 1;
     };
     /// Returns the number of shards to use. Call it once per shardUpdateInterval. `incomingRate` is in samples per

@@ -144,8 +144,8 @@ WriteDelivery::AttemptResult WriteDelivery::classifyErrorStatus(const http::Resp
     return result;
 }
 
-/// Returns `retryAfter` if it is positive, otherwise the current backoff. The next backoff is twice that, up to
-/// max_backoff.
+/// Returns the delay before the next remote write attempt: `retryAfter` if positive, otherwise the current backoff.
+/// Sets the backoff to twice the returned delay, capped at max_backoff.
 Duration WriteDelivery::nextRetryDelay(Duration retryAfter)
 {
     const auto delay = retryAfter > Duration::zero() ? retryAfter : m_backoff;

@@ -16,7 +16,8 @@
 
 namespace halab::prometheus {
 
-/// The destination of a remote write queue. The queue owns it, and it outlives the queue's deliveries.
+/// The destination of a remote write queue. The queue owns this object, which outlives all of the queue's WriteDelivery
+/// objects.
 struct WriteRoute {
     Services& services;
     const RemoteWriteConfig& config;
@@ -35,23 +36,27 @@ public:
     /// The outcome of one attempt to send the message.
     struct AttemptResult {
         std::string error; ///< Why the attempt failed. Empty if the message was accepted.
-        bool isFinal = false; ///< true if accepted or permanently rejected; false if a retry follows
+        bool isFinal = false; ///< True if no retry follows, because the message was accepted or permanently rejected.
         Duration retryDelay{};
         Duration duration{};
-        std::optional<OutgoingCount> written; ///< the counts that a protocol 2.0 store reports as written
+        /// The numbers of samples and exemplars that the remote store says it has written. Only remote write 2.0
+        /// reports them.
+        std::optional<OutgoingCount> written;
     };
     struct Hooks {
-        /// Returns the message for an attempt, numbered from 0. An empty message ends the delivery with
-        /// onNothingToSend().
+        /// Builds the remote write message for a send attempt. Attempts are numbered from 0. If the result is empty,
+        /// the delivery ends and onNothingToSend() is called.
         std::function<std::string(int attempt)> makeMessage;
-        /// Called after each attempt. If the result is final, the callback may destroy the delivery.
+        /// Called after each attempt to send the remote-write request. If no retry follows (the result is final), the
+        /// callback may destroy the WriteDelivery.
         std::function<void(const AttemptResult&)> onAttemptFinished;
         std::function<void()> onNothingToSend;
     };
 
     WriteDelivery(const WriteRoute& route, Hooks hooks);
     void start() { sendAttempt(); }
-    std::size_t sentBytes() const { return m_sentBytes; } ///< the compressed size of the last attempt
+    /// Returns the compressed size in bytes of the latest remote write attempt.
+    std::size_t sentBytes() const { return m_sentBytes; }
 
 private:
     void sendAttempt();

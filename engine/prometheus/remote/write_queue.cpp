@@ -142,7 +142,8 @@ void WriteQueue::readWal()
         finishStopping();
 }
 
-/// Enqueues the rest of the last decoded record. Returns false if a shard is full.
+/// Passes the remaining samples and exemplars of the last decoded WAL record to the remote write shards. Returns false
+/// if a shard is full.
 bool WriteQueue::enqueueCurrentRecord()
 {
     const auto records = m_decoder.records();

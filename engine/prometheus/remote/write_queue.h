@@ -38,8 +38,8 @@ public:
     const RemoteWriteConfig& config() const { return m_config; }
     /// Schedules reading of the WAL, unless reading is paused by a full shard. Called when the WAL has new records.
     void scheduleRead();
-    /// Reshards if needed and evicts dead series. Called every shardUpdateInterval, after the source's rate has been
-    /// updated.
+    /// Evicts dead series from the remote write queue, and adjusts the number of shards if needed. Called every
+    /// shardUpdateInterval, after the rate of incoming samples has been updated.
     void tick();
     /// Returns the timestamp of the newest sent sample in Unix milliseconds, rounded down to a second, or 0 if there is
     /// none.
@@ -94,8 +94,8 @@ private:
     std::unordered_map<tsdb::SeriesRef, Series> m_series;
     std::vector<std::unique_ptr<WriteShard>> m_shards;
     long long m_pendingShardCount = 0; ///< the new shard count while the old shards are flushed; otherwise 0
-    bool m_isStalled = false; ///< reading is paused because a shard is full
-    bool m_isRetrying = false; ///< the last attempt failed
+    bool m_isStalled = false; ///< True while reading the WAL is paused because a remote write shard is full.
+    bool m_isRetrying = false; ///< True if the last attempt to send a batch failed and will be retried.
     bool m_isFinished = false;
     std::optional<tsdb::wal::WalPosition> m_stopPosition; ///< the end of the WAL when stop() was called
     Duration m_lastBatchFinishedAt;

@@ -17,7 +17,8 @@ namespace halab::prometheus {
 /// The callbacks through which shards notify their queue.
 struct WriteShardCallbacks {
     std::function<void(const WriteDelivery::AttemptResult&)> onAttemptFinished;
-    std::function<void()> onProgress; ///< a batch has ended, so the shard may have space or be empty
+    /// Called when a remote write shard has finished with a batch. The shard may now have free space or be empty.
+    std::function<void()> onProgress;
 };
 
 class WriteShard {

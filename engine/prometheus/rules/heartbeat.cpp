@@ -10,8 +10,8 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Returns whether the expression has one of the forms that usually fire while all is well: a plain selector, `… == 1`
-/// or `… > 0`. The metric is not examined.
+/// Returns whether an alert expression looks like a heartbeat, which fires while the system is healthy. The recognized
+/// forms are a plain selector, `… == 1` and `… > 0`. The metric is not examined.
 bool firesWhileHealthy(const promql::Expr& expr)
 {
     const auto& inner = promql::unwrapParens(expr);

@@ -9,7 +9,8 @@
 
 namespace halab::prometheus {
 
-/// Returns whether an expression has no selector and no calendar function such as hour(). time() counts as constant.
+/// Returns true if the PromQL expression has neither a series selector nor a calendar function such as hour(). A call
+/// to time() is allowed.
 bool isConstant(const promql::Expr& expr);
 
 /// Guesses whether an alerting rule is meant to fire all the time. `expr` is nullptr if the expression could not be

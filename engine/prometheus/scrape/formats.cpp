@@ -49,7 +49,8 @@ std::vector<const ScrapeProtocol*> requestedProtocols(const ScrapeFormats& forma
     return requested;
 }
 
-/// Returns std::nullopt unless `type` is one of the two text media types.
+/// Returns the exposition format for the media type "text/plain" or "application/openmetrics-text". Returns
+/// std::nullopt for any other type.
 std::optional<Format> formatForMediaType(std::string_view type)
 {
     if (type == "application/openmetrics-text")

@@ -44,7 +44,8 @@ Result<double> clampRatio(const AggregationContext& context, double ratio)
     return capped;
 }
 
-/// Keeps the first `k` elements of each group at `step`, and removes the others.
+/// Applies PromQL's limitk at the evaluation step `step`. Keeps the first `k` samples of each aggregation group and
+/// removes the others.
 void keepFirstPerGroup(
     Block& block, const std::vector<std::uint32_t>& groupOf, std::size_t groupCount, std::size_t step, std::size_t k)
 {

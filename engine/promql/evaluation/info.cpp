@@ -38,8 +38,8 @@ public:
             std::ranges::all_of(matchers, [](const auto& matcher) { return matcher.name() == model::metricNameLabel; });
     }
 
-    /// Returns `base` plus its info labels at `step`, or std::nullopt if the matchers require info labels and there are
-    /// none.
+    /// Returns `base` plus the labels that PromQL's info() copies from matching info series at evaluation step `step`.
+    /// Returns std::nullopt if the matchers require such labels and none are found.
     Result<std::optional<model::Labels>> enrichedLabels(const model::Labels& base, std::size_t step) const
     {
         const bool isInfo = std::ranges::all_of(m_matchers,
@@ -79,7 +79,8 @@ private:
                 std::ranges::any_of(m_matchers, [&](const auto& matcher) { return matcher.name() == label; }));
     }
 
-    /// Returns, for each info metric, the series with the newest sample at `step`. A tie is an error.
+    /// Returns one series from `rows` for each info metric name: the series with the newest sample at the evaluation
+    /// step `step`. Returns an error if two series tie for the newest timestamp.
     Result<RowsByMetricName> newestByName(const std::vector<const Row*>& rows, std::size_t step) const
     {
         RowsByMetricName newest;

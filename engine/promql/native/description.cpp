@@ -25,9 +25,9 @@ std::string formatFloatList(const std::vector<double>& values)
     return out + "]";
 }
 
-/// Appends the `offset:` and `buckets:` fields of the `{{…}}` notation to `parts`. Leading and trailing empty buckets
-/// are omitted. Each bucket index that `counts` skips is printed as a zero. As in Prometheus, all these zeros are
-/// placed in the first gap.
+/// Appends a native histogram's `offset:` and `buckets:` fields to `parts`, in Prometheus' `{{…}}` notation. Leading
+/// and trailing empty buckets are omitted. Each bucket index that `counts` skips is printed as a zero. As in
+/// Prometheus, all these zeros are printed together, at the first skipped index.
 void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& counts, const std::string& prefix)
 {
     const auto isNonEmpty = [](const auto& bucket) { return bucket.second != 0; };
@@ -38,7 +38,8 @@ void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& cou
     while (!isNonEmpty(*last))
         --last;
     std::vector<double> values;
-    std::size_t gap = 0; ///< The position in `values` at which a bucket index is first skipped, or 0 if none is.
+    /// The position in `values` at which the first missing bucket belongs, or 0 if the bucket indexes are consecutive.
+    std::size_t gap = 0;
     for (auto bucket = first; bucket <= last; ++bucket) {
         if (gap == 0 && bucket->first != first->first + static_cast<std::int32_t>(values.size()))
             gap = values.size();
@@ -173,7 +174,7 @@ private:
 
     bool parseInt(int& out)
     {
-        /// The largest absolute value that is accepted. It exceeds any histogram bucket index.
+        /// The largest absolute value that parseInt() accepts. It exceeds any histogram bucket index.
         constexpr int magnitudeMax = 1 << 20;
         const auto begin = m_position;
         const auto text = readNumberText();

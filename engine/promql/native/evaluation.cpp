@@ -69,7 +69,8 @@ Block aggregateHistograms(const AggregationContext& context, Block& block)
     return out;
 }
 
-/// Removes both results if a group has floats and histograms at the same step.
+/// Drops aggregation results that mix floats and native histograms. If an aggregation group has both at one evaluation
+/// step, that step's value is removed from `floats` and from `histograms`.
 void dropMixedResults(Block& floats, Block& histograms)
 {
     for (const Row& number : floats.rows)

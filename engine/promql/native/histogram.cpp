@@ -113,7 +113,8 @@ bool hasDecreasedBucket(const BucketCounts& current, const BucketCounts& previou
     });
 }
 
-/// Returns the buckets that are not covered by a zero bucket with this threshold.
+/// Returns the native histogram buckets in `counts` whose upper bound exceeds `threshold`, the limit of the zero
+/// bucket. If the histogram has custom buckets, returns all of them.
 BucketCounts bucketsAbove(const FloatHistogram& histogram, const BucketCounts& counts, double threshold)
 {
     BucketCounts out;

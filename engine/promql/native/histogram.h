@@ -24,7 +24,9 @@ struct FloatHistogram {
     static constexpr int customSchema = -53;
 
     CounterResetHint hint = CounterResetHint::Unknown;
-    int schema = 0; ///< each power of two is divided into 2^schema buckets
+    /// The bucket resolution: each power of two is divided into 2^schema buckets. customSchema means that
+    /// `customBounds` defines the buckets.
+    int schema = 0;
     double zeroThreshold = 0, zeroCount = 0;
     double count = 0, sum = 0;
     BucketCounts positive, negative;
@@ -57,7 +59,8 @@ void compact(FloatHistogram& histogram);
 
 /// Compares two histograms, ignoring their counter reset hints.
 bool areEqual(const FloatHistogram& a, const FloatHistogram& b);
-/// Returns true if the counter was reset between the two histograms. An explicit hint in `current` takes precedence.
+/// Returns true if the counter was reset between two native histograms. If the counter reset hint of `current` is Reset
+/// or NotReset, the hint decides. Otherwise the counts and buckets are compared.
 bool isCounterReset(const FloatHistogram& current, const FloatHistogram& previous);
 /// Returns true if the counts or the bucket layout show a counter reset between two native histograms. Ignores the
 /// histograms' counter reset hints.

@@ -22,7 +22,8 @@ const VectorSelector* findStatsOnlySelector(const Expr& expr);
 void stripBuckets(HistogramStore& store, std::span<double> values);
 void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples);
 
-/// Sets the hints of counter histograms to Unknown, as they are in the result of a subquery.
+/// Sets the counter reset hint of each native histogram in `samples` to Unknown, as in the result of a subquery. Gauge
+/// histograms are unchanged.
 void clearResetHints(HistogramStore& store, std::vector<model::Sample>& samples);
 
 /// Sets the counter reset hints of `samples` to what the TSDB would return. The TSDB knows only whether a histogram

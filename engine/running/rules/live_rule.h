@@ -18,7 +18,8 @@ namespace halab::running {
 struct LiveServer {
     const ObservedServer* observed;
     ServerFacts facts;
-    const deploy::DeployedServer* server; ///< The corresponding server of the deployment.
+    /// This server's entry in the deployment model, which holds its configuration and flags.
+    const deploy::DeployedServer* server;
 
     const std::string& name() const { return observed->name; }
     /// Returns one of the server's web pages, such as "/rules", as a finding location. An empty path stands for the
@@ -29,14 +30,16 @@ struct LiveServer {
     }
 };
 
-/// The input of the live rules: all queried servers, and the facts of those that responded.
+/// The input for the lint rules that check a running cluster. Holds all queried servers, and the facts read from each
+/// server that responded.
 struct LiveCluster {
     /// Collects the facts about the servers in `observed`. `input` must have been built from the same observation.
     LiveCluster(const ClusterObservation& observed, const deploy::DeploymentInput& input);
 
     const ClusterObservation& observation;
     deploy::lint::DeploymentView view;
-    std::vector<LiveServer> prometheus, alertmanagers; ///< Only the servers that responded.
+    /// The cluster's Prometheus servers and Alertmanagers. Servers that did not respond are left out.
+    std::vector<LiveServer> prometheus, alertmanagers;
 };
 
 /// Pairs a rule's ID, severity and texts with the function that evaluates it on a running cluster.
@@ -57,7 +60,7 @@ Duration resendDelayOf(const PrometheusFacts& facts);
 /// Returns how long to allow for every Prometheus to resend its firing alerts: twice the longest resend delay, plus
 /// gossipPropagationTime.
 Duration alertResendWindow(const LiveCluster& cluster);
-/// Returns the estimated time on the server's own clock when it was polled.
+/// Estimates the time that the server's own clock showed during the poll.
 Time serverTimeAtPoll(const LiveServer& member);
 /// Returns whether the server started less than `period` ago, so that its state may still be incomplete.
 bool startedWithin(const LiveServer& member, Duration period);

@@ -39,8 +39,8 @@ bool hasFailedPeers(const LiveServer& member)
     return gossip && gossip->failedPeers > 0;
 }
 
-/// Replaces the finding's advice if the member fails to join some of its peers. The default advice, to add peers, would
-/// not help.
+/// Replaces the finding's advice if the Alertmanager `member` fails to join some of its gossip peers. The default
+/// advice is to add peers, which would not help in that case.
 void adjustFixForFailedPeers(const LiveServer& member, deploy::lint::CheckFinding& finding)
 {
     if (hasFailedPeers(member))

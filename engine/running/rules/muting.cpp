@@ -49,7 +49,8 @@ std::optional<Labels> predictAlertLabels(const deploy::DeployedServer& server, c
 /// The label sets of the alerts that the cluster's rules can produce, except for heartbeats.
 struct PossibleAlerts {
     std::vector<Labels> alerts;
-    /// False if no alerting rules are known, or if the rules of a Prometheus could not be read.
+    /// True if `alerts` covers all alerting rules of the cluster. False if no alert could be predicted, or if the rules
+    /// of any Prometheus could not be read.
     bool isComplete = true;
 };
 
@@ -93,8 +94,8 @@ bool allAlwaysMatch(const Matchers& matchers, const Labels& alert)
     return std::ranges::all_of(matchers, [&](const Matcher& matcher) { return alwaysMatches(matcher, alert); });
 }
 
-/// Returns a phrase such as "the alerts of all rules" if all alerts or all urgent alerts are muted. Otherwise returns
-/// an empty string.
+/// Returns "the alerts of all rules" if `isMuted` holds for every possible alert. Returns a phrase that names the
+/// severity if all alerts with an urgent severity ("critical" or "page") are muted. Otherwise returns an empty string.
 std::string describeMutedAlerts(const PossibleAlerts& possible, const std::function<bool(const Labels&)>& isMuted)
 {
     if (possible.isComplete && std::ranges::all_of(possible.alerts, isMuted))
@@ -160,7 +161,8 @@ struct ParsedInhibitRule {
     Matchers source, target;
     std::vector<std::string> equal;
 
-    /// Returns whether the source alert `firing` inhibits `alert`, whatever its unknown label values are.
+    /// Returns true if the source alert `firing` is certain to inhibit `alert` under this rule. Some label values of
+    /// `alert` may be unknown. The rule must match regardless of those values.
     bool alwaysInhibits(const Labels& firing, const Labels& alert) const
     {
         const auto hasEqualLabel = [&](const std::string& name) {

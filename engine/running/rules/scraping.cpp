@@ -42,8 +42,8 @@ bool usesServiceDiscovery(const LiveServer& member, const std::string& job)
     return found == setup->jobs.end() ? !setup->areJobsKnown : !found->targets.discoveryKeys.empty();
 }
 
-/// Describes the first target of `job` that `a` discovers or reaches but `b` does not. Returns std::nullopt if there is
-/// none.
+/// Compares the targets of the scrape job `job` on two Prometheus servers. Describes the first target that only `a`
+/// discovers, or that only `a` can scrape. Returns std::nullopt if there is no such target.
 std::optional<TargetDifference> compareJobTargets(const std::string& job, const LiveServer& a, const LiveServer& b)
 {
     const auto& targetsA = a.facts.prometheus->targets.at(job);
@@ -81,8 +81,8 @@ bool areTargetsComparable(const LiveServer& member)
     return facts.areTargetsKnown && !(facts.targets.empty() && startedWithin(member, discoveryTime));
 }
 
-/// Compares the targets of `member` with those of its replicas. Returns the most severe difference in which `member`
-/// lacks a target or cannot scrape it. Returns std::nullopt if there is no such difference.
+/// Looks for scrape targets that a replica of the Prometheus `member` has, but that `member` lacks or cannot scrape.
+/// Returns the most severe such difference, or std::nullopt if there is none.
 std::optional<TargetDifference> worstTargetDifference(const LiveServer& member, const LiveCluster& cluster)
 {
     std::optional<TargetDifference> out;

@@ -20,8 +20,9 @@ std::uint64_t sortKeyAt(std::string_view text, std::size_t offset)
 
 } // namespace
 
-/// Sorts by an integer key made from the eight bytes after the common prefix, and compares whole strings only on a tie.
-/// This is fast because label values usually share a prefix and differ soon after it.
+/// Returns `texts` sorted and without duplicates. For speed, the eight bytes after the common prefix are compared as
+/// one integer, and whole strings are compared only on a tie. This pays off because label values usually share a prefix
+/// and differ soon after it.
 std::vector<std::string_view> sortUniqueStrings(const std::vector<std::string_view>& texts)
 {
     auto commonPrefix = texts.empty() ? std::string_view() : texts.front();

@@ -257,7 +257,8 @@ void ConfigurationPage::onSettingsReceived(const lab::NodeSettings& settings)
     goToStepSetting();
 }
 
-/// Returns the tab to select. After switching nodes, prefers the file with the same name, to make comparing easy.
+/// Returns the ID of the editor tab to select: a file path or flagsTab. After switching nodes, prefers the file named
+/// like the previously shown file, so that the two are easy to compare.
 QString ConfigurationPage::fileToShow(const NodeEditState& nodeState) const
 {
     const auto& files = nodeState.draft.files();

@@ -67,11 +67,12 @@ public:
     QCborMap saveEdits(const QMap<QString, lab::NodeSettings>& current = {}) const;
     /// The names of the nodes that restoreEdits() has changed.
     struct RestoreResult {
-        /// The nodes that were reloaded with their edits, and those whose edits still have to be applied.
+        /// Names of the nodes whose edits were restored. The nodes in `loaded` have reloaded their edited files. The
+        /// nodes in `pending` have edits that are still only in the editor.
         QStringList loaded, pending;
     };
-    /// Restores the result of saveEdits() in another run of the lab. Files that a node had loaded are loaded again; all
-    /// other edits stay pending in the editor.
+    /// Restores the configuration edits that saveEdits() saved in an earlier run of the lab. If a node had already
+    /// loaded an edited file, the node loads that file again. All other edits appear in the editor but are not applied.
     void restoreEdits(const QCborMap& savedEdits, const std::function<void(const RestoreResult&)>& done);
 
     FileEditor* editor() const { return m_editor; }
@@ -98,10 +99,11 @@ private:
         int lastShownStep = -1; ///< The index of the step in which the node was last shown.
         Time loadedAt = zeroTime; ///< When the node loaded its active configuration.
         QString loadError; ///< The error of the last reload or start; empty on success.
-        bool isLoading = false; ///< The result of a reload or start is pending.
+        bool isLoading = false; ///< True while the page waits for the result of reloading or starting the node.
         bool needsReload = false; ///< A file has changed since the node last loaded its files.
         bool needsRestart = false; ///< The flags have changed since the node started.
-        /// The last validated text and its findings, by path, release and features.
+        /// Caches each file's last validated text and the findings for that text. The key combines the file's path, the
+        /// server's release and its enabled feature flags.
         QMap<QString, QPair<QString, QList<EditorFinding>>> validationCache;
     };
     /// The message shown in the footer.
@@ -155,7 +157,8 @@ private:
 
     LabAccess& m_controller;
     QMap<QString, NodeEditState> m_nodeStates; ///< The editing state of each node's configuration, by node name.
-    QString m_lastFileName; ///< The name of the file last shown for any node, or flagsTab.
+    /// The tab that was shown last, for whichever node: a file name, or flagsTab for the Flags tab.
+    QString m_lastFileName;
     QMap<QString, LineFolds> m_folds; ///< The folds of files not currently shown, by node name and path.
     lab::NodeView m_node;
     QMap<QString, lab::NodeKind> m_nodeKinds; ///< The kind of each node in the lab, keyed by node name.
@@ -163,18 +166,22 @@ private:
     quint64 m_generation = 0; ///< Incremented when commands are sent, so that stale settings responses can be dropped.
     /// Delays validation until typing pauses.
     QTimer m_validationTimer;
-    QList<EditedNode> m_lintInput; ///< The input of the latest lint run.
+    /// The edited node configurations that were passed to the latest lint run. Used to skip linting if nothing has
+    /// changed.
+    QList<EditedNode> m_lintInput;
     FindingsByNodeFile m_lintFindings;
     std::optional<Location> m_pendingLocation; ///< The target of navigateTo(), until its node is shown.
     bool m_isLinting = false;
     std::vector<lab::LintFinding> m_guideFindings; ///< The latest lint findings, in the form that the guide uses.
-    std::optional<std::vector<lab::LintFinding>> m_publishedFindings; ///< Last emitted by draftFindingsChanged().
+    /// The lint findings that draftFindingsChanged() last emitted.
+    std::optional<std::vector<lab::LintFinding>> m_publishedFindings;
     /// True while the lab has steps and is not finished.
     bool m_isExercise = true;
     /// Whether lint findings include advice on fixing them. In a step with hints, this is true only once all hints have
     /// been revealed.
     bool m_showsFixAdvice = false;
-    std::vector<lab::LintFilter> m_lintFilters; ///< The lint findings that the current step checks for.
+    /// Filters that select which lint findings count for the checks of the current exercise step.
+    std::vector<lab::LintFilter> m_lintFilters;
     /// Students must find an exercise's mistakes themselves, so linting is off unless the step has a lint check.
     bool m_isLintSuppressed = true;
 

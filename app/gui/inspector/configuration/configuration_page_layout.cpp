@@ -22,7 +22,8 @@ namespace {
 
 /// Validation waits this long after the last keystroke, so that unfinished input is not flagged.
 constexpr int validationDelayMs = 300;
-/// The editor shrinks to this many lines to keep the buttons below it visible. A shorter page scrolls.
+/// Minimum height of the configuration editor, in lines. The editor shrinks down to this height to keep the buttons
+/// below it visible. If they still do not fit, the page scrolls.
 constexpr int editorLinesMin = 3;
 constexpr int pageSideMargin = 16, footerButtonSpacing = 6;
 

@@ -7,7 +7,8 @@
 
 namespace halab::app {
 
-/// Returns a one-sentence explanation based on `message` alone, or an empty string if it is not recognized.
+/// Returns a one-sentence explanation of `message`, an error from loading a configuration file. Uses only the text of
+/// the message. Returns an empty string if the message is not recognized.
 QString explainLoadError(const QString& message);
 
 /// Returns `message`, followed by its explanation on a new line if it has one.

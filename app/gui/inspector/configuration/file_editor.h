@@ -92,7 +92,8 @@ private:
     void onCursorMoved();
     /// Underlines findings and highlights search matches.
     void updateExtraSelections();
-    /// Reserves space below lines for notes and removed lines, then positions the notes.
+    /// Reserves vertical space between the editor's lines, for the inline notes about findings and for showing deleted
+    /// lines. Then positions the notes.
     void layoutNotes();
     void positionNotes();
     /// Applies a lint repair. Does nothing if the affected text has changed since it was linted, or if the repair is
@@ -131,7 +132,8 @@ private:
     int m_highlightedLine = -1;
     /// The line that the user is typing in, or -1. Its findings stay hidden until the cursor leaves the line.
     int m_lineBeingEdited = -1;
-    bool m_isSkippingFolds = false; ///< Set during Up and Down, which must not unfold blocks.
+    /// True while the editor handles the Up or Down key. These keys skip folded blocks instead of unfolding them.
+    bool m_isSkippingFolds = false;
     std::function<FileCompletions(int, int)> m_completionProvider;
     std::function<QString(int, int)> m_keyHelpProvider;
     FileCompletions m_activeCompletions;

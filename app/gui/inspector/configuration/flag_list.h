@@ -19,14 +19,15 @@ class FlagList : public QWidget {
 public:
     explicit FlagList(QWidget* parent = nullptr);
 
-    /// Clears the list for another node. `showsUnsetFlags`, used for nodes without files, adds a row for every known
-    /// flag.
+    /// Clears the flag list before it shows another node. If `showsUnsetFlags` is true, the list gets a row for every
+    /// known flag, even if the flag is not set. This is used for nodes without configuration files.
     void resetForNode(lab::NodeKind kind, bool showsUnsetFlags);
     void showDraft(const NodeConfigDraft& draft);
     QList<FlagText> flags() const;
     /// Scrolls to the first row of the flag, if there is one.
     void scrollToFlag(const QString& name);
-    int changedCount() const { return m_changedCount; } ///< Returns how many flags differ from the lab's.
+    /// Returns how many flags in the editor differ from the node's original flags.
+    int changedCount() const { return m_changedCount; }
     const QList<FlagRow*>& rows() const { return m_rows; }
 
 Q_SIGNALS:

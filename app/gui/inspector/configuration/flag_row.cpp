@@ -17,7 +17,8 @@ namespace halab::app {
 namespace {
 
 constexpr int flagLengthMax = 2000;
-/// In a row narrower than this many characters, the value goes below the name.
+/// Minimum width of a row in the flag editor, in characters, for showing the flag's name and value side by side. In a
+/// narrower row, the value goes below the name.
 constexpr int wideRowCharsMin = 40;
 constexpr int flagNameWidthChars = 17;
 

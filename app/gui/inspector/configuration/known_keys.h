@@ -47,7 +47,8 @@ struct KnownKey {
 /// Returns the known keys that can be nested under `path`, such as {"alerting", "alertmanagers"}. The list may omit
 /// less common keys. Empty if `path` is unknown or accepts arbitrary keys.
 QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMainConfig, const QStringList& path);
-/// Looks up the last key of `path`. The result has an empty `key` if it is unknown.
+/// Returns the description of the configuration key at the YAML path `path`. If that key is unknown, the result's `key`
+/// member is empty.
 KnownKey knownKey(lab::NodeKind kind, bool isMainConfig, const QStringList& path);
 
 QString valueTypeName(KnownKey::ValueType type); ///< Returns a translated name such as "duration".

@@ -11,7 +11,8 @@ void toggleComments(const QTextCursor& cursor);
 void deleteLines(QTextCursor& cursor);
 /// Moves the lines up (-1) or down (1) by one line.
 void moveLines(QTextCursor& cursor, int direction);
-/// Duplicates the lines and puts the cursor in the upper (-1) or lower (1) copy.
+/// Duplicates the selected lines. Puts the cursor in the upper copy if `direction` is -1, or in the lower copy if it is
+/// 1.
 void duplicateLines(QTextCursor& cursor, int direction);
 
 /// Implements the Home key: moves the cursor to the line's first non-space character. If the cursor is already on that

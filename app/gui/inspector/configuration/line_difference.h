@@ -8,7 +8,7 @@ namespace halab::app {
 
 /// A line-based diff of a text against its original.
 struct LineDifference {
-    /// Consecutive lines of the original that are missing from the text.
+    /// A run of consecutive lines that are in the original text but not in the edited text.
     struct Removed {
         /// Where the lines were removed: after this 0-based line of the edited text. -1 means before the first line.
         int afterLine = -1;

@@ -16,7 +16,7 @@ namespace halab::app {
 /// The folds of a document: maps the line number of each folded block's first line to that line's text.
 using LineFolds = QMap<int, QString>;
 
-/// Attached to the first line of a folded block.
+/// Marks a YAML block as folded (collapsed) in the editor. The mark is attached to the block's first line.
 class FoldMark : public QTextBlockUserData { };
 
 /// Returns the line's indentation. Returns -1 for a comment or an empty line, because such lines neither start nor end
@@ -116,7 +116,8 @@ inline LineFolds foldsOf(const QTextDocument& document)
     return out;
 }
 
-/// Marks the saved `folds` as folded if their first lines are unchanged.
+/// Marks the saved line ranges `folds` as collapsed again in the editor's document. Skips a range if the text of its
+/// first line has changed.
 inline void restoreFolds(const QTextDocument& document, const LineFolds& folds)
 {
     for (auto fold = folds.cbegin(); fold != folds.cend(); ++fold)

@@ -16,7 +16,8 @@ namespace halab::app {
 namespace {
 
 constexpr int notePaddingX = 10, notePaddingY = 5, noteSpacing = 8, noteIconSize = 14;
-/// In a note narrower than this many characters, the button goes below the text.
+/// Minimum width of an editor note (LineNote), in characters, for showing its button beside its text. In a narrower
+/// note, the button goes below the text.
 constexpr int wideNoteCharsMin = 30;
 
 } // namespace

@@ -50,7 +50,8 @@ public:
     bool hasUnsentFlags() const;
     /// Returns why a node of this kind would not start with the edited flags, or an empty string.
     QString flagsError(lab::NodeKind kind) const;
-    /// Returns true if both the draft and the node have the lab's files and flags.
+    /// Returns true if the files and flags are still those that the lab originally defined, both in this draft and on
+    /// the node.
     bool matchesOriginal() const;
 
     /// Returns the commands that would transfer the unsent edits to `node`.
@@ -59,7 +60,7 @@ public:
     /// undo().
     std::vector<lab::LabCommand> commit(const std::string& node, bool withFlags);
     bool canUndo() const { return !m_undoStack.isEmpty(); }
-    /// Sets the draft to what the node had before the last committed change.
+    /// Resets the draft to the files and flags that the node had before the last commit().
     void undo();
     /// Sets the draft to the lab's files and flags.
     void resetToOriginal();

@@ -22,7 +22,7 @@ namespace {
 struct ParsedFlagField {
     QString name;
     std::optional<QString> value;
-    /// The field also contains a second flag.
+    /// True if the user entered more than one command-line flag in this input field.
     bool hasOtherFlag = false;
 };
 

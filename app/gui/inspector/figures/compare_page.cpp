@@ -38,8 +38,8 @@ CardState silenceState(const Card& card)
     return {.state = card.chip, .details = card.chip + QStringLiteral(", ") + until.text + u' ' + until.right};
 }
 
-/// Returns the values of a notification log entry to compare between two Alertmanagers. Only the alert counts are used,
-/// since the entry's origin always differs between members.
+/// Summarizes a notification log entry, so that it can be compared between two Alertmanagers. Uses only the numbers of
+/// firing and resolved alerts, because the entry's origin always differs between Alertmanagers.
 CardState logEntryState(const Card& card)
 {
     QStringList numbers;

@@ -18,12 +18,12 @@ struct NodeItems {
     QList<Card> cards;
 };
 
-/// The values of a card that are compared between two nodes.
+/// The values by which one inspector item (a Card), such as a silence, is compared between two nodes.
 struct CardState {
     QString state; ///< The card's state as text, shown in a cell of the comparison table.
     QString details{}; ///< Shown instead of `state` if the two nodes have the same `state` but different details.
-    /// A long text, such as a configuration. If only this differs between the nodes, the cell shows the first differing
-    /// line.
+    /// A long text to compare between two nodes, such as a configuration. If only this member differs, the comparison
+    /// table shows the first differing line.
     QString text{};
 
     bool operator==(const CardState&) const = default;
@@ -34,7 +34,8 @@ struct NodeComparison {
     int differences = 0;
 };
 
-/// Matches the cards of both nodes by key and compares their states. `category` is the header of the first column.
+/// Builds a table that compares the items of two nodes, such as their alerts or silences. Items are paired by key, and
+/// `stateOf` returns the state to compare for an item. `category` is the header of the table's first column.
 NodeComparison compareNodeItems(
     const QString& category, const NodeItems& left, const NodeItems& right, CardState (*stateOf)(const Card&));
 

@@ -10,7 +10,7 @@ namespace halab::app {
 
 struct FigureRow {
     QStringList cells;
-    QString toolTip{}; ///< The row in full, if its cells are abbreviated.
+    QString toolTip{}; ///< The tooltip with the row's full text. Set if the row's cells are abbreviated.
     bool isDimmed = false; ///< The row describes something that happens after the point in time being shown.
     bool isHighlighted = false; ///< The row shows a difference. Its first cell must also say so in text.
 

@@ -25,8 +25,8 @@ namespace halab::app {
 namespace {
 
 constexpr int listedSpreadsMax = 25; ///< The number of recent gossip updates that the selector lists.
-/// Selector values for "Latest silence" and "Latest log entry". The other entries use a GossipSpread::id as their
-/// value.
+/// The item values of "Latest silence" and "Latest log entry" in the combo box of gossip updates. Every other item's
+/// value is the ID of its update (GossipSpread::id).
 constexpr qulonglong latestSilence = 0;
 constexpr qulonglong latestLogEntry = ~0ULL;
 
@@ -218,8 +218,9 @@ void FiguresPage::populateSelector(const std::vector<const GossipSpread*>& sprea
     m_spreadSelector->setCurrentIndex(std::max(0, m_spreadSelector->findData(m_selection)));
 }
 
-/// Switches the selector between "Latest silence" and "Latest log entry" to match `shown`. This is needed because the
-/// page falls back to the other kind of update. For example, it shows a log entry while there is no silence yet.
+/// Switches the selector between "Latest silence" and "Latest log entry" to match the displayed gossip update `shown`.
+/// If no update of the selected kind exists, the page shows the other kind: for example, a log entry while there is no
+/// silence yet.
 void FiguresPage::syncSelector(const GossipSpread& shown)
 {
     if ((m_selection != latestSilence && m_selection != latestLogEntry) || m_spreadSelector->view()->isVisible())

@@ -54,12 +54,14 @@ private:
     /// Returns the gossip update chosen in the selector, or the newest one if none matches. Returns nullptr if
     /// `spreads` is empty.
     const GossipSpread* selectedSpread(const std::vector<const GossipSpread*>& spreads) const;
-    /// Switches the selector between "Latest silence" and "Latest log entry" to match what is shown.
+    /// Sets the gossip update selector to "Latest silence" or "Latest log entry", to match the displayed update
+    /// `shown`. Does nothing if a specific update is selected or the selector's list is open.
     void syncSelector(const GossipSpread& shown);
     /// Selects a step of the gossip chart, and shows the selection in the chart, the table and the topology view. A
     /// step is a set of nodes that received the update at about the same time. -1 clears the selection.
     void selectStep(int step);
-    /// Moves all views to the time at which the nodes of this chart step received the gossip update.
+    /// Selects a point of the gossip propagation chart, and moves all views to that point's time. `step` is the point's
+    /// index. A point stands for the nodes that received the gossip update at about the same time.
     void jumpToStep(int step);
     void requestGossipSettings(const std::string& node);
     void openSilenceDialog();
@@ -71,8 +73,8 @@ private:
     SpreadEstimateCache m_estimates;
     SpreadFigure m_figure; ///< The figure currently shown.
     std::uint64_t m_shownSpreadId = 0;
-    /// The GossipSpread::id of the selected gossip update, or the special value for "Latest silence" or "Latest log
-    /// entry".
+    /// The gossip update that the user selected for the chart. Holds a GossipSpread::id, or the special value
+    /// latestSilence or latestLogEntry.
     qulonglong m_selection = 0;
     ScrapeCost m_cost;
     Time m_costComputedAt = zeroTime;

@@ -14,9 +14,11 @@ namespace halab::app {
 /// The scrape load of one server and of all servers together, with the data for a bar chart over time.
 struct ScrapeCost {
     QStringList servers; ///< Server names, sorted.
-    Time from = zeroTime; ///< The start of the first bar.
+    Time from = zeroTime; ///< The start of the time span that the chart's first bar covers.
     Duration barDuration{}; ///< The time span of one bar. It is at least the typical scrape interval.
-    QList<QList<double>> rates; ///< Samples per second, indexed by server and then by bar.
+    /// The scrape rates for the bar chart, in samples per second. Indexed by server and then by time interval (one
+    /// interval per bar).
+    QList<QList<double>> rates;
     int targetCount = 0;
     double interval = 0; ///< The median scrape interval, in seconds.
 
@@ -36,7 +38,9 @@ struct ScrapeCost {
     struct Outage {
         /// The server that stopped scraping, as an index into ScrapeCost::servers.
         int server = 0;
-        double from = 0, to = 0; ///< Start and end, as fractional bar indexes.
+        /// The start and end of the scrape outage on the chart's x axis, measured in bars. For example, 2.5 is the
+        /// middle of the third bar.
+        double from = 0, to = 0;
         double seconds = 0;
     };
     /// The periods in which a server scraped nothing. Includes only periods that overlap the chart's time range.

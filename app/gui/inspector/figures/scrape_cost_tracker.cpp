@@ -9,7 +9,7 @@ namespace halab::app {
 
 namespace {
 
-/// More than this many scrape intervals without a sample count as a gap.
+/// The threshold for detecting a gap in scraping, in scrape intervals. A longer time without a sample counts as a gap.
 constexpr double gapFactor = 2.5;
 
 /// Returns the numeric ID of `name`, assigning the next free one if it is new.

@@ -57,7 +57,9 @@ private:
 
     /// The recent scrapes, in time order. The oldest are dropped when the capacity is exceeded.
     std::deque<Scrape> m_scrapes;
-    std::map<std::string, int> m_serverIds, m_targetIds; ///< Numeric IDs by server name, and by job and instance.
+    /// Numeric IDs for the Prometheus servers and scrape targets. `m_serverIds` is keyed by server name, and
+    /// `m_targetIds` by job and instance.
+    std::map<std::string, int> m_serverIds, m_targetIds;
 };
 
 } // namespace halab::app

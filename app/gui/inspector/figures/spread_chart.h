@@ -14,10 +14,10 @@ public:
     explicit SpreadChart(QWidget* parent = nullptr);
 
     void show(const SpreadFigure& figure);
-    /// Selects a step without emitting a signal. -1 clears the selection.
+    /// Selects the chart's data point at index `step`, without emitting a signal. -1 clears the selection.
     void setCurrentStep(int step);
     int currentStep() const { return m_currentStep; }
-    /// Returns the widget position of a step's marker.
+    /// Returns the position of the chart's data point with index `step`, in widget coordinates.
     QPointF positionOf(int step);
 
 Q_SIGNALS:

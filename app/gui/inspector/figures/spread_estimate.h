@@ -16,10 +16,10 @@
 
 namespace halab::app {
 
-/// The settings that determine how fast a member forwards updates.
+/// The settings that determine how fast one Alertmanager gossips updates to its peers.
 struct MemberGossipSettings {
     Duration interval{};
-    int fanOut = 0; ///< The number of peers contacted in each interval.
+    int fanOut = 0; ///< The number of peers that the Alertmanager contacts in each gossip interval.
     bool isRoundRobin = true; ///< Contacts all peers in turn. If false, picks peers at random in each interval.
 
     bool operator==(const MemberGossipSettings&) const = default;
@@ -28,13 +28,15 @@ struct MemberGossipSettings {
 /// Parses Alertmanager flags such as "--cluster.gossip-interval=50ms". Returns the defaults if the flags are invalid.
 MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& flags);
 
-/// The expected times for an update to reach the members of a cluster.
+/// A simulated estimate of how long a gossip update takes to reach the Alertmanagers of a cluster.
 struct SpreadEstimate {
     /// Bounds on how long a gossip update takes to spread, in seconds. In 95 % of the simulation runs, the time to
     /// reach k + 1 Alertmanagers lies between earliest[k] and latest[k]. A bound is infinite if too many runs never
     /// reach that many, because random peer selection can miss an Alertmanager.
     std::vector<double> earliest, latest;
-    QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
+    /// The average propagation curve of a gossip update. x is the time in seconds, and y is the mean number of
+    /// Alertmanagers that have the update.
+    QList<QPointF> average;
 };
 
 /// Estimates how fast a gossip update created by the first member reaches the others. The result is empty for fewer

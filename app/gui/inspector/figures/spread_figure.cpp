@@ -60,8 +60,8 @@ SpreadCoverage computeSpreadCoverage(const GossipSpread& spread, const lab::Snap
     return out;
 }
 
-/// Returns true if `node` cannot receive gossip from the `reached` nodes because every such link is cut. Returns false
-/// if there are no such links.
+/// Returns true if all gossip links from the nodes in `reached` to `node` are cut. Returns false if no such link
+/// exists.
 bool isCutOff(const std::string& node, const std::vector<std::string>& reached, const lab::Snapshot& snapshot)
 {
     int links = 0, cut = 0;

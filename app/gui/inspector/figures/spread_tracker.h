@@ -23,7 +23,9 @@ struct GossipSpread {
         std::string node;
         Time at = zeroTime;
         EventId event = 0;
-        bool joinedLater = false; ///< The node started after the update was created, and received it on joining.
+        /// True if this Alertmanager started after the gossip update was created, and so received the update on joining
+        /// the cluster.
+        bool joinedLater = false;
     };
 
     std::uint64_t id = 0; ///< The ID of this gossip update, unique within a run.

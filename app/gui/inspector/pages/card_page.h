@@ -33,8 +33,8 @@ Q_SIGNALS:
     void storyRequested(const QString& group, const QString& receiver, const QString& received);
 
 protected:
-    /// Shows `cards`, or `emptyText` if there are none. For a past moment or a read-only cluster, removes all actions
-    /// except copying and explaining.
+    /// Shows `cards`, or `emptyText` if there are none. If the inspector shows a past state or a read-only cluster, the
+    /// cards keep only their copy and "Why?" buttons.
     void showCards(const InspectionTarget& inspected, QList<Card> cards, const QString& emptyText);
     void showMessage(const QString& text); ///< Shows `text` instead of the cards.
     /// Called when a card's button is pressed. `card` is the card's key.

@@ -254,8 +254,9 @@ Card buildFlushCard(const FlushContext& context, const std::string& integration)
     return card;
 }
 
-/// Returns the cards of one alert group, with a card for each integration's current flush. While that flush is
-/// undecided, a card for the previous flush comes first, so that the last decision stays visible.
+/// Returns the inspector cards of one alert group: one card per integration, for the current flush. Until Alertmanager
+/// has decided whether that flush notifies, a card for the previous flush comes first, so that the last decision stays
+/// visible.
 QList<Card> buildCardsForGroup(const FlushContext& context)
 {
     const auto& group = context.group;

@@ -76,7 +76,8 @@ private:
     };
 
     void makePages();
-    /// Rebuilds the tabs for the inspected node or cluster, and opens the page last viewed for its kind.
+    /// Rebuilds the tabs for the inspected node or cluster. Opens the page that the user last viewed for this kind of
+    /// node, or for the cluster.
     void showSubject();
     void showPage(const QString& id);
     void showHeader();
@@ -88,7 +89,8 @@ private:
     const lab::NodeView* nodeView() const;
     /// Returns true if the inspected node is an app: a node of the receiver kind that serves only as a scrape target.
     bool showsApp() const;
-    /// Returns the kind of the inspected node. An app counts as a target, as in the topology view.
+    /// Returns the kind of the inspected node, or clusterSubject if there is no such node. A receiver node that is only
+    /// scraped (an app) counts as a scrape target, as in the topology view.
     InspectorSubject subject() const;
     InspectionTarget inspected() const;
 
@@ -96,7 +98,8 @@ private:
     QString m_node;
     std::vector<Page> m_pages;
     const Page* m_currentPage = nullptr;
-    QMap<InspectorSubject, QString> m_lastPage; ///< The ID of the page last viewed for each kind of subject.
+    /// The ID of the inspector page that was last viewed, for each node kind and for the whole cluster.
+    QMap<InspectorSubject, QString> m_lastPage;
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
     /// The lab's state at the earlier point in time that is being shown. nullptr while the live state is shown.
     PastMomentPtr m_past;

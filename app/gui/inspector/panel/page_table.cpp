@@ -44,7 +44,8 @@ auto apiPageFactory(const char* apiPath, ResponseToCards toCards, const QString&
     };
 }
 
-/// Returns a factory for a page whose cards come from the trace.
+/// Returns a factory for an inspector page. The page builds its cards from the lab's event trace, using the function
+/// `cards`.
 auto tracePageFactory(QList<Card> (*cards)(const InspectionTarget&), const QString& emptyText)
 {
     return [=](LabAccess&, QWidget* parent) -> InspectorPage* { return new TraceCardPage(cards, emptyText, parent); };

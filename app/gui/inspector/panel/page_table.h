@@ -43,10 +43,12 @@ struct InspectorPageEntry {
     /// The height that a chart or editor needs, in multiples of the font size. The pane grows to it, and the page
     /// scrolls if there is less. 0 for a list, which accepts any height.
     double heightEm = 0;
-    /// The page edits files and flags. It is hidden for apps (receivers that are only scraped), whose flags have no
-    /// effect.
+    /// True if the page edits a node's files and flags. Such a page is hidden for app nodes, because their flags have
+    /// no effect. An app node has the receiver kind, but serves only as a scrape target.
     bool isEditor = false;
-    QString liveOnlyMessage = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
+    /// The message that replaces the page while the user views a past time of the run. Empty if the page can show past
+    /// data.
+    QString liveOnlyMessage = {};
     enum class Availability {
         Always,
         /// Available only in a lab, not for watched external servers. The page makes changes, or needs data that only a

@@ -60,7 +60,7 @@ struct ChartContents {
 
 class ChartRenderer {
 public:
-    /// The fraction of its slot that a bar fills.
+    /// The width of a bar, as a fraction of the horizontal space available for each bar.
     static constexpr double barWidth = 0.86;
     /// Pixels around the axis labels: space for the focus frame, and for half a time label beyond the end of the axis.
     static constexpr int marginLeft = 4, marginTop = 6, marginRight = 20, marginBottom = 2;

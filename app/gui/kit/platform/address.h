@@ -25,7 +25,8 @@ public:
 
     virtual Entry current() const = 0;
     virtual void replace(const Entry& entry) = 0;
-    /// Adds an entry after the current one. Requires canPush(). Returns false if the browser rejects it.
+    /// Adds a browser history entry after the current entry. canPush() must be true. Returns false if the browser
+    /// rejects the new entry.
     virtual bool push(const Entry& entry) = 0;
     /// Returns true if a history entry may be added. Returns false in a frame, whose history belongs to the outer page,
     /// and after the browser has rejected an entry. Also returns false until the user interacts with the page, so that

@@ -9,8 +9,8 @@ namespace halab::app {
 /// Runs slow `work`, which would take longer than a frame, on a worker thread. On platforms without threads, runs it
 /// later on the GUI thread. `work` should deliver its result with callLater() (gui/kit/platform/engine_thread.h).
 void runAsync(std::function<void()> work);
-/// Like runAsync(), but calls `step` repeatedly until it returns false. Without threads, the GUI paints and handles
-/// input between steps.
+/// Calls `step` repeatedly on a worker thread until it returns false. On platforms without threads, the calls run on
+/// the GUI thread, which paints and handles input between them.
 void runAsyncInSteps(std::function<bool()> step);
 
 } // namespace halab::app

@@ -11,7 +11,8 @@ namespace halab::app {
 namespace {
 
 struct ShortcutMapping {
-    /// The shortcut on each platform. `browser` is empty if there is none.
+    /// A keyboard shortcut of the desktop app, and its replacement in the browser. `browser` is empty if there is no
+    /// replacement.
     std::string_view desktop, browser;
 };
 
@@ -34,7 +35,8 @@ constexpr std::array<ShortcutMapping, 11> shortcutMappings{{
 
 QString shortcutText(std::string_view keys) { return QString::fromLatin1(keys.data(), qsizetype(keys.size())); }
 
-/// Returns the browser's version of a localized shortcut such as "Strg+Umschalt+N", in the same language.
+/// Converts the text of a desktop keyboard shortcut, such as the German "Strg+Umschalt+N", to the shortcut that HA Lab
+/// uses in a browser. The result is in the same language.
 QString replaceMatchedShortcut(const QRegularExpressionMatch& match)
 {
     const auto shift = match.captured(2).isEmpty() ? QString() : QStringLiteral("Shift+");

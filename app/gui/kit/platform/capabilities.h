@@ -11,7 +11,9 @@ namespace halab::app {
 
 /// An optional platform feature. The UI does not offer what the platform lacks.
 enum class Capability {
-    Sockets, ///< Real sockets: nodes that other programs can reach, running clusters, hosting a class.
+    /// Real network sockets. They are needed to make lab nodes reachable by other programs, to connect to live clusters
+    /// and to host a class.
+    Sockets,
     Programs, ///< Starting other programs, such as real servers or the file manager.
     Folders, ///< A real file system, in which saved files stay where the user put them.
     Windows, ///< The program can open a second window, for a projector.

@@ -31,7 +31,8 @@ void makeDialogScrollable(QWidget& dialog)
         focus->setFocus(Qt::OtherFocusReason);
 }
 
-/// Resizes in two passes, because the height of wrapped text is known only once its width is set.
+/// Resizes `dialog` to fit into `available`, and makes it scrollable if its content is too large. Resizing takes two
+/// passes, because the height of wrapped text is known only once the width is set.
 void resizeDialogToFit(QWidget& dialog, const QSize& available)
 {
     if (dialog.width() > available.width())

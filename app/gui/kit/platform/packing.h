@@ -16,14 +16,15 @@ struct LearningRecord {
     QString status; ///< The learner's SCORM status: "incomplete", "completed" or "passed".
     int score = 0; ///< The learner's average score over the course's labs, from 0 to 100.
     QString location; ///< The ID of the lab last worked on.
-    QString data; ///< The serialized state needed to resume.
+    QString data; ///< The learner's serialized progress, from which the course can be resumed.
 
     bool operator==(const LearningRecord&) const = default;
 };
 
 /// Returns the embedded CoursePack as JSON. Empty if the page has none, and on the desktop.
 std::string packedCourse();
-/// Returns the `location` and `data` of the previous visit. They are empty on the first visit.
+/// Returns the SCORM record saved during the learner's previous visit, with `location` and `data` filled in. Both are
+/// empty on the first visit.
 LearningRecord loadLearningRecord();
 void saveLearningRecord(const LearningRecord& record);
 

@@ -11,7 +11,7 @@ namespace halab::app {
 /// and shares them with other tabs. Does nothing on the desktop.
 void syncStorage();
 
-/// Sets the callback for when files changed by another tab have arrived in this one.
+/// Sets the callback that runs when this browser tab receives file changes made in another tab.
 void watchOtherTabs(const std::function<void()>& onChanged);
 
 /// Asks the browser not to evict the stored data. Call it once there is something that the user would miss.

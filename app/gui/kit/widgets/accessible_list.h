@@ -45,7 +45,8 @@ private:
     int m_index;
 };
 
-/// The accessible list for a `View`. `Item::countIn(view)` must return the number of items.
+/// Exposes a widget of type `View` to screen readers as a list of `Item` elements. `Item::countIn(view)` must return
+/// the number of items.
 template <class View, class Item> class AccessibleList : public QAccessibleWidget {
 public:
     explicit AccessibleList(View* view)

@@ -21,7 +21,9 @@ class FindingCard : public QFrame {
 public:
     enum class Style {
         Collapsible, ///< for lists: shows only the header until a click on the header or setExpanded() expands the card
-        Inline, ///< next to the affected line: always expanded, and omits the location
+        /// The style for a card shown next to the affected line of a file. The card is always expanded, and omits the
+        /// finding's location.
+        Inline,
     };
 
     explicit FindingCard(

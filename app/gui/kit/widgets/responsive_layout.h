@@ -11,7 +11,8 @@ public:
     /// `wideFromEm` is the width of `parent`, in multiples of the font size, from which sections are side by side.
     ResponsiveLayout(QWidget* parent, double wideFromEm);
 
-    /// Adds a section and returns its layout. The stretch factors apply side by side and stacked, respectively.
+    /// Adds a section and returns its layout. `wideStretch` is its stretch factor while the sections are side by side,
+    /// and `stackedStretch` while they are stacked.
     QVBoxLayout* addSection(int wideStretch, int stackedStretch);
     /// Returns the minimum size, with the width of the stacked arrangement so that the widget can shrink to it.
     QSize minimumSize() const override;

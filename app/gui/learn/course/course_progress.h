@@ -28,7 +28,8 @@ struct CourseProgress {
 /// Serializes the progress as:
 ///   {"halab_progress":1,"labs":{"ID":{"score":57,"finished":false,"step":"…","finished_at":"…","run":{…}}}}
 std::string toJson(const CourseProgress& progress);
-/// Parses and validates untrusted JSON. The error message is a complete sentence for the user.
+/// Parses and validates the untrusted JSON of a student's course progress file. The error message is a complete
+/// sentence for the user.
 Result<CourseProgress> parseCourseProgress(std::string_view text);
 /// Returns true if `text`, the beginning of a file, contains the marker key of a progress file.
 bool looksLikeProgress(std::string_view text);

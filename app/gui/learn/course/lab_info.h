@@ -34,7 +34,7 @@ struct LabInfo {
     /// the lab is in no list. Exercises and challenges are numbered separately.
     int number = 0;
     bool isChallenge = false;
-    bool isClusterOnly = false; ///< just a cluster, without steps or points
+    bool isClusterOnly = false; ///< True if the lab is only a cluster to experiment with, and has no steps or points.
     Origin origin = Origin::Unlisted;
     int passPoints = defaultPassPoints;
 
@@ -90,14 +90,15 @@ struct LabProgress {
     int score = -1;
     bool finished = false; ///< finished at least once, with any score
     QString step; ///< title of the step at which the student stopped
-    bool hasSavedRun = false; ///< the lab can be resumed at `step` (saved_runs.h)
+    /// True if a saved run exists, so that the student can resume the lab at `step` (see saved_runs.h).
+    bool hasSavedRun = false;
     QDateTime finishedAt = {}; ///< most recent finish; invalid if an older version didn't record it
 
     bool isPassed(int passPoints = LabInfo::defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
-    /// Saves this progress, but retains a better earlier result. If this run is unfinished, also records the lab for
-    /// recentUnfinishedLabId(). A finished run clears that record.
+    /// Saves this progress, but keeps an earlier result if that result is better. If this run is unfinished, `labId`
+    /// becomes the lab that recentUnfinishedLabId() returns. If the run is finished, that stored lab ID is cleared.
     void save(const QString& labId) const;
     /// Writes these values to the settings without comparing them to the stored ones.
     void overwrite(const QString& labId) const;

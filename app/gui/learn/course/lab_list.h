@@ -41,11 +41,13 @@ public:
 
     /// Writes a lab to the subfolder `name` of the user's own labs folder, overwriting existing files.
     Result<LabInfo> addOwnLab(const QString& name, const lab::LabBundle& lab);
-    /// Stores a lab received from a class. It replaces an earlier lab of the same name and inherits its progress.
-    /// `name` must be 1 to 120 lowercase letters, digits, dashes and dots. The lab's id is classLabId(name).
+    /// Stores a lab received from a class. The new lab replaces an earlier lab of the same name, and the student's
+    /// progress is kept. `name` must be 1 to 120 lowercase letters, digits, dashes and dots. The lab's id is
+    /// classLabId(name).
     Result<LabInfo> addClassLab(const QString& name, const lab::LabBundle& lab);
     static QString classLabId(const QString& name) { return QStringLiteral("class.") + name; }
-    /// Deletes the folder of an own lab or class lab. The stored progress is retained.
+    /// Deletes the folder of `lab`, which must be one of the user's own labs or a lab received from a teacher. The
+    /// stored progress is retained.
     Status remove(const LabInfo& lab);
 
     /// Replaces the course with the named labs, in the given order, and hides the user's own labs. Each name is looked
@@ -76,7 +78,7 @@ private:
     /// The cached entries for the user's own labs and the labs received from a teacher, by folder.
     QMap<QString, CachedLab> m_cache;
     QString m_ownLabsWarning;
-    /// m_baseCourse plus the chapters for own labs and class labs.
+    /// The base course, extended with chapters for the user's own labs and for the labs received from a teacher.
     CourseInfo m_combinedCourse;
     QList<LabInfo> m_labs;
 };

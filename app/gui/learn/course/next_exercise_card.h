@@ -46,7 +46,8 @@ private:
     QLabel* m_levelBadge;
     QLabel* m_durationAndPointsLabel;
     QPushButton* m_button;
-    bool m_resumesSavedRun = false; ///< the button resumes instead of starting over
+    /// True if the card's button resumes a saved run of the exercise instead of starting over.
+    bool m_resumesSavedRun = false;
 };
 
 } // namespace halab::app

@@ -15,8 +15,8 @@ public:
     /// Returns the saved run of this lab, or std::nullopt if there is none to resume.
     static std::optional<lab::SavedRun> load(const QString& labId);
     /// Saves the steps completed so far, so that the run can be resumed. Deletes the saved run if the exercise is
-    /// finished. An earlier run with more completed steps is normally kept. If `startedOver` is true, this run replaces
-    /// it after one completed step. Returns false if the earlier run was kept.
+    /// finished. Saves nothing until at least one step is complete. A saved run with more completed steps is
+    /// overwritten only if `startedOver` is true. Returns false if an earlier saved run was kept instead.
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
         std::uint64_t seed = 0, bool startedOver = false);
     /// Replaces the saved run unconditionally, for example with an imported one.

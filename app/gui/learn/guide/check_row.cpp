@@ -64,8 +64,9 @@ bool mentionsDuration(const QString& text)
     return text.contains(time);
 }
 
-/// Returns the text below the check's title. If the text of a passed check already mentions a duration, the elapsed
-/// time is added only if it has a breakdown into parts.
+/// Returns the text below the check's title: a sentence about the check's timing, followed by the check's message. To
+/// avoid repetition, the timing is omitted if the check has passed, its message already mentions a duration, and it has
+/// no latency breakdown.
 QString checkDetailText(const lab::CheckView& check)
 {
     const auto text = sanitizeText(check.text);

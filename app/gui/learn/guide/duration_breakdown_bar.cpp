@@ -21,7 +21,9 @@ constexpr int breakdownBarHeight = 18;
 constexpr qreal breakdownBarRadius = 5;
 /// Segments of the bar up to this width in pixels are drawn in full colour, so that they stay visible.
 constexpr qreal thinPartWidthMax = 24;
-constexpr double predictionRatioMax = 2; ///< a prediction above this multiple of the total is marked at the right edge
+/// The longest predicted duration that is drawn to scale, as a multiple of the measured total. A longer prediction by
+/// the student is marked at the right edge.
+constexpr double predictionRatioMax = 2;
 
 QFont breakdownFont(QFont::Weight weight = QFont::Normal) { return Theme::font(0.86, weight); }
 

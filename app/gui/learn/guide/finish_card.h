@@ -22,7 +22,8 @@ class FinishCard : public QFrame {
 public:
     explicit FinishCard(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
-    /// Sets the glossary terms that the steps already link, so that they aren't linked again.
+    /// Sets the glossary terms that already have a link in the exercise's steps. This card does not link those terms
+    /// again.
     void setExplainedTerms(const QSet<int>& terms) { m_explainedTerms = terms; }
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNextExercise(const QString& title);

@@ -43,7 +43,8 @@ private:
     QFrame* m_problemCard = nullptr;
     WrapLabel* m_problemText = nullptr;
     QVBoxLayout* m_repairButtons = nullptr;
-    QString m_repairButtonsKey; ///< identifies the displayed buttons, to avoid rebuilding them
+    /// Identifies the set of repair buttons on screen. The buttons are rebuilt only if this key changes.
+    QString m_repairButtonsKey;
 };
 
 /// A card that counts down the time until the last check ends. It is shown when all steps are done but some checks

@@ -77,7 +77,8 @@ Q_SIGNALS:
     void configLocationRequested(const QString& node, const QString& file, int line);
     /// Requests a command that removes an obstacle, such as starting a stopped node or restoring a cut link.
     void repairRequested(const halab::lab::LabCommand& command);
-    void showEventRequested(quint64 event); ///< show when this trace event happened
+    /// Requests that the views show the point in time of the trace event with the ID `event`.
+    void showEventRequested(quint64 event);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -100,11 +101,13 @@ private:
     void advanceShownStep();
     int shownStep() const;
     int reachedStep() const;
-    /// Returns the number of completed steps. Only valid once the first step has begun. All steps can be complete
-    /// before the result is known.
+    /// Returns the number of completed exercise steps. Only valid once the first step has begun. The count can include
+    /// all steps even before the exercise's final result is known.
     int completedStepCount() const { return m_currentStep < 0 ? int(m_cards.size()) : m_currentStep; }
 
-    QString m_structureKey; ///< the lab and step ids; the cards are rebuilt when it changes
+    /// The IDs of the displayed lab and its steps, joined into one string. The step cards are rebuilt when this string
+    /// changes.
+    QString m_structureKey;
     /// Index of the current step. -1 if there is none, and -2 before the first update.
     int m_currentStep = -2;
     int m_heldStep = -1; ///< a just-finished step that stays open until the student moves on, or -1

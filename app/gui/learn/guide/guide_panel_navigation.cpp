@@ -75,9 +75,9 @@ void GuidePanel::updateNextStepButton()
         focusAfterAdvance();
 }
 
-/// Moves the focus into the current step when the "Next step" button disappears. After a mouse click, a step without
-/// controls passes the focus to the topology view instead of the help buttons. A focused "Hint" would look like the
-/// expected action.
+/// Moves the keyboard focus into the current step when the "Next step" button disappears. If the button was clicked
+/// with the mouse and the step has no controls, focuses the topology view instead. Otherwise the "Hint" button would
+/// get the focus and look like the expected action.
 void GuidePanel::focusAfterAdvance()
 {
     auto* card = currentCard();

@@ -16,7 +16,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int expandedContentIndent = 10; ///< aligns the content with the expand button
+/// The indentation of the expanded card's content, in pixels. It aligns the content with the expand button.
+constexpr int expandedContentIndent = 10;
 
 } // namespace
 

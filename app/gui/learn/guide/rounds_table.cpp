@@ -14,7 +14,8 @@ namespace halab::app {
 
 namespace {
 
-/// Column widths in multiples of the font size, enough for "after" or "12.5 s".
+/// Widths of the table columns for the notification count, the delay and the points, in multiples of the font size.
+/// They fit short texts such as the heading "after" or the value "12.5 s".
 constexpr double sentColumnWidth = 3.2, delayColumnWidth = 3.6, pointsColumnWidth = 3.2;
 
 QString sentCountText(const lab::RoundView& round)

@@ -18,7 +18,8 @@ class SliderBox : public QWidget {
 public:
     SliderBox(const lab::SliderView& slider, QWidget* parent);
 
-    /// Shows the outcome, or a default explanation if `text` is empty.
+    /// Shows `text`, the outcome of simulating the chosen slider value. If `text` is empty, shows an explanation of the
+    /// slider instead.
     void showOutcome(const QString& text);
 
 Q_SIGNALS:

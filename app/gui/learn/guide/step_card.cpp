@@ -31,8 +31,9 @@ namespace {
 /// Returns true if the check observes the cluster instead of grading an answer.
 bool isObservationCheck(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// Returns `step` without the check texts and duration breakdowns that the prediction feedback already shows. A check
-/// that loses its text also loses its elapsed time, which means nothing alone, unless it has a breakdown.
+/// Returns a copy of `step` whose checks do not repeat the feedback on the student's predictions. Removes repeated
+/// texts and repeated latency breakdowns. If a check loses its text and has no breakdown, also removes its elapsed
+/// time, which means nothing alone.
 lab::StepView withoutDuplicateExplanations(lab::StepView step)
 {
     for (const auto& prediction : step.predictions) {

@@ -37,7 +37,8 @@ public:
     void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
     /// Sets the glossary terms to link in this step's text. The caller passes only terms that no earlier step uses.
     void setTerms(const QSet<int>& terms);
-    /// Sets whether a finished step is on screen. Its summary is only built and updated while it is.
+    /// Sets whether the card of a finished step is shown. The step's summary is built and updated only while the card
+    /// is shown.
     void setExpanded(bool expanded);
     bool isDone() const;
     SliderBox* slider() const { return m_slider; } ///< Returns the step's slider, or nullptr if the step has no slider.
@@ -76,7 +77,8 @@ private:
     QWidget* m_predictionSection = nullptr;
     PredictionFeedback* m_predictionFeedback = nullptr;
     QWidget* m_expectedHeading = nullptr; ///< The "What you should see" heading.
-    QWidget* m_inputSection = nullptr; ///< action button and questions; current step only
+    /// The part of the card that holds the step's action button and questions. Shown only while the step is current.
+    QWidget* m_inputSection = nullptr;
     /// The part of the card that shows the step's checks, rounds and help. Visible only while the step is current.
     QWidget* m_checksSection = nullptr;
     TermLabel* m_text = nullptr;

@@ -27,7 +27,8 @@ public:
 
 Q_SIGNALS:
     void solveRequested();
-    void contentAppeared(QWidget* widget); ///< a hint or the confirmation has just been shown
+    /// Emitted when a hint or the "Solve it" confirmation appears. `widget` contains the new content.
+    void contentAppeared(QWidget* widget);
     /// The "Solve it" confirmation is closing while it has the focus. The guide's footer should take the focus back.
     void confirmationClosed();
 

@@ -207,7 +207,7 @@ private:
         text({pageMargin, top}, contentWidth, content, scaledFont(9.5, QFont::DemiBold), m_colors.muted);
     }
 
-    /// Draws the skills in two columns, on as many extra pages as needed.
+    /// Draws the passed exercises and the skills that they teach. Uses two columns and as many extra pages as needed.
     void drawSkillPages()
     {
         constexpr qreal headingTop = 16, top = 24, end = 284, width = (contentWidth - columnGap) / 2;

@@ -19,7 +19,8 @@ struct GlyphWarningTr {
     Q_DECLARE_TR_FUNCTIONS(Boxes)
 };
 
-/// Lets the user add a font and then checks again, because it may cover only some of the characters.
+/// Lets the user add a font for printing the certificates. Then checks for missing glyphs again, because the new font
+/// may cover only some of the missing characters.
 void chooseFontAndRetry(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
 {
     const auto onFontChosen = [=](const QString& path) {

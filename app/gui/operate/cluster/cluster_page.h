@@ -46,7 +46,8 @@ Q_SIGNALS:
     void openFailed(const QString& message);
     /// Asks to open the share link `text`, which was found in a file that the user opened.
     void openLinkRequested(const QString& text);
-    void openLabRequested(const QString& folder); ///< the opened path contained a lab
+    /// Asks to open the lab in `folder`. Emitted when a path that the user opened turns out to contain a lab.
+    void openLabRequested(const QString& folder);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

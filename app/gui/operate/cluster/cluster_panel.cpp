@@ -489,7 +489,7 @@ struct ClusterPanel::PendingRepair {
     std::shared_ptr<OwnFiles> files;
     deploy::ClusterFiles lab;
     std::vector<NodeChange> changes;
-    std::size_t pendingResponses = 0; ///< files whose current text hasn't arrived yet
+    std::size_t pendingResponses = 0; ///< The number of requested node files whose current text has not arrived yet.
     /// The name of a node whose edited file conflicts with the repair. Empty if there is no conflict.
     QString conflictingNode;
 };

@@ -38,7 +38,8 @@ ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
 /// Creates a cluster from the user's configuration files. Parse errors include the file and line.
 Result<ClusterStart> clusterFromFiles(const QStringList& paths);
 
-/// Describes a cluster that is already saved as a lab folder. `title` is the one from its lab.yaml.
+/// Returns the title and notes needed to open a cluster that is already saved as the lab in `folder`. `title` is the
+/// title in the folder's lab.yaml.
 ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title);
 
 /// Parses a cluster's generated files as a lab, without touching the real disk.

@@ -14,7 +14,7 @@ namespace {
 
 using lab::SiteEdit;
 
-/// The translation context for this file, and the menu entries that have mnemonics.
+/// Provides tr() for this file. Also creates the menu entries whose labels have a keyboard mnemonic.
 struct DesignText {
     Q_DECLARE_TR_FUNCTIONS(DesignText)
 

@@ -26,8 +26,9 @@ struct AlertForecast {
     QString error = {}; ///< why no forecast is possible, or empty
 };
 
-/// Forecasts an alert that is sent to the named `alertmanagers`. `peerTimeout` is how long a member waits per position
-/// in the cluster (--cluster.peer-timeout).
+/// Predicts how an alert with `labels` would be routed and when it would be notified, if it were sent to
+/// `alertmanagers`. `peerTimeout` is how long an Alertmanager waits per position in the cluster
+/// (--cluster.peer-timeout).
 AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& alertmanagers,
     const lab::Snapshot& snapshot, Duration peerTimeout);
 

@@ -21,9 +21,10 @@ QString firstConfigFileName(const QString& text)
 
 QString pathFileName(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
 
-/// Returns the name under which to report a missing mounted file. Prefers the name in the user's mount line, and falls
-/// back to the name on the server. Returns an empty string unless the name on the server has the extension .yml, .yaml,
-/// .json, .tmpl or .rules. That excludes folders.
+/// Returns the file name to show the user when a mounted file is missing. Prefers the name written in the user's mount
+/// line, and falls back to the file's name on the server.
+/// Only .yml, .yaml, .json, .tmpl and .rules files are reported. If the path on the server names anything else, such as
+/// a folder, returns an empty string.
 QString mountedFileName(const deploy::DeploymentInput& input, const deploy::ServerFile& file)
 {
     constexpr qsizetype lineMax = 1000;

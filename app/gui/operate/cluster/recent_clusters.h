@@ -13,7 +13,8 @@ namespace halab::app {
 struct ClusterStart;
 
 struct RecentCluster {
-    QStringList paths; ///< the user's files and folders; empty if built from node counts
+    /// The files and folders from which the cluster was opened. Empty if the cluster was built from `counts`.
+    QStringList paths;
     /// The numbers of nodes, machines and zones to build the cluster from. Used only if `paths` is empty.
     deploy::ClusterCounts counts = {};
     QString title, summary;
@@ -23,7 +24,8 @@ struct RecentCluster {
 
     /// Returns true if any of `paths` no longer exists.
     bool hasMissingFiles() const;
-    /// Returns true if both have the same paths or, for built clusters, the same counts.
+    /// Returns true if both entries describe the same cluster. Clusters opened from files are compared by their paths.
+    /// Clusters built in the app are compared by their numbers of servers, targets, machines and zones.
     bool isSame(const RecentCluster& other) const;
 };
 
@@ -32,8 +34,8 @@ public:
     static constexpr int entriesMax = 24;
 
     static QList<RecentCluster> load(); ///< Returns the stored list of recently used clusters, newest first.
-    /// Returns the entries whose files exist. The others stay stored, because they may be on an unmounted drive or
-    /// belong to another browser tab.
+    /// Returns the recently used clusters whose files still exist. Entries with missing files are not deleted, because
+    /// the files may be on an unmounted drive or belong to another browser tab.
     static QList<RecentCluster> openable();
     static void remember(const ClusterStart& start, const QStringList& paths);
     /// Adds a lab folder that a cluster was saved to or opened from.

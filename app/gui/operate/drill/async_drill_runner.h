@@ -28,7 +28,8 @@ public:
     explicit AsyncDrillRunner(QObject* parent);
     ~AsyncDrillRunner() override;
 
-    /// Forces the time-sliced mode of the browser, even if threads are available.
+    /// Makes drills run in short time slices on the calling thread, as in the browser build, even if threads are
+    /// available.
     void useOneThread() { m_isTimeSliced = true; }
 
     /// Starts a drill, and cancels any previous drill or recording.
@@ -38,7 +39,7 @@ public:
     /// Records the simulated run of `finding` in the background, then emits recorded() or recordingFailed(). A later
     /// call cancels an unfinished recording, which then emits no signal.
     void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding);
-    /// Cancels the drill and the recording. Neither emits any more signals.
+    /// Cancels the running drill and any unfinished record() call. No more signals are emitted for either.
     void cancel();
 
 Q_SIGNALS:

@@ -29,7 +29,7 @@ private:
     struct Block {
         QString text;
         QString role = {}; ///< the label's style sheet role
-        QString prefix = {}; ///< shown left of the text: a time or a dash
+        QString prefix = {}; ///< A short label shown to the left of the paragraph's text: a time or a dash.
 
         bool operator==(const Block&) const = default;
     };

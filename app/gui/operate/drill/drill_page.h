@@ -36,12 +36,14 @@ public:
 
     explicit DrillPage(QWidget* parent = nullptr);
 
-    /// Starts a drill of all single failures. Without `updateCluster`, repairs only affect the drill's copy.
+    /// Starts a drill that simulates each possible failure, one at a time. `updateCluster` applies repairs to the
+    /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster.
     void begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster = {});
     /// Cancels all background work.
     void cancel();
     void focusFirst();
-    /// Sets the options for later drills. The page overrides the number of simultaneous failures.
+    /// Sets the options for failure drills that start later. `options.simultaneousFailures` is ignored, because the
+    /// page chooses that value.
     void setOptions(const lab::drill::DrillOptions& options) { m_options = options; }
 
     const DrillUpdate& lastUpdate() const { return m_lastUpdate; }
@@ -60,7 +62,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    /// An entry of the undo stack.
+    /// The data needed to undo one configuration repair that was applied from the drill page.
     struct AppliedRepair {
         deploy::DrillInput previousInput;
         bool wasAppliedToCluster = false;

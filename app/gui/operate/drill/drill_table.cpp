@@ -19,7 +19,8 @@ namespace {
 using lab::drill::DrillCell, lab::drill::promises, lab::drill::DrillRow;
 using Verdict = DrillCell::Verdict;
 
-/// The column that shows each row's worst cell. It replaces the promise columns in a narrow table.
+/// The index of the column that shows each row's worst verdict. A narrow table shows this column instead of one column
+/// per alerting guarantee (DrillPromise).
 constexpr int worstColumn = 1 + int(promises.size());
 
 std::size_t worstCellIndex(const DrillRow& row)
@@ -117,7 +118,8 @@ public:
     }
 
 private:
-    /// A table line: the report row at index `row`, or the heading of that row's section.
+    /// One displayed row of the drill table. It shows the report row at index `row`. If `isHeading` is true, it shows
+    /// the heading of that row's section instead.
     struct Line {
         std::size_t row = 0;
         bool isHeading = false;

@@ -24,13 +24,14 @@ public:
     /// Moves to the next (+1) or previous (-1) annotation, wrapping around.
     void goToAnnotation(int direction);
 
-    /// A range of highlighted lines that share one reason.
+    /// A range of lines that the export added or changed, with the explanation for that change. The view highlights
+    /// these lines.
     struct Annotation {
         int first = 0, last = 0; ///< The first and last highlighted line of the file. Zero-based and inclusive.
         QString reason;
         /// True if the effect that `reason` describes was confirmed by a measurement.
         bool isMeasured = false;
-        /// The lines were changed rather than added.
+        /// True if the export modified these lines, false if it added them.
         bool isChanged = false;
     };
     const QList<Annotation>& annotations() const { return m_annotations; }

@@ -89,7 +89,9 @@ private:
     VerificationList* m_verificationList = nullptr;
     ExportTrial* m_trial = nullptr;
     ElidedLabel* m_statusLabel = nullptr;
-    WrapLabel* m_notes = nullptr; ///< findings, omissions, changes and trial results
+    /// The label with notes on the export: lint findings, what was omitted or changed, and the results of the simulated
+    /// test run.
+    WrapLabel* m_notes = nullptr;
     QToolButton* m_openFolderButton = nullptr; ///< opens the folder that was saved to
 };
 

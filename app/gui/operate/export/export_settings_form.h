@@ -23,7 +23,8 @@ public:
     explicit ExportSettingsForm(QWidget* parent = nullptr);
 
     const deploy::ExportTarget& target() const;
-    /// Sets the number of address fields, which are shown for targets that need machines.
+    /// Sets the number of input fields for machine addresses. The fields are shown only if the selected export platform
+    /// needs such addresses.
     void setMachineCount(int count);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
     /// falls back to the field's example address.

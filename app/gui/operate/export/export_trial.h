@@ -23,7 +23,7 @@ public:
     /// Schedules a simulated test of `exported` and cancels the previous test. The test starts after a short delay, in
     /// case the settings change again. If `waitsForStart` is true, the test runs only when start() is called.
     void prepare(deploy::ExportResult exported, bool waitsForStart);
-    /// Starts the trial now, unless it is already running.
+    /// Starts the simulated test of the exported files now, unless the test is already running.
     void start();
     void cancel();
 
@@ -34,7 +34,8 @@ Q_SIGNALS:
 private:
     deploy::ExportResult m_export;
     QTimer m_startTimer;
-    /// A flag shared with the running trial. Setting the flag to false cancels the trial. nullptr while idle.
+    /// A flag shared with the running simulated test of the export. Setting the flag to false cancels the test. nullptr
+    /// while no test is running.
     std::shared_ptr<std::atomic<bool>> m_isActive;
 };
 

@@ -22,7 +22,7 @@ namespace halab::app {
 class ComboBox;
 class WrapLabel;
 
-/// The link targets that LinkDialog offers.
+/// The share links that the user can choose from in LinkDialog.
 struct LinkOffers {
     /// The share links that the user can choose from, each paired with its display name.
     std::vector<std::pair<QString, links::ShareLink>> drafts;

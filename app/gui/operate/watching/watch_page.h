@@ -36,7 +36,8 @@ public:
 Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
-    void storyRequested(const QStringList& logs); ///< explain the notifications in these log files
+    /// Emitted when the user asks for an explanation of the notifications in the log files `logs`.
+    void storyRequested(const QStringList& logs);
     void drillRequested(const QString& title, const halab::deploy::DrillInput& input);
     /// Emitted when the watched cluster has been copied into the lab in `folder`, where the user can rehearse failures.
     void clusterCopied(const QString& folder);

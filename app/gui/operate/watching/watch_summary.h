@@ -21,11 +21,13 @@ class WatchSummary : public QFrame {
 public:
     explicit WatchSummary(QWidget* parent = nullptr);
 
-    void reset(); ///< shows the state before the first response
+    /// Shows the initial "Asking the servers…" state, which applies until the watched servers first respond.
+    void reset();
     void show(const lab::Snapshot& snapshot);
     void setLogs(const QStringList& logs);
     void showLogError(const QString& error);
-    /// Shows whether the servers are being copied. `error` is why the last copy failed, or empty.
+    /// Shows whether the watched servers are currently being copied into a lab. `error` says why the last attempt to
+    /// copy them failed, and is otherwise empty.
     void setCopying(bool isCopying, const QString& error = {});
     QString text() const; ///< the server list, one line per server
     QPushButton* drillButton() const { return m_drillButton; }

@@ -44,7 +44,8 @@ Q_SIGNALS:
 
 private:
     void onPollFinished();
-    void tick(); ///< advances the clock between polls
+    /// Emits the latest snapshot again with the current time, so that the displayed clock advances between polls.
+    void tick();
     void writeCopy(const running::ClusterObservation& observation, bool isForDrill);
 
     std::unique_ptr<MachineHost> m_machine;

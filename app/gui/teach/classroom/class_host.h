@@ -77,7 +77,8 @@ Q_SIGNALS:
 private:
     void poll();
     void saveBackupIfDue();
-    /// Loads the exercise, records its start in the plan, and returns the task as it is sent to students.
+    /// Starts an exercise for the class: loads it, and records its start in the day's schedule. Returns `task` in the
+    /// form that is sent to the students.
     classroom::ClassTask beginTask(
         const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle);
 
@@ -90,11 +91,12 @@ private:
     QTimer m_pollTimer;
     QElapsedTimer m_sinceBackup;
     bool m_lastBackupSucceeded = true;
-    /// Earlier values of the roster's revision counters. m_notifiedChanges and m_notifiedViewUpdates are from the last
-    /// poll that emitted changed(). m_savedChanges is from the last export of the results. m_backedUpChanges is from
-    /// the last backup attempt.
+    /// Earlier values of the class roster's revision counters, used to detect changes:
+    /// - m_notifiedChanges, m_notifiedViewUpdates: at the last poll that emitted changed().
+    /// - m_savedChanges: at the last export of the results.
+    /// - m_backedUpChanges: at the last backup attempt.
     std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_backedUpChanges = 0;
-    int m_idlePolls = 0; ///< Consecutive polls without a change.
+    int m_idlePolls = 0; ///< The number of consecutive polls that found the class roster unchanged.
     bool m_hasLabChanged = false;
 };
 

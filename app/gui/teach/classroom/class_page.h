@@ -53,7 +53,7 @@ public:
     void watchSeat(int seat);
     QString status() const; ///< Returns a summary such as "23 of 24 students connected · 5 done · 3 stuck".
     void focusFirst();
-    /// Asks for a file and writes the results.
+    /// Asks the teacher for a file name, and saves the class's results as XLSX or CSV.
     void saveResults();
     /// Opens or closes the class's projector view (WallView).
     void toggleWall();
@@ -109,7 +109,7 @@ private:
     /// The seat number of the student whose lab is shown, or 0 if the teacher is watching nobody.
     int m_watchedSeat = 0;
     std::unique_ptr<WallView> m_wall;
-    /// Numbers of students. "Blocked" students could not open the exercise.
+    /// The number of students in each state; m_seatCount is the total. "Blocked" students could not open the exercise.
     int m_connectedCount = 0, m_stuckCount = 0, m_doneCount = 0, m_blockedCount = 0, m_seatCount = 0;
     bool m_isFrozen = false;
 
@@ -127,7 +127,8 @@ private:
     QFrame* m_labChangedNotice = nullptr;
     QList<QToolButton*> m_filters;
     StepDistributionBar* m_stepDistribution = nullptr;
-    QStackedWidget* m_stack = nullptr; ///< Holds the list of seats and the watched student's lab.
+    /// Switches between the overview of all students and the view of one student's lab.
+    QStackedWidget* m_stack = nullptr;
     QScrollArea* m_scroll = nullptr;
     QToolButton* m_asTable = nullptr;
     SeatGrid* m_grid = nullptr;

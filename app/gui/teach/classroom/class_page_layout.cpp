@@ -76,7 +76,8 @@ ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
     applyTheme();
 }
 
-/// Connects the card grid and the table, which show the same seats and share their selection.
+/// Connects the signals of the two views of the students, the card grid and the table. Keeps the same students selected
+/// in both.
 void ClassPage::connectSeats()
 {
     connect(m_grid, &SeatGrid::selectedSeatsChanged, this, [this] {

@@ -6,8 +6,8 @@
 
 namespace halab::app {
 
-/// Creates a transport to the class at `server` that uses Qt's networking: sockets on a desktop, fetch in a browser. It
-/// uses the clock and random source of `host`, which must outlive it.
+/// Creates the HTTP transport to the classroom server at `server`. The transport uses Qt's networking: sockets on a
+/// desktop, fetch in a browser. `host` supplies the clock and random source, and must outlive the transport.
 classroom::ClassTransport makeClassTransport(Host& host, const Endpoint& server);
 
 } // namespace halab::app

@@ -30,7 +30,7 @@ QDate localDay(Time at) { return QDateTime::fromMSecsSinceEpoch(unixMilliseconds
 
 namespace {
 
-/// Builds the three sheets of the class workbook.
+/// Builds the three sheets of the spreadsheet that holds the students' results.
 class ClassTables {
     Q_DECLARE_TR_FUNCTIONS(ClassWorkbook)
 

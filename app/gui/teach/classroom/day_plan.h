@@ -47,9 +47,9 @@ public:
     void remove(int index);
     /// Marks the next item as started at `now`.
     void beginNext(const QDateTime& now);
-    /// Marks an exercise as started at `now`, making it the current item. An exercise planned for later moves forward.
-    /// An unplanned exercise is inserted with a duration of `minutes`. Does nothing if `lab` is already the current
-    /// item.
+    /// Marks the exercise `lab` as started at `now`, making it the plan's current item. If `lab` was planned for later,
+    /// it moves to the current position. If it was not planned, it is inserted with a duration of `minutes`. Does
+    /// nothing if `lab` is already the current item.
     void begin(const QString& lab, int minutes, const QDateTime& now);
 
     /// Loads the saved plan. Start times from days other than `today` are dropped.

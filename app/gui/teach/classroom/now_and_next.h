@@ -14,8 +14,11 @@ struct NowAndNext {
     QString until;
     /// Display text for the current item of the day's plan: its title, plus its end time or the minutes over time.
     QString now;
-    QString next; ///< For example "Next: Break, 10:28"; empty if nothing more is planned.
-    double elapsedFraction = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
+    /// Display text for the next item of the day's plan, such as "Next: Break, 10:28". Empty if nothing more is
+    /// planned.
+    QString next;
+    /// The fraction of the planned time that has elapsed for the current exercise or break, from 0 to 1.
+    double elapsedFraction = 0;
     bool isLate = false; ///< The current item has overrun by a minute or more.
     bool isBreak = false, isBreakNext = false;
 };

@@ -7,7 +7,8 @@
 
 namespace halab::app {
 
-/// Returns the progress to report. It contains nothing about the nodes, and no typed text except answers.
+/// Builds the student's progress report for the teacher. The report contains no data about the lab's nodes. Answers to
+/// questions are the only text typed by the student that it includes.
 classroom::StudentProgress progressOf(const lab::GuideView& guide);
 
 } // namespace halab::app

@@ -27,11 +27,13 @@ public:
     explicit ReachCheck(QWidget* parent = nullptr);
     ~ReachCheck() override;
 
-    /// Sets the address at which the class will be hosted. Stops a test of another address.
+    /// Sets the address at which the class will be hosted. If the address changes, stops any running reachability test.
     void setAddress(const SocketAddress& address);
-    /// Stops the test and releases its port for the class.
+    /// Stops testing whether other devices can reach this machine. Releases the test's port, so that the class server
+    /// can use it.
     void stop();
-    /// Sets how long to wait for the other device before showing advice.
+    /// Sets how long the reachability test waits for a request from another device before it shows troubleshooting
+    /// advice.
     void setAdviceDelay(int ms) { m_adviceTimer.setInterval(ms); }
 
 private:

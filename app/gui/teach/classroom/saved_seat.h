@@ -12,8 +12,8 @@ namespace halab::app {
 /// A student's seat in a class, saved on this machine for one course day. It lets the student rejoin after a restart or
 /// crash without entering a code or name. Tabs and windows share the settings, so there may be several saved seats.
 struct SavedSeat {
-    /// This student's work on one exercise. The start page's progress cannot be used, because all users of the machine
-    /// share it.
+    /// This student's progress and saved run for one exercise. It is stored separately from the progress shown on the
+    /// start page, which all users of the machine share.
     struct Work {
         classroom::StudentProgress best = {};
         lab::SavedRun run = {}; ///< The run to resume.
@@ -27,7 +27,8 @@ struct SavedSeat {
     /// The student's work on each lab opened in this class. The key is the lab's name on the class server.
     QMap<QString, Work> labs = {};
     QDateTime joinedAt = {}; ///< When the student first joined.
-    /// Identifies the seat in this machine's settings. Empty for the single seat that older versions stored.
+    /// The key under which this class membership is stored in the local settings. Empty if it was saved by an older
+    /// version, which stored only one membership.
     QString key = {};
     bool hasLeft = false;
 

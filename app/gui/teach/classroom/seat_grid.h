@@ -46,13 +46,15 @@ private:
     bool handleArrowKey(int seat, const QKeyEvent& key);
     // Drag handling, from mouse press to release.
     bool handleDragMove(SeatCard& card, const QMouseEvent& mouse);
-    /// Moves the dragged seat to the cell at `at` and shifts the other cards.
+    /// Moves the student card that is being dragged to the grid cell under the point `at`. The other cards shift to
+    /// make room.
     void previewDropAt(const QPoint& at);
     void endDrag(bool commit);
     QRect cellRect(int index) const;
 
     QMap<int, SeatCard*> m_cards;
-    /// Seat numbers in display order, and those that are selected.
+    /// `m_order` has the seat numbers of all students, in display order. `m_selectedSeats` has the seat numbers of the
+    /// selected students.
     QList<int> m_order, m_selectedSeats;
     int m_columns = 1;
     bool m_isCompact = false; ///< True if the students' cards are drawn in compact size, because the class is large.

@@ -221,7 +221,7 @@ void SeatTable::keyPressEvent(QKeyEvent* event)
         QTableView::keyPressEvent(event);
 }
 
-/// Hides the recent activity in a narrow table. The tooltip still shows it.
+/// Hides the column with the students' recent activity if the table is narrow. The tooltip still shows that activity.
 void SeatTable::resizeEvent(QResizeEvent* event)
 {
     constexpr int fullWidthMin = 60; // in characters

@@ -18,7 +18,9 @@ struct SeatView {
     int number = 0;
     QString name = {};
     int points = 0, step = -1, steps = 0;
-    QString title = {}; ///< Title of the current step, or a status text if that does not apply.
+    /// The text that tells the teacher where the student is. Normally the title of the student's current step.
+    /// Otherwise a status, such as the title of another exercise or the reason why the exercise is not open.
+    QString title = {};
     State state = State::Working;
     int minutes = 0; ///< How long the student has been stuck or offline.
     QStringList recentActivity = {}; ///< The last three entries of the student's activity log, oldest first.

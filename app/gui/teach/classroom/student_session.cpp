@@ -78,8 +78,8 @@ void StudentSession::rejoin(bool keepsOpenLab)
     m_keepsOpenLab = keepsOpenLab;
 }
 
-/// Runs `action` from the event loop, so that the connection can first finish handling the current message. Skips it if
-/// the student has left or joined again by then.
+/// Runs `action` later from the event loop, so that the class connection can first finish handling the current message.
+/// `action` is skipped if the student has left or rejoined the class in the meantime.
 void StudentSession::postIfStillJoined(std::function<void()> action)
 {
     const auto runIfStillJoined = [this, generation = m_joinGeneration, action = std::move(action)] {

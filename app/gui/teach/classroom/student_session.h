@@ -47,7 +47,8 @@ public:
     /// Returns the saved record of this window's class membership. Outside a class, returns the record that rejoin()
     /// would use.
     SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
-    /// Returns the name of the current exercise on the class server. The exercise is either open or about to be opened.
+    /// Returns the name by which the class server knows the student's current exercise. The exercise is either open or
+    /// about to be opened.
     const std::string& exercise() const;
     QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
     /// Returns the status to show to the student, such as being watched, paused or disconnected. May be empty.
@@ -66,7 +67,8 @@ Q_SIGNALS:
     void ended(const QString& reason);
 
 private:
-    /// Why a task is opened: on an explicit command, on joining, or on rejoining after a reload.
+    /// Why the class's assigned exercise is being opened: an explicit command asked for it, the student joined, or the
+    /// student rejoined after a page reload.
     enum class OpenReason { Command, Join, Rejoin };
 
     classroom::ClassClient::Callbacks makeCallbacks();
@@ -103,7 +105,8 @@ private:
     };
 
     std::unique_ptr<Connection> m_connection;
-    /// Closed connections that are still sending their leave request.
+    /// Former connections to the class server. They are kept alive briefly, so that their request to leave the class
+    /// can be sent.
     std::vector<std::unique_ptr<Connection>> m_closingConnections;
     SavedSeat m_savedSeat;
     classroom::ClassTask m_task;
@@ -112,13 +115,15 @@ private:
     QString m_blockerMessage;
     classroom::StudentProgress m_progress; ///< The progress last reported to the class.
     std::string m_openLabName; ///< The name under which the open lab is reported to the class.
-    std::string m_openFolder; ///< Folder of the lab named m_openLabName. Cleared whenever a lab is opened.
+    /// The folder of the open lab, for which m_openLabName was determined. Cleared whenever a lab is opened, so that
+    /// the name is determined again.
+    std::string m_openFolder;
     /// The number that identifies this student in the class. 0 until the class has assigned a number.
     int m_seatNumber = 0;
     int m_joinGeneration = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
     bool m_isFrozen = false, m_wasPausedBeforeFreeze = false, m_isWatched = false;
     bool m_isConnectionLost = false, m_isDisplaced = false, m_keepsOpenLab = false;
-    bool m_isOtherStudentsRun = false; ///< The open run has points that another student earned.
+    bool m_isOtherStudentsRun = false; ///< True if the open lab's run includes points that a different student earned.
 };
 
 } // namespace halab::app

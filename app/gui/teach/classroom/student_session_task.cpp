@@ -61,8 +61,8 @@ void StudentSession::onLabDownloaded(const Result<std::string>& bytes, OpenReaso
     open(*lab, cause, true);
 }
 
-/// Opens the task's lab. An exercise that was already open in this class resumes where it was left, unless the teacher
-/// names a step.
+/// Opens the lab that the teacher has assigned. If the student has already worked on it in this class, it resumes where
+/// the student left off, unless the teacher specified a starting step.
 void StudentSession::open(const LabInfo& lab, OpenReason cause, bool isReplaced)
 {
     const auto name = sanitizeLine(m_task.lab),

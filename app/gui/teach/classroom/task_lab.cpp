@@ -7,8 +7,9 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the ID that the task's lab would have among the student's own labs. The ID is derived from the lab's name.
-/// Returns an empty string unless the teacher handed out their own lab as a folder, bypassing the class server.
+/// Returns the ID under which to look for the task's lab among the student's own labs. The ID is derived from the lab's
+/// name. This applies only to a teacher's own lab that was handed out as a folder, not through the class server. For
+/// any other lab, returns an empty string.
 QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
     const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();

@@ -52,7 +52,8 @@ private:
     WrapLabel* m_joinInstructions = nullptr;
     QLabel* m_joinCode = nullptr;
     QLabel* m_studentCountLabel = nullptr;
-    double m_elapsedFraction = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
+    /// How much of the time planned for the class's current exercise or break has elapsed, from 0 to 1.
+    double m_elapsedFraction = 0;
 };
 
 } // namespace halab::app

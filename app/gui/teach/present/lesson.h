@@ -18,7 +18,7 @@ struct Lesson {
     };
 
     QString id, title;
-    QString folder; ///< The lab folder from which it was loaded.
+    QString folder; ///< The lab folder from which this lesson was loaded.
     /// Planned duration.
     int minutes = 0;
     struct Question {

@@ -43,7 +43,8 @@ struct LessonMoment {
         Question, ///< A question for the class, before the lab answers it.
         Votes, ///< Shows how the class answered the question that was just asked.
         Narration, ///< The exercise's narration of an event.
-        Answer, ///< The explanation of the correct answer, or a step's result.
+        /// A presentation slide that explains a question's correct answer or shows the result of an exercise step.
+        Answer,
         Problem, ///< The lesson is stuck, and the text says how to continue.
         End,
     };
@@ -52,20 +53,21 @@ struct LessonMoment {
     int step = 0;
     QString text; ///< The main sentence shown at this point of the presentation.
     QString details = {}; ///< Additional text, shown in a smaller font.
-    /// The key for looking up the speaker notes. It is the lab's text before this run's values are filled in.
+    /// The key for looking up the speaker notes for this point of the presentation. It is the text as written in the
+    /// lab, before placeholders are replaced by values from this run.
     QString key = {};
     PresentedQuestion question = {}; ///< The question for the class, if any. It is shown instead of the topology view.
     lab::SnapshotPtr snapshot = {};
     std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
 
-/// The moments (pause points) of a presentation so far. A cursor marks the moment being shown. add() moves the cursor
-/// only if the list was empty or expectMore() was called.
+/// The slides (LessonMoment) of a lab presentation so far, with a cursor that marks the displayed slide. add() moves
+/// the cursor to the new slide only if the list was empty or expectMore() was called.
 class LessonMomentList {
 public:
     void clear();
     void add(LessonMoment moment);
-    /// Makes the next add() also display the entry that it adds. Called when the lab is told to continue.
+    /// Makes the next add() also display the presentation slide that it adds. Called when the lab is told to continue.
     void expectMore() { m_showsNextAdded = true; }
     /// forward() shows the presentation's next pause point, and back() shows the previous one. Both return false if
     /// there is no such pause point.
@@ -73,18 +75,20 @@ public:
     bool back();
 
     bool isEmpty() const { return m_moments.isEmpty(); }
-    /// Returns true if the presentation shows its newest pause point, or has no pause points yet.
+    /// Returns true if the presentation shows the last LessonMoment (a point at which it paused) in this list, or if
+    /// the list is empty.
     bool isAtEnd() const { return m_shownIndex + 1 >= m_moments.size(); }
     const LessonMoment* shown() const { return m_shownIndex < 0 ? nullptr : &m_moments[m_shownIndex]; }
     int shownIndex() const { return m_shownIndex; }
     const QList<LessonMoment>& all() const { return m_moments; }
-    /// Stores the lab state in every LessonMoment added during the current pause. The update is needed because animated
-    /// messages can still move a little after lab time has stopped.
+    /// Stores `snapshot` and the in-flight `messages` in every presentation slide (LessonMoment) added during the
+    /// current pause. The slides need this update because animated messages can still move a little after lab time has
+    /// stopped.
     void updateLabState(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
 
     /// Returns the 1-based number of the displayed pause point (LessonMoment) within its exercise step.
     int numberInStep() const;
-    /// Returns how many pause points the presentation has reached so far in the displayed step.
+    /// Returns how many LessonMoments (points at which the presentation pauses) the displayed exercise step has so far.
     int countInStep() const;
 
 private:

@@ -15,7 +15,8 @@ public:
     static LessonNotes load(const QString& labFolder, const QString& labId);
 
     QString noteFor(const QString& moment) const;
-    /// Saves the note immediately. An empty text restores the lab's own note.
+    /// Saves `text` to disk as the user's speaker note for one point of the presentation. `moment` is the key of that
+    /// point. An empty `text` restores the note that comes with the lab.
     Status write(const QString& moment, const QString& text);
     const QString& file() const { return m_file; } ///< Returns the path of the user's notes file.
 

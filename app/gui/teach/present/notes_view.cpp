@@ -254,7 +254,8 @@ void NotesView::zoomNotes(int steps)
     applyTheme();
 }
 
-/// Updates the clock and the elapsed time, which turns amber when the planned duration is exceeded. There is no sound.
+/// Updates the clock and the lesson's elapsed time. If the lesson exceeds its planned duration, the elapsed time turns
+/// amber, but no alarm sounds.
 void NotesView::showTime()
 {
     constexpr double minute = 60;

@@ -122,8 +122,9 @@ bool Presenter::revealVotes()
 }
 
 /// Returns true if the teacher has begun to solve the current step by hand, for example by stopping a node. The lab's
-/// own solution is then not played, because the step may only need more time. Returns false after a problem, or if the
-/// step starts with a question. Does not check whether the step has passed.
+/// own solution is then not played, because the step may only need more time.
+/// Returns false if the step starts with a question, or if the step has failed and is about to be solved again or
+/// skipped. Does not check whether the step has passed.
 bool Presenter::isSolvedManually() const
 {
     return m_hasActed && m_nextAction == NextAction::Continue && !m_lesson.steps.value(m_step).startsWithQuestion;
@@ -159,8 +160,9 @@ void Presenter::runToNextMoment()
     Q_EMIT momentChanged();
 }
 
-/// Handles the "next" key while lab time is running. If the step was started manually, makes the lab play the rest of
-/// its solution. Otherwise speeds up a real-time lab until the presentation's next pause.
+/// Handles the presentation's "next" key while the lab is running. If the teacher began the current step manually, the
+/// lab plays the rest of that step's solution. Otherwise, a real-time lab runs faster until the presentation's next
+/// pause.
 void Presenter::fastForward()
 {
     const bool shouldSolve = !m_liveSnapshot->guide.isCluster && !m_isRestarting && !isSolvedByLab();

@@ -32,7 +32,8 @@ public:
     ~Presenter() override;
     void finish(); ///< Disconnects from the lab and restores its pause settings and speed.
 
-    /// Returns how many students gave each answer to a question of a lab. The result is empty without a class.
+    /// Callback that returns how many students gave each answer to `question` in `lab`. The result is empty if the
+    /// teacher is not hosting a class.
     using VoteProvider = std::function<QMap<QString, int>(const QString& lab, const QString& question)>;
     void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
 
@@ -58,8 +59,9 @@ public:
     /// Returns the in-flight messages to draw with snapshot().
     std::vector<MovingGlyph> messages() const;
     lab::SnapshotPtr liveSnapshot() const { return m_liveSnapshot; }
-    /// Returns the hint shown while a real-time lab runs to the next pause point, such as "The lab is running. Space:
-    /// faster". Returns an empty string at other times, and always for simulated labs and real binaries.
+    /// Returns the hint to show while a real-time lab runs until the presentation's next pause, such as "The lab is
+    /// running. Space: faster". Returns an empty string at other times. The result is always empty if the lab is
+    /// simulated or runs the real server binaries.
     QString waitingText() const;
     /// Returns the texts of the presentation's upcoming pause points, in order. Includes only pause points that are
     /// certain to occur.
@@ -84,7 +86,9 @@ Q_SIGNALS:
 private:
     /// What the lab does on the next press of "next".
     enum class NextAction {
-        Continue, ///< Continue the step, playing its solution unless someone has already acted.
+        /// Continue the current exercise step. The lab plays the step's solution, unless the teacher has already acted
+        /// manually.
+        Continue,
         Solve, ///< Solve the step from its beginning.
         Skip, ///< Skip to the next step, because this one could not be solved.
     };
@@ -107,8 +111,8 @@ private:
     void storeLabStateInMoments();
     void runToNextMoment();
     void fastForward();
-    /// Adds a pause point to the presentation that shows how the class answered the displayed question. Returns false
-    /// if no question is displayed or nobody has answered.
+    /// Shows how the class answered the displayed question, by adding a slide (LessonMoment) to the presentation.
+    /// Returns false if no question is displayed or nobody has answered.
     bool revealVotes();
     bool presentQuestion(const lab::StepView& step, const QString& question);
     bool presentUnaskedQuestion(const lab::StepView& step);
@@ -129,7 +133,8 @@ private:
     QSet<int> m_solvedSteps; ///< Steps whose solution the lab is playing or has played.
     int m_step = -1;
     NextAction m_nextAction = NextAction::Continue;
-    /// The reason for the current pause, held until a LessonMoment has been created for it.
+    /// The reason why the lab is currently paused. It is held here until the presentation has a slide (LessonMoment)
+    /// for this pause.
     lab::PauseView m_pendingPause;
     quint64 m_lastPauseNumber = 0; ///< Number of the last pause that was handled.
     double m_normalSpeed = 0; ///< The speed to restore after fast-forwarding; 0 if not fast-forwarding.

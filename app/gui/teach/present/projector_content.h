@@ -14,7 +14,7 @@ namespace halab::app {
 /// states or configurations), or an overview of the cluster.
 struct ProjectorContent {
     enum class Overview {
-        None, ///< No overview: two nodes are compared.
+        None, ///< The projector compares two nodes side by side instead of showing a cluster overview.
         Topology, ///< The projector shows the topology view, even during a question, which normally hides that view.
         Story, ///< A timeline of the events in the current exercise step.
     };

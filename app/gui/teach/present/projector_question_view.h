@@ -15,8 +15,8 @@ public:
     explicit ProjectorQuestionView(QWidget* parent = nullptr);
 
     void showQuestion(const PresentedQuestion& question);
-    /// Sets the pixel size of the body text. If the content doesn't fit, facts are dropped first, and only then does
-    /// the font shrink.
+    /// Sets the pixel size of the body text. If the content doesn't fit, the view first omits background facts of the
+    /// question, and only then shrinks the font.
     void setFontPixelSize(int pixels);
 
     struct ChoiceRow {

@@ -76,7 +76,9 @@ private:
     StepStoryView* m_story;
     SentenceView* m_sentence;
     StepRow* m_steps;
-    std::uint64_t m_shownStoryRevision = 0; ///< Revision of m_storyReader that m_story displays.
+    /// The revision of the timeline data (m_storyReader) that the projector currently shows. Used to skip needless
+    /// updates.
+    std::uint64_t m_shownStoryRevision = 0;
     Time m_shownStoryTime = zeroTime;
     /// The view that the teacher chose in place of the lesson's normal content: a node comparison, the topology or the
     /// step's timeline. std::nullopt if there is no such override. Set by setPair().

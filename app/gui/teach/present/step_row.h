@@ -15,7 +15,9 @@ public:
         QStringList stepTitles;
         /// The index of the current step in stepTitles. It is past the end if all steps are done.
         int currentStep = -1;
-        /// The 1-based number of the displayed pause point, and how many pause points the current step has had so far.
+        /// The position within the current exercise step, counted in points at which the presentation pauses.
+        /// `momentNumber` is the 1-based number of the displayed point. `momentCount` is the number of points reached
+        /// so far.
         int momentNumber = 0, momentCount = 0;
         bool expectsMoreMoments = false;
 

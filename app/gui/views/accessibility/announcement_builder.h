@@ -15,8 +15,10 @@ namespace halab::app {
 
 /// How much is announced to a screen reader. The user chooses the level.
 enum class AnnouncementVerbosity {
-    Steps, ///< Only the guide: steps, checks and what is blocking progress.
-    MainEvents, ///< Also the events marked on the timeline, and the exercise's narration.
+    /// The screen reader announces only the exercise guide: its steps, its checks and what is blocking progress.
+    Steps,
+    /// Announces the guide's steps and checks, the events marked on the timeline, and the exercise's narration.
+    MainEvents,
     /// Announces the guide, the timeline's events, the narration, and every network message except scrapes and probes.
     Everything,
 };

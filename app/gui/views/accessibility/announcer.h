@@ -38,7 +38,8 @@ private:
 
     AnnouncementBuilder m_builder;
     QStringList m_pendingSentences;
-    /// The pending sentences that come from the guide. They take priority if there are too many.
+    /// The sentences from the exercise guide that are waiting to be announced to screen readers. If too many sentences
+    /// are waiting, the guide's sentences take priority.
     QStringList m_guideSentences;
     QTimer m_batchTimer; ///< Combines sentences that arrive close together into one announcement.
 };

@@ -12,9 +12,9 @@ using SiblingElements = std::vector<PageElement>;
 
 bool isText(const PageElement& element) { return element.role == "paragraph" || element.role == "heading"; }
 
-/// Wraps `members` in a radio group, checkbox group, tab list or list. `members` are the elements that share a group
-/// key, plus any elements between them. A group of choices takes its name from the preceding text, which is the
-/// question.
+/// Wraps the accessibility elements `members` in an ARIA radio group, checkbox group, tab list or list. `members` are
+/// siblings with the same `groupKey`, plus any elements between them. A group of radio buttons or checkboxes is named
+/// after the text just before it, which is the question being asked.
 PageElement wrapInGroup(SiblingElements members, const SiblingElements& preceding)
 {
     static const QMap<QString, QString> roles{{"radio", "radiogroup"}, {"checkbox", "group"}, {"tab", "tablist"}};
@@ -33,9 +33,9 @@ PageElement wrapInGroup(SiblingElements members, const SiblingElements& precedin
     return group;
 }
 
-/// Prevents a screen reader from announcing the same text for `group` and for its children. The name of a non-focusable
-/// group counts as a summary if it contains the text of the first text child. The summary then moves to that child, and
-/// other text children that the summary repeats are removed.
+/// Keeps a screen reader from announcing the same text for `group` and for its children. If the group is not focusable
+/// and its name contains the first text child's text, moves the name to that child. Then removes the other text
+/// children whose text is also part of the name.
 void removeRepeatedText(PageElement& group, SiblingElements& children, bool isFocusable)
 {
     const auto description = group.aria.value("description");

@@ -11,9 +11,9 @@ namespace halab::app {
 /// same name.
 void simplifySiblings(std::vector<PageElement>& elements);
 
-/// Appends a widget's `element` to `out`. The `children` are nested in a window or a named group, and otherwise
-/// appended as siblings. An element without a role gets a role based on its content. Returns false if `element` was
-/// omitted because it has no name or content.
+/// Appends a widget's accessibility `element` to `out`. If `element` is a window or a named group, `children` are
+/// nested in it. Otherwise they are appended as its siblings. An element without an ARIA role gets a role based on its
+/// content. Returns false if `element` was omitted because it has neither a name nor content.
 bool appendElement(
     PageElement element, std::vector<PageElement> children, bool isFocusable, std::vector<PageElement>& out);
 

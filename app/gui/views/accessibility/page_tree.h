@@ -26,7 +26,8 @@ struct TextFieldState {
 
 /// One ARIA element, which represents a widget or a part of one.
 struct PageElement {
-    /// Stable for the object's lifetime: its QAccessible::Id, followed by ":ROW" in a menu or ":ROW:COLUMN" in a table.
+    /// The element's ID, which is stable for the lifetime of its accessible object. It is the QAccessible::Id, followed
+    /// by ":ROW" for a menu item or ":ROW:COLUMN" for a table cell.
     QString id;
     QString role;
     QString name = {};
@@ -48,7 +49,8 @@ struct PageTree {
     /// The maximum numbers of rows and columns of a table to expose to screen readers. Rows are counted from the first
     /// visible row.
     static constexpr int rowsMax = 40, columnsMax = 24;
-    /// Limit per text field. Longer text is truncated and exposed as read-only.
+    /// Maximum number of characters that a text field exposes to screen readers. A longer text is truncated and exposed
+    /// as read-only.
     static constexpr int charactersMax = 200'000;
 
     std::vector<PageElement> windows;

@@ -19,9 +19,11 @@ public:
     ScreenReaderBridge();
     ~ScreenReaderBridge() override;
 
-    /// Returns the changes since the last call: announcements under "said", and the tree under "windows" with "focus"
-    /// and "language". The windows are read again only after a paint, move or accessibility event, or if `forceRefresh`
-    /// is set (after a key press or an action).
+    /// Returns the accessibility updates since the last call, as JSON. The key "said" holds new announcements. If the
+    /// tree of accessible elements has changed, "windows" holds that tree, and the keys "focus" and "language" are set
+    /// too.
+    /// The tree is read again only after a paint, move or accessibility event, or if `forceRefresh` is true. Callers
+    /// set `forceRefresh` after a key press or an action.
     QJsonObject takeUpdates(bool forceRefresh);
 
 protected:

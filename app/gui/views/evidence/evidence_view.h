@@ -10,7 +10,8 @@ namespace halab::app {
 
 struct TopologyState;
 
-/// The page below the topology view that shows the samples or the pods, whichever the step names as its evidence.
+/// The page below the topology view that charts either the scraped samples or the Kubernetes pods. The exercise step's
+/// `evidence` key selects which.
 class EvidenceView : public LaneChart {
     Q_OBJECT
 
@@ -19,12 +20,14 @@ public:
     EvidenceView(const ScrapeHistory& scrapes, QWidget* parent);
 
     void addEvents(const std::vector<Event>& events);
-    /// Shows the moment of `snapshot`. The samples are those of the target whose scrapes the cards in `state` show.
+    /// Updates the view to the time of `snapshot`. `state` selects the kind of chart, and the scrape target whose
+    /// samples are shown. That target is the same as on the topology view's cards.
     void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state);
     void clear();
 
 Q_SIGNALS:
-    /// Emitted when the kind of evidence changes. `title` is empty if the step's evidence is its story.
+    /// Emitted with the page's new title when the exercise selects different content for it, such as samples or pods.
+    /// `title` is empty if the step uses the event timeline instead of this page.
     void titleChanged(const QString& title);
 
 protected:

@@ -6,7 +6,8 @@
 
 namespace halab::app {
 
-/// Paints the evidence of a step, such as who has which sample, as rows on one unbroken time axis.
+/// A chart that shows observations from an exercise step as rows on one continuous time axis. For example, it can show
+/// which server has which sample.
 class LaneChart : public QWidget {
     Q_OBJECT
 

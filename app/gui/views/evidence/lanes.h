@@ -10,17 +10,19 @@
 
 namespace halab::app {
 
-/// Something that happened at one moment, such as a scrape or a failed probe.
+/// A marker in one row (lane) of a time chart. It shows a single event, such as a scrape or a failed probe.
 struct LaneMark {
     enum class Style { Solid, Hollow, Struck, Failure };
     Time at = zeroTime;
     Style style = Style::Solid;
-    int serverIndex = 0; ///< Selects the colour and shape of a Prometheus, as on its card.
+    /// The index of the Prometheus that this marker belongs to. The marker gets the colour and shape used on that
+    /// server's card.
+    int serverIndex = 0;
 
     bool operator==(const LaneMark&) const = default;
 };
 
-/// A state that lasted for some time.
+/// A labelled bar in one row of a timeline. It shows a state that lasted for some time, such as a pod being down.
 struct LaneBand {
     enum class Tone { Neutral, Good, Warning, Bad };
     Time from = zeroTime, to = zeroTime;
@@ -32,7 +34,8 @@ struct LaneBand {
 };
 
 struct Lane {
-    QStringList cells; ///< The texts left of the axis, one per column. The first is the name.
+    /// The texts shown to the left of this chart row's time axis, one per column. The first text is the row's name.
+    QStringList cells;
     std::vector<LaneMark> marks = {};
     std::vector<LaneBand> bands = {};
 
@@ -42,7 +45,7 @@ struct Lane {
 struct Lanes {
     Time labStart = zeroTime;
     Time from = zeroTime, to = zeroTime; ///< The range of the time axis.
-    QStringList headings = {}; ///< One per column.
+    QStringList headings = {}; ///< The heading text of each column.
     std::vector<Lane> rows = {};
     std::vector<std::pair<LaneMark::Style, QString>> legend = {};
     Duration markInterval =

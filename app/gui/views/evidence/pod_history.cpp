@@ -81,7 +81,9 @@ Lane PodHistory::podLane(const lab::NodeView& node, const lab::PodView& pod, Tim
     return lane;
 }
 
-/// An outage lasts while no replica is ready, or none answers. A wrong probe can report a starting pod as ready.
+/// Returns the chart row of the StatefulSet `name`, with its ready count and its outages up to `now`. An outage lasts
+/// while no replica is ready or no replica answers requests. Both are checked, because a wrong probe can report a
+/// starting pod as ready.
 Lane PodHistory::statefulSetLane(const std::string& name, Time now) const
 {
     Lane lane{.cells = {QStringLiteral("sts/") + sanitizeLine(name), QString()}};

@@ -9,13 +9,15 @@
 
 namespace halab::app {
 
-/// Lists the pods of a lab like `kubectl get pods`, and derives from the trace when each was starting, ready or down.
+/// Lists the pods of a lab like `kubectl get pods`. Uses the lab's event trace to determine when each pod was starting,
+/// ready or down.
 class PodHistory {
     Q_DECLARE_TR_FUNCTIONS(PodHistory)
 
 public:
     void add(const Event& event);
-    /// Returns one row per pod, and one per StatefulSet that shows its outages, as of the snapshot's time.
+    /// Returns the rows of the pod timeline, up to the snapshot's time. Each pod has a row. Each StatefulSet also has a
+    /// row, which shows the StatefulSet's outages.
     Lanes lanes(const lab::Snapshot& snapshot) const;
 
 private:

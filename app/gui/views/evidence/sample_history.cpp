@@ -34,8 +34,8 @@ Duration medianMarkInterval(const Lane& lane)
     return intervals.size() < 2 ? Duration::zero() : intervals[(intervals.size() - 1) / 2];
 }
 
-/// Adds a band for each period in which a scrape is missing. A period that lasts until `now` counts only once the next
-/// sample is overdue by `delayMax`.
+/// Adds a "no samples" band to the chart row `lane` for each period in which a scrape is missing. The period from the
+/// last sample until `now` gets an extra tolerance of `delayMax`.
 void addSampleGaps(Lane& lane, Duration interval, Time now, Duration delayMax)
 {
     for (std::size_t i = 0; i < lane.marks.size() && interval > Duration::zero(); ++i) {
@@ -75,8 +75,9 @@ Time SampleHistory::lastTimeOf(const std::string& node, const std::string& kind,
     return after == times->second.begin() ? zeroTime : *std::prev(after);
 }
 
-/// A server sends its samples in order, and after a start it sends only new ones. A sample that has not arrived is
-/// therefore lost once a newer one has arrived, or once the server has started again.
+/// Returns the remote write state of one sample at the time `moment`: waiting, stored in `store`, or dropped.
+/// Prometheus sends samples in order, and sends only new samples after a restart. A missing sample therefore counts as
+/// dropped once a newer sample has arrived or `server` has restarted.
 SampleHistory::Delivery SampleHistory::deliveryOf(
     const std::string& server, const std::string& store, Time scrapedAt, std::int64_t timestampMs, Time moment) const
 {

@@ -12,20 +12,23 @@ namespace halab::app {
 
 class ScrapeHistory;
 
-/// Derives from the trace who has which sample of a target: each Prometheus, and each store that they write to.
+/// Tracks which samples of a scrape target each Prometheus and each remote write store holds. The data comes from the
+/// lab's event trace.
 class SampleHistory {
     Q_DECLARE_TR_FUNCTIONS(SampleHistory)
 
 public:
     void add(const Event& event);
-    /// Returns one row per Prometheus and store, as of the snapshot's time. The axis reaches back to the latest gap.
+    /// Returns chart rows with the samples of `target`, as of the snapshot's time. Each Prometheus and each remote
+    /// write store gets one row. The time axis reaches back to the latest period with missing samples.
     Lanes lanes(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& target) const;
 
 private:
     /// A remote write request that reached a store.
     struct Write {
         Time at = zeroTime;
-        std::int64_t oldestMs = 0, newestMs = 0; ///< The range of its samples' timestamps.
+        /// The timestamps of the oldest and newest sample in the remote write request.
+        std::int64_t oldestMs = 0, newestMs = 0;
         bool isStored = false;
     };
     enum class Delivery { Stored, Waiting, Dropped };
@@ -34,13 +37,16 @@ private:
         Time moment) const;
     /// Returns the time of the node's last event of this kind up to `moment`, or zeroTime.
     Time lastTimeOf(const std::string& node, const std::string& kind, Time moment) const;
-    /// Returns the row of `server`, and adds the samples that it has delivered to the rows in `stores`.
+    /// Returns the chart row with the samples that the Prometheus `server` scraped from `target`. Also adds the samples
+    /// delivered by remote write to `stores`, which holds one row per remote store.
     Lane serverLane(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& server,
         const std::string& target, int serverIndex, std::map<std::string, Lane>& stores) const;
 
     using Key = std::pair<std::string, std::string>;
-    std::map<Key, std::deque<Write>> m_writes; ///< By server and store.
-    std::map<Key, std::deque<Time>> m_nodeEvents; ///< The times of starts and wipes, by node and event kind.
+    /// The recorded remote write requests, keyed by the names of the sending Prometheus and the receiving store.
+    std::map<Key, std::deque<Write>> m_writes;
+    /// The times at which each node started or had its disk wiped, keyed by node name and event kind.
+    std::map<Key, std::deque<Time>> m_nodeEvents;
 };
 
 } // namespace halab::app

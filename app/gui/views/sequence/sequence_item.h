@@ -15,7 +15,7 @@ struct SequenceItem {
     enum class Kind {
         Downtime, ///< A period in which a node is stopped, killed, paused or not responding.
         LinkCut, ///< A period in which the link between two nodes is cut.
-        /// A pending alert, a group wait or a peer wait.
+        /// A waiting period: an alert is pending, or an Alertmanager waits for group_wait or for its peers.
         Wait,
         /// An Alertmanager's decision whether to send a notification.
         Decision,
@@ -35,10 +35,15 @@ struct SequenceItem {
     QString text; ///< The item's label; may be empty.
     QString shortText; ///< A one-word version of the label `text`. Used for items that show a waiting period.
     bool isLost = false; ///< The message never arrived or was rejected.
-    bool isEmphasized = false; ///< Set for a peer wait and for a decision to send.
-    bool isInferred = false; ///< Deduced from the state of a watched live cluster rather than observed.
+    /// True if the item is drawn with emphasis. Set for an Alertmanager's wait for its peers, and for its decision to
+    /// send a notification.
+    bool isEmphasized = false;
+    /// True if the item's event was not observed directly, but deduced from the polled state of a live cluster.
+    bool isInferred = false;
     bool passesFilter = true;
-    std::string topic; ///< A notification's group and status, a gossip message's type, or a pending alert's name.
+    /// What this diagram item is about: the group and status of a notification, the type of a gossip message, or the
+    /// name of a pending alert.
+    std::string topic;
     /// When the receiver got the previous notification with the same group and status, or zeroTime if there was none.
     Time previousArrival = zeroTime;
     std::int64_t bytes = 0; ///< Message size; 0 if unknown.

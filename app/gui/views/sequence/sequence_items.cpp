@@ -16,7 +16,7 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-/// Maximum depth to which a chain of causes is followed.
+/// The maximum number of steps to follow from a trace event back through the events that caused it.
 constexpr int ancestorsMax = 64;
 
 struct LaneText {
@@ -31,7 +31,8 @@ std::string linkKey(const Event& event)
     return "link\n" + a + '\n' + b;
 }
 
-/// Returns a short description such as "stopped by you", worded as in the step story.
+/// Returns a short description of `event`, such as "stopped by you". The timeline of an exercise step uses the same
+/// wording.
 QString briefEventText(const Event& event) { return QString::fromStdString(lab::formatEventBrief(event)); }
 
 bool isProbe(const std::string& message)
@@ -39,8 +40,9 @@ bool isProbe(const std::string& message)
     return message == "ping" || message == "ack" || message == "nack" || message == "indirect_ping";
 }
 
-/// Returns the label of a notification decision. A first notification that is sent after a peer wait gets "sent: no log
-/// entry found". Other decisions get the event's brief text.
+/// Returns the sequence diagram's label for an Alertmanager's decision whether to notify. The label is "sent: no log
+/// entry found" if the Alertmanager waited for its peers and then sent the group's first notification. Otherwise it is
+/// the event's brief text.
 QString decisionText(const Event& event)
 {
     const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
@@ -273,9 +275,9 @@ void SequenceItems::addGossipArrival(const Event& event)
     m_gossipInFlight.erase(m_indexByEvent[sent->event]);
 }
 
-/// Handles an Alertmanager merging a gossiped log entry or silence. If `event` passes the filter, the gossip message
-/// that carried the update becomes visible. This leaves out retransmissions that brought no new state. If the message
-/// is unknown, the merge is drawn as a point instead.
+/// Handles an event in which an Alertmanager merges a gossiped notification log entry or silence. If `event` passes the
+/// diagram's filter, the gossip message that carried the update becomes visible. Retransmissions without new state
+/// cause no merge, so they are not made visible. If the message is unknown, the merge is drawn as a point instead.
 void SequenceItems::addMerge(const Event& event)
 {
     auto* incoming = message(event.cause);

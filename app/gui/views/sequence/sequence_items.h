@@ -18,7 +18,7 @@ namespace halab::app {
 
 class SequenceItems {
 public:
-    /// The event filter, which also determines which items are displayed.
+    /// A predicate that returns true for the trace events to show in the sequence diagram.
     using EventPredicate = std::function<bool(const Event&)>;
 
     explicit SequenceItems(EventPredicate filter)
@@ -53,7 +53,7 @@ private:
     void closeOpenItem(const std::string& key, const Event& event);
     /// Returns the item with this absolute index, or nullptr if it has been dropped.
     SequenceItem* itemAt(std::size_t index);
-    /// Returns the item that `eventId` belongs to, or nullptr if there is none.
+    /// Returns the sequence diagram item that represents the trace event `eventId`, or nullptr if there is none.
     SequenceItem* message(EventId eventId);
     /// Ends `item` at `event`. Does nothing if `item` is nullptr or has already ended.
     void finishItem(SequenceItem* item, const Event& event);
@@ -99,10 +99,15 @@ private:
     /// Maps each event to the index of its diagram item. Subtract m_droppedCount to get the position in m_items.
     std::map<EventId, std::size_t> m_indexByEvent;
     std::map<EventId, EventId> m_causeByEvent;
-    std::map<std::string, Time> m_lastArrival; ///< Arrival time of the latest notification, by receiver and topic.
-    std::set<std::size_t> m_gossipInFlight; ///< Absolute indexes of gossip messages that have not arrived yet.
+    /// The arrival time of the latest notification, keyed by receiver node, alert group and status (firing or
+    /// resolved).
+    std::map<std::string, Time> m_lastArrival;
+    /// The diagram item indexes of the gossip messages that have not arrived yet. Subtract m_droppedCount to get a
+    /// position in m_items.
+    std::set<std::size_t> m_gossipInFlight;
     std::set<std::string> m_cutDirections; ///< Link directions that are currently cut, keyed by source and destination.
-    /// Lost gossip that is already displayed, so that lost retransmissions are not shown again.
+    /// The keys of the lost gossip messages that the diagram already shows. Used to hide lost retransmissions of the
+    /// same messages.
     std::set<std::string> m_reportedLosses;
 };
 

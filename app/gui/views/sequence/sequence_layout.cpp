@@ -91,8 +91,8 @@ void removeCoveredPoints(std::vector<PlacedSequenceItem>& placed, const Sequence
     });
 }
 
-/// Tracks where arrows end in each lane. An arrow may be drawn longer than the message took, so later items must be
-/// shifted past its tip.
+/// Tracks where message arrows end in each node's row of the sequence diagram. An arrow may be drawn past the message's
+/// real arrival time, so later items must be shifted to the right of its tip.
 class ArrivalPositions {
 public:
     ArrivalPositions(const TimeScale& scale, std::size_t lanes)

@@ -16,10 +16,11 @@
 
 namespace halab::app {
 
-/// The row of one node, or a collapsed row shared by all nodes without visible items.
+/// One row of the sequence diagram. A row normally belongs to one node. All nodes that have nothing to show share a
+/// single collapsed row.
 struct SequenceLane {
     std::vector<std::string> nodes;
-    qreal y = 0; ///< Vertical centre.
+    qreal y = 0; ///< The y coordinate of the centre of this row in the sequence diagram.
 
     bool isCollapsed() const { return nodes.size() != 1; }
 };
@@ -44,7 +45,9 @@ struct PlacedSequenceItem {
 struct SequenceSizes {
     qreal laneHeight = 38, barHeight = 20, glyphSize = 13, decisionSize = 21;
     QFont font;
-    bool isNarrow = false; ///< If true, decisions are drawn as a tick or a cross without text.
+    /// True if the diagram uses its narrow layout. Decisions to notify or not are then drawn as a tick or a cross,
+    /// without text.
+    bool isNarrow = false;
 
     static SequenceSizes fromTheme(bool isNarrow);
     /// Reduces laneHeight, down to a minimum, so that `lanes` fit into `availableHeight`, and repositions them.

@@ -308,7 +308,8 @@ void SequenceView::paintPlayheadLine(QPainter& painter) const
     painter.drawLine(QPointF(x, top), QPointF(x, top + viewport()->height()));
 }
 
-/// Paints the playhead's time on the ruler, unless the playhead is live.
+/// Paints the time of the playhead (the cursor on the time axis) on the ruler. Does nothing while the view shows the
+/// present.
 void SequenceView::paintPlayheadTime(QPainter& painter) const
 {
     const auto& theme = Theme::instance();

@@ -23,9 +23,9 @@ struct Extent {
     qreal left = 0, right = 0;
 };
 
-/// Returns a key shared by the items at the same height, whose labels compete for space. An item on a lane gets {false,
-/// lane}. Link cuts and messages lie between two lanes and get {true, y}. A failed scrape is the exception: it belongs
-/// to the lane on which its arrow ends.
+/// Returns a key that groups the sequence diagram's items by height, because labels at the same height compete for
+/// space. An item on a node's lane gets {false, lane}. Link cuts and messages lie between two lanes and get {true, y}.
+/// As an exception, a failed scrape belongs to the lane on which its arrow ends.
 std::pair<bool, int> rowKeyOf(const PlacedSequenceItem& placedItem)
 {
     const bool isMessage = placedItem.item->kind == Kind::Message;

@@ -11,7 +11,8 @@ namespace halab::app {
 /// Returns true for a downtime or link cut, which is displayed even if it began before the visible range.
 bool isOutageItem(const SequenceItem& item);
 
-/// Returns the alternative labels for a wait, longest first.
+/// Returns alternative labels for a waiting period in the sequence diagram, longest first. An example is "waits for
+/// position 0: 3 s".
 QStringList waitLabels(const SequenceItem& item, Time now);
 
 /// Places each label beside its icon if it fits before the next item in the lane. Removes labels that don't fit or

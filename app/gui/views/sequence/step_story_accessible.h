@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-/// Exposes StepStoryView to screen readers as a list with one entry per block. Safe to call more than once.
+/// Exposes a step's timeline (StepStoryView) to screen readers as a list of its entries. Safe to call more than once.
 void installStoryAccessible();
 
 } // namespace halab::app

@@ -27,7 +27,8 @@ struct StepStorySizes {
 
     /// Derives all sizes from the height of `font`.
     static StepStorySizes fromFont(const QFont& font);
-    /// Returns the space reserved right of the axis for marks at its end.
+    /// Returns the width of the margin to the right of the time axis. The margin leaves room for the icons of events at
+    /// the end of the axis.
     qreal rightMargin() const { return 5 * markWidth; }
 };
 
@@ -50,7 +51,8 @@ struct PlacedBlock {
     QRectF box = {};
     QString label = {}; ///< The longest label that fits; may be empty.
     QRectF labelBox = {};
-    const lab::StoryBlock* backgroundBar = nullptr; ///< The bar underneath the label, or nullptr.
+    /// The timeline entry on whose bar this item's label is drawn, or nullptr if the label is not on a bar.
+    const lab::StoryBlock* backgroundBar = nullptr;
 
     const lab::StoryBlock& block() const { return *blocks.front(); }
 };

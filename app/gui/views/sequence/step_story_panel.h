@@ -33,7 +33,8 @@ public:
     /// Returns true while the step's timeline stops advancing, because the student has yet to answer a question about
     /// what it shows.
     bool isFrozen() const { return !isZero(m_frozenAt); }
-    /// Returns the line with the note and the clock. It is above the story, unless the owner moves it.
+    /// Returns the header row, which holds a note and the step's timer. The row is above the timeline, unless the
+    /// panel's owner moves it elsewhere.
     QWidget* tools() const { return m_tools; }
     StepStoryView* view() const { return m_view; }
 
@@ -64,7 +65,8 @@ private:
     std::string m_frozenStepId;
     /// The 0-based index of the finished step that the user is reviewing, or -1 to show the current step.
     int m_reviewedStep = -1;
-    std::uint64_t m_shownRevision = 0; ///< Revision of m_reader that is displayed.
+    /// The revision of the timeline data (m_reader) that the panel currently shows. Used to skip needless updates.
+    std::uint64_t m_shownRevision = 0;
     Time m_shownTime = zeroTime;
 };
 

@@ -30,7 +30,8 @@ constexpr std::size_t describedBlocksMax = 10;
 /// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
 
-/// Returns the node names from cause to effect, in the topology view's left-to-right order.
+/// Returns the node names in the topology view's left-to-right order. That order follows an alert from its cause to its
+/// effect, from scrape targets to receivers.
 std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
 {
     std::vector<std::string> out;
@@ -160,7 +161,7 @@ void StepStoryView::updateLayout()
     viewport()->update();
 }
 
-/// Scrolls vertically to the newest block. If the user has scrolled, keeps their position until the next event.
+/// Scrolls vertically to the newest timeline entry. Does nothing if the user has scrolled since that entry appeared.
 void StepStoryView::scrollToNewestBlock()
 {
     const PlacedBlock* newest = nullptr;
@@ -283,8 +284,9 @@ const PlacedBlock* StepStoryView::horizontalNeighbour(int direction) const
     return isInRange && blocks[std::size_t(next)].line == current->line ? &blocks[std::size_t(next)] : nullptr;
 }
 
-/// Returns the block closest to the selected block in the next non-empty line above (-1) or below (1), or nullptr. If
-/// no block is selected, returns the last block of the layout.
+/// Returns the timeline entry above (`direction` = -1) or below (1) the selected entry, or nullptr. Picks the
+/// horizontally closest entry in the nearest non-empty row. If nothing is selected, returns the last entry of the
+/// layout.
 const PlacedBlock* StepStoryView::verticalNeighbour(int direction) const
 {
     const auto* current = selectedBlock();

@@ -19,7 +19,8 @@ namespace {
 using explain::HistoryEventKind;
 using explain::StoryTimelineEntry;
 
-constexpr Duration waitDurationMin = std::chrono::milliseconds{100}; ///< Shorter intervals are not shown as waits.
+/// The minimum duration of a wait shown in the notification diagram. Shorter waits are omitted.
+constexpr Duration waitDurationMin = std::chrono::milliseconds{100};
 
 struct ActivityText {
     Q_DECLARE_TR_FUNCTIONS(Story)
@@ -94,7 +95,8 @@ private:
                 ActivityText::tr("tries again"));
     }
 
-    /// Ends the member's current activity after it gave up (as on a reload), stopped or was killed.
+    /// Ends an Alertmanager's ongoing peer wait or retries at the timeline event `moment`. Called when the Alertmanager
+    /// gave up on a notification (as on a reload), stopped or was killed.
     void interruptActivity(const StoryTimelineEntry& moment)
     {
         endRetries(moment, moment.at);

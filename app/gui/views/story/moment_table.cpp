@@ -165,7 +165,8 @@ QSize MomentTable::sizeHint() const
     return {QTableView::sizeHint().width(), heightForRows(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
 }
 
-/// Keeps several rows visible, so that a short window scrolls the page rather than a one-row table.
+/// Returns a minimum size with space for several rows. In a short window, the whole page then scrolls, instead of the
+/// table shrinking to one row.
 QSize MomentTable::minimumSizeHint() const
 {
     constexpr int rowsMin = 3, rowsMax = 6;

@@ -12,10 +12,13 @@ namespace {
 
 /// Preferred distance in pixels between two consecutive points in time (StoryAxis::Anchor) in a lane.
 constexpr qreal anchorSpacing = 30;
-constexpr qreal foldedPeriodWidth = 92; ///< Pixels for an idle period whose middle is cut out.
-/// The fraction of foldedPeriodWidth that is drawn on each side of the cut in a shortened idle period.
+/// The width in pixels of a long idle period on the time axis, after its middle has been cut out.
+constexpr qreal foldedPeriodWidth = 92;
+/// The time axis shortens a long idle period by cutting out its middle. This is the width of each of the two remaining
+/// ends, as a fraction of foldedPeriodWidth.
 constexpr qreal foldEdgeFraction = 0.36;
-constexpr qreal outOfRangeOffset = 12; ///< Pixels beyond the edge at which out-of-range times are placed.
+/// A time outside the axis range is drawn this many pixels beyond the end of the axis.
+constexpr qreal outOfRangeOffset = 12;
 
 } // namespace
 

@@ -15,7 +15,7 @@ namespace halab::app {
 
 class StoryAxis {
 public:
-    /// A point in time that needs its own horizontal space in a lane.
+    /// The time and the lane (diagram row) of an event. The time axis stretches to keep the events of one lane apart.
     struct Anchor {
         Time at = zeroTime;
         int lane = 0;
@@ -46,7 +46,8 @@ private:
         qreal x = 0;
     };
 
-    /// Fills m_points, starting at x = 0. Returns the x coordinate of the last anchor.
+    /// Assigns an x coordinate to each event time in `anchors`, starting at 0, and stores the mapping in m_points.
+    /// Events in the same lane are at least `spacing` pixels apart. Returns the last x coordinate.
     qreal placeAnchors(const std::vector<Anchor>& anchors, qreal spacing, qreal pixelsPerSecond);
     void foldIdlePeriods();
 

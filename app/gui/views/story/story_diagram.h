@@ -15,16 +15,19 @@
 
 namespace halab::app {
 
-/// What a cluster member was doing between two events of a NotificationStory.
+/// What one Alertmanager was doing between two events on a notification timeline, such as waiting for its peers or
+/// retrying.
 struct MemberActivity {
     enum class Kind { GroupWait, PeerWait, Retrying, Notifying, Suspended };
 
     std::string member;
     Time from = zeroTime, until = zeroTime;
     Kind kind = Kind::GroupWait;
-    /// True if the activity was reported directly, as lab nodes do. False if it was inferred from logs.
+    /// True if the Alertmanager reported this activity directly, which a lab's Alertmanagers do. False if the activity
+    /// was inferred from logs.
     bool isObserved = false;
-    QString text, shortText; ///< Labels for the bar; the longer one is used if it fits.
+    /// The full and the short label of the activity's bar in the diagram. `shortText` is used if `text` does not fit.
+    QString text, shortText;
 
     static QString colorName(Kind kind); ///< Returns the name of a semantic theme colour.
 };
@@ -33,7 +36,7 @@ struct MemberActivity {
 /// in time order.
 std::vector<MemberActivity> findMemberActivities(const explain::NotificationStory& story);
 
-/// The horizontal line of one Alertmanager or of the receiver.
+/// One row of the notification timeline diagram. It shows the events of one Alertmanager or of the receiver.
 struct StoryLane {
     /// Name of the lane's Alertmanager or receiver. Empty if unknown, as for an Alertmanager whose log is not
     /// available.
@@ -49,7 +52,7 @@ struct StoryLabel {
     QString text;
     QRectF box{};
     QString colorName{};
-    bool isObserved = true; ///< Whether the labelled element was observed rather than concluded.
+    bool isObserved = true; ///< True if the labelled event or activity was observed directly, false if it was inferred.
 };
 
 /// The position of the mark that represents one event in the diagram.

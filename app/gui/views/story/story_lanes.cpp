@@ -18,7 +18,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal zoomDragThreshold = 6; ///< In pixels. A shorter movement counts as a click.
+/// The minimum mouse drag, in pixels, that zooms the timeline. A shorter movement counts as a click.
+constexpr qreal zoomDragThreshold = 6;
 
 } // namespace
 
@@ -222,7 +223,7 @@ void StoryLanes::mouseReleaseEvent(QMouseEvent* event)
 
 void StoryLanes::mouseDoubleClickEvent(QMouseEvent*) { resetZoom(); }
 
-/// Selects the next or previous mark that isn't filtered out.
+/// Selects the next (`direction` = 1) or previous (-1) timeline event, skipping events that are filtered out.
 void StoryLanes::moveSelection(int direction)
 {
     for (int i = m_selectedMoment < 0 && direction < 0 ? int(m_story.timeline.size()) - 1

@@ -67,8 +67,8 @@ Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
     void eventRequested(halab::EventId event); ///< Asks the lab to show `event`.
-    /// Requests a cluster that replays the incident with the original or an improved peer wait. `labels` are the
-    /// alert's labels.
+    /// Asks to open a lab cluster that reproduces the explained duplicate notification. `message` holds the cluster's
+    /// settings, with either the original or an improved peer timeout. `labels` are the alert's labels.
     void replayRequested(
         const halab::deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels);
 
@@ -146,7 +146,8 @@ private:
     /// and other problems.
     QList<CardWidget*> m_sideCards;
     ElidedLabel* m_momentCountsLabel = nullptr;
-    /// States that the lab is paused, or that files are only read and never sent anywhere.
+    /// The label for a status note. When the page explains a lab, the note says that the lab is paused. For log files,
+    /// it says that the files are only read and never sent anywhere.
     ElidedLabel* m_statusNoteLabel = nullptr;
 };
 

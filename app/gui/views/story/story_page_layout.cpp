@@ -38,7 +38,8 @@ QFrame* makeCard(QWidget* parent, const char* style = "true")
     return card;
 }
 
-/// Returns a filled icon for "observed" or a hatched one for "concluded", matching the diagram.
+/// Returns a filled icon for directly observed events, or a hatched icon for inferred events. The timeline diagram uses
+/// the same styles.
 QIcon kindIcon(bool isObserved)
 {
     constexpr int side = 16, pixelRatio = 2;

@@ -19,13 +19,15 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal barMargin = 10; ///< Space for the handle at both ends, in pixels.
+/// The margin at each end of the time bar, in pixels. It leaves room for the slider handle.
+constexpr qreal barMargin = 10;
 constexpr qreal handleSize = 16;
 constexpr qreal markSize = 11;
 constexpr qreal snapDistance = 6;
-constexpr qreal markDistance = 13; ///< Marks closer than this many pixels are drawn as one.
-/// The position is announced only after the handle has rested this long, so that dragging doesn't flood a screen
-/// reader.
+/// The minimum distance between event markers on the time bar, in pixels. Closer markers are drawn as one.
+constexpr qreal markDistance = 13;
+/// How long the time bar's handle must rest before its position is announced to a screen reader. The delay prevents a
+/// flood of announcements during a drag.
 constexpr int announceAfterMs = 500;
 constexpr auto fineSeekStep = std::chrono::milliseconds{100};
 

@@ -31,7 +31,8 @@ public:
     /// Highlights the time range that another view displays. Equal times remove the highlight.
     void setHighlightedRange(Time from, Time to);
 
-    /// Moves the playhead to the next (1) or previous (-1) mark. Moving past the last mark goes live.
+    /// Moves the playhead to the next (`direction` 1) or previous (-1) event marker. With `onlySteps`, only the markers
+    /// of exercise steps count. Moving past the last marker switches to the live view.
     void goToAdjacentMark(int direction, bool onlySteps = false);
 
     qreal xOf(Time at) const;
@@ -42,7 +43,8 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    /// Overlapping marks, drawn as one representative with a count.
+    /// A group of event markers that overlap on the timeline. Only one marker is drawn, together with the size of the
+    /// group.
     struct MarkGroup {
         const RunMark* representative;
         qreal x;

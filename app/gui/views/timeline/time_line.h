@@ -28,8 +28,8 @@ public:
     void showGuide(const lab::GuideView& guide);
     void clear();
     TimeBar* bar() const { return m_bar; }
-    /// Sets whether the run can branch from a past moment. If not, the button is dimmed but can still be pressed for an
-    /// explanation.
+    /// Sets whether the user can start an alternative run (a branch) from an earlier time. If not, the branch button is
+    /// dimmed, but can still be pressed for an explanation.
     void setBranchable(bool branchable);
     /// Sets whether a finished run, such as a recording, still offers to start a new branch at the displayed time.
     void setOffersBranchAfterEnd(bool offers);

@@ -15,7 +15,7 @@ QPainterPath toPainterPath(const lab::picture::Polyline& polyline);
 
 /// Returns the width of `text` in the theme's font. Usable as the text measuring callback of the engine's layout.
 double paintedTextWidth(const std::string& text, double fontSize, bool isBold);
-/// Paints the figures that intersect `area`.
+/// Paints the diagram's drawing primitives (`figures`), skipping any that lie outside `area`.
 void paintFigures(QPainter& painter, const lab::picture::Figures& figures, const QRectF& area);
 
 } // namespace halab::app

@@ -35,9 +35,12 @@ private:
     /// One write to a notification log entry or a silence.
     struct RecordChange {
         Time at = zeroTime;
-        std::string key = {}; ///< Identifies the record; a later change with the same key supersedes this one.
+        /// Identifies the notification log entry or silence that was written. A later change with the same key
+        /// supersedes this change.
+        std::string key = {};
         StoredRecord record = {};
-        Time starts = zeroTime, ends = Time::max(); ///< Active period; only used for silences.
+        /// The start and end of the period in which a silence is active. Unused for notification log entries.
+        Time starts = zeroTime, ends = Time::max();
     };
     struct NodeStart {
         Time at = zeroTime;
@@ -63,7 +66,8 @@ private:
     void addLogEntry(const Event& event);
     void addSilence(const Event& event);
     void addGossipSend(const Event& event);
-    /// Returns the latest change of each key between the node's last start and `moment`, newest first.
+    /// Returns the latest change of each silence or notification log entry in `changes`, newest first. Considers only
+    /// the time from the last start of the Alertmanager `member` until `moment`.
     static std::vector<const RecordChange*> latestChanges(
         const MemberHistory& member, const std::deque<RecordChange>& changes, Time moment);
     static NodeStart lastStart(const MemberHistory& member, Time moment);

@@ -9,7 +9,8 @@ namespace halab::app {
 
 namespace {
 
-/// Positions to try, as fractions of a link's length, from the middle outwards.
+/// The positions to try for a marker on a link in the topology view, as fractions of the link's length. Ordered from
+/// the middle outwards.
 constexpr std::array markerPositionCandidates{0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82};
 
 } // namespace
@@ -28,8 +29,9 @@ bool LinkLabelPlacer::isFree(const QRectF& box) const
         std::ranges::none_of(m_occupied, [&](const QRectF& other) { return other.intersects(box); });
 }
 
-/// Returns a free box for the text next to `marker`, or a null rectangle if there is none. Of eight candidate
-/// positions, picks the box that covers the fewest line points. Stores that number in `crossingCount`.
+/// Returns an unoccupied rectangle for a label next to `marker`, or a null rectangle if there is none. Tries eight
+/// positions, and picks the position that covers the fewest points of the diagram's link lines. Stores the number of
+/// covered points in `crossingCount`.
 QRectF LinkLabelPlacer::placeTextBeside(
     const QRectF& marker, const QSizeF& textSize, qreal gap, int& crossingCount) const
 {

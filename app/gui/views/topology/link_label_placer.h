@@ -19,8 +19,9 @@ public:
         QRectF textBox = {};
     };
 
-    /// `occupied` areas are never covered by text. `linePoints` are samples of lines that text should avoid if
-    /// possible; the vector must outlive this object.
+    /// Creates a placer that positions the labels of the diagram's links within `bounds`. Label text never covers the
+    /// `occupied` areas. If possible, it also avoids `linePoints`, which are points along the drawn lines. `linePoints`
+    /// must outlive this object.
     LinkLabelPlacer(const QRectF& bounds, std::vector<QRectF> occupied, const std::vector<QPointF>& linePoints);
 
     /// Finds a position for a marker on `path`, preferably near the middle, and for a text `gap` pixels away from it.

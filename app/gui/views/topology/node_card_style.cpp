@@ -15,7 +15,8 @@ namespace halab::app {
 
 namespace {
 
-/// A font scale and column gap to try. The tables below go from spacious to tight.
+/// A combination of font scale and column gap to try when fitting the node cards into the view. Lists of these
+/// combinations are ordered from spacious to tight.
 struct CardDensity {
     qreal fontScale, gap;
 };

@@ -13,7 +13,8 @@
 
 namespace halab::app {
 
-/// The length in pixels from which a link is easy to follow and to click. Cards shrink to allow it, as far as legible.
+/// The minimum length, in pixels, at which a link between two node cards is easy to follow and to click. The cards
+/// shrink to make room for this length, as long as their text stays legible.
 inline constexpr qreal comfortableLinkLength = 80;
 
 /// The variant, sizes and fonts shared by all node cards. A card's "pill" is its coloured status badge, and its "chip"
@@ -23,7 +24,8 @@ struct NodeCardStyle {
         Full, ///< The card shows the node's name, its role and a coloured status badge.
         Compact, ///< A card with the node's name and status, but without the node's role.
         Icon, ///< The node's icon with its name below it.
-        Large, ///< For a projector: all text at one size, with up to two lines below the name.
+        /// A node card for a projector. All its text has the same size, and up to two lines follow the node's name.
+        Large,
     };
 
     Kind kind = Kind::Full;
@@ -60,9 +62,10 @@ lab::picture::DiagramMetrics measureTopology(
 std::optional<qreal> spareWidth(
     const lab::picture::DiagramPlan& plan, const lab::picture::DiagramMetrics& measures, const QSizeF& available);
 
-/// Returns the largest style that fits into `available`. `isPreview` rules out Kind::Full, because nodes that aren't
-/// running need no status pill. `isProjector` tries Kind::Large first, and goes below the theme's font size only if
-/// needed. If no style fits, returns a legible compact style that overflows.
+/// Returns the largest node card style with which the diagram fits into `available`. If no style fits, returns a
+/// legible compact style that overflows.
+/// If `isPreview` is true, skips Kind::Full, because nodes that aren't running need no status badge.
+/// If `isProjector` is true, tries Kind::Large first, and goes below the theme's font size only if needed.
 NodeCardStyle chooseCardStyle(
     const lab::picture::DiagramPlan& plan, const QSizeF& available, bool isPreview, bool isProjector = false);
 

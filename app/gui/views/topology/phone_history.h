@@ -26,7 +26,8 @@ public:
 private:
     struct Entry {
         PhoneNotification notification;
-        int receivedCount = 0; ///< Total number of notifications received up to this entry.
+        /// The number of notifications that the receiver had got so far, including this entry's notification.
+        int receivedCount = 0;
     };
     using Entries = std::deque<Entry>;
 

@@ -41,9 +41,9 @@ double totalAxisLength(const std::vector<AxisSegment>& segments)
     return length;
 }
 
-/// Chooses the time ranges that a scrape chart shows. `changes` are the ages of failures, recoveries and interruptions,
-/// in scrape intervals. As many changes as fit are shown, newest first. The remaining length goes to the recent
-/// scrapes.
+/// Chooses the time ranges that a scrape chart shows. `changes` says how long ago each scrape failure, recovery or
+/// interruption happened, in scrape intervals. The ranges cover as many changes as fit, preferring the newest. The rest
+/// of the time axis shows the most recent scrapes.
 std::vector<AxisSegment> fitAxisSegments(std::vector<double> changes)
 {
     std::ranges::sort(changes);

@@ -14,7 +14,8 @@ namespace halab::app {
 
 class ScrapeHistory {
 public:
-    static constexpr std::size_t seriesMax = 64; ///< Limit on server and target pairs. Further pairs are ignored.
+    /// Maximum number of (Prometheus, scrape target) pairs to track. Further pairs are ignored.
+    static constexpr std::size_t seriesMax = 64;
     /// Maximum number of scrapes stored per pair of server and target. The oldest are dropped, but still count towards
     /// the total.
     static constexpr std::size_t scrapesMax = 4096;
@@ -24,7 +25,7 @@ public:
         Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
         int successCount = 0; ///< Number of successful scrapes of the target up to and including this scrape.
         bool isUp = true;
-        /// The result differs from that of the previous scrape, or this scrape comes directly before or after an
+        /// True if the target went up or down with this scrape. Also true for the scrapes directly before and after an
         /// interruption in scraping.
         bool isChange = false;
         std::int64_t timestampMs = 0; ///< The timestamp of its samples, by the server's clock. 0 in older recordings.
@@ -38,7 +39,8 @@ public:
 
     /// Returns the number of successful scrapes of `target` by `server` up to `moment`.
     int successCount(const std::string& server, const std::string& target, Time moment) const;
-    /// Returns the target that went down most recently, or an empty string if none did.
+    /// Returns the scrape target in `targets` that went down most recently, as of the time `moment`. Returns an empty
+    /// string if no target has gone down.
     std::string lastTargetDown(const std::vector<std::string>& targets, Time moment) const;
     /// Returns a miniature chart of the scrapes of `target`, for each of `servers`. A chart shows the most recent
     /// scrapes. It also shows the scrapes around the latest failures and interruptions.

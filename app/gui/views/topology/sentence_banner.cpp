@@ -207,8 +207,8 @@ void SentenceBanner::setFontScale(qreal fontScale)
 
 int SentenceBanner::padding() const { return qRound(0.75 * Theme::letter() * m_fontScale); }
 
-/// Returns the height of two typical sentences. It doesn't depend on the current text, so the diagram doesn't move when
-/// that changes.
+/// Returns the height to reserve for the banner, which is enough for two typical sentences. The height does not depend
+/// on the current text, so the diagram does not move when the text changes.
 int SentenceBanner::reservedHeight(int width) const
 {
     constexpr int charactersPerSentence = 58;

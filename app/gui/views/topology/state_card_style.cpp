@@ -19,7 +19,7 @@ namespace {
 struct StateStyleCandidate {
     NodeCardStyle::Kind kind;
     qreal fontScale;
-    qreal gap; ///< Minimum gap between columns.
+    qreal gap; ///< The minimum horizontal space between two columns of node cards, in pixels.
 };
 constexpr auto fullCard = NodeCardStyle::Kind::Full, compactCard = NodeCardStyle::Kind::Compact;
 constexpr std::array<StateStyleCandidate, 10> stateStyleCandidates{{{fullCard, 1.08, comfortableLinkLength},

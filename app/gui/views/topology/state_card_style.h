@@ -22,9 +22,10 @@ struct StateCardMetrics {
 
     QFont plainFont, boldFont, countFont;
     qreal lineHeight = 0;
-    qreal spacing = 0; ///< Gap between parts, and padding around text in a box.
+    qreal spacing = 0; ///< The gap between the sections of a node's card. Also the padding around boxed text.
     qreal iconWidth = 0; ///< Width of an icon before a text, including the gap.
-    /// The heights of a card's parts, excluding their headings: the sample chart, a log entry or silence, and a
+    /// The heights of the parts of a node's card, excluding their headings. `stripHeight` is for the chart of recent
+    /// scrapes, `recordHeight` for one notification log entry or silence, and `notificationHeight` for one
     /// notification.
     qreal stripHeight = 0, recordHeight = 0, notificationHeight = 0;
     qreal phoneBorderWidth = 0, phoneHeaderHeight = 0;

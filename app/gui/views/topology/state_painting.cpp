@@ -186,7 +186,8 @@ void StatePainter::paintNotificationIcon(const QPointF& at, const PhoneNotificat
             notification.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
 }
 
-/// Paints the strip like a graph of `up`, with failed scrapes lower than successful ones.
+/// Paints one Prometheus server's scrapes of a target as a small graph of `up`. Failed scrapes are drawn lower than
+/// successful scrapes.
 void StatePainter::paintStrip(const QRectF& bounds, const SampleStrip& strip, int serverIndex)
 {
     const auto& colors = Theme::instance().colors();
@@ -315,7 +316,8 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
             Qt::AlignHCenter);
 }
 
-/// Paints arcs at the phone's upper corners. They aren't animated, so ringing needs no repaints.
+/// Paints "ringing" arcs at the upper corners of a receiver's card, which is drawn as a phone. The arcs aren't
+/// animated, so they need no repaints.
 void StatePainter::paintRinging(const QRectF& box)
 {
     constexpr int degree = 16;

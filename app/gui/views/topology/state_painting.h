@@ -20,8 +20,8 @@ public:
     void paintParts(const QRectF& box, const lab::NodeView& node);
     /// Paints a receiver as a phone that fills the entire card `box`.
     void paintPhone(const QRectF& box, const lab::NodeView& node);
-    /// Paints a one-line summary for a projector or a narrow view: the sample strip, the newest record, or icons for
-    /// the latest notifications.
+    /// Paints a one-line summary of the node's state, for a projector or a narrow view. Depending on the node, it shows
+    /// a chart of scraped samples, icons for the latest notifications, or the newest notification log entry or silence.
     void paintBand(const QRectF& box, const lab::NodeView& node);
 
     static qreal bandHeight(const NodeCardStyle& style) { return style.em() * 1.45; }
@@ -36,8 +36,8 @@ private:
     void paintNotification(const QRectF& box, const PhoneNotification& notification);
     void paintNotificationIcons(const QRectF& box, const PhoneState& phone);
     void paintNotificationIcon(const QPointF& at, const PhoneNotification& notification);
-    /// These draw one line at the top of `box`. Text that doesn't fit loses its trailing clauses. If a name still
-    /// doesn't fit, drawName() elides its middle.
+    /// drawTextLine() and drawName() draw one line of text at the top of `box`. Text that doesn't fit loses its
+    /// trailing clauses. If a name still doesn't fit, drawName() elides its middle.
     void drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
         Qt::Alignment align = Qt::AlignLeft);
     void drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);

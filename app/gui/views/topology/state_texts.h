@@ -31,14 +31,15 @@ public:
     static QString recordTitle(const StoredRecord& record);
     /// Returns where and when the node got a log entry or silence, such as "from alertmanager-1 · 00:21".
     static QString recordOrigin(const StoredRecord& record, Time start);
-    /// Returns a short status of the newest log entry or silence, such as "from a peer" or "expired".
+    /// Returns a short status of the newest item in `records`, such as "from a peer" or "expired". The items are
+    /// notification log entries if `isLog` is true, and silences otherwise.
     static QString recordSummary(const StoredRecords& records, bool isLog);
     /// Returns the label for a lost gossip message: "log entry lost" or "silence lost".
     static QString lostGossip(const LostGossip& gossip);
 
     static QString notificationTitle(const PhoneNotification& notification);
     static QString notificationKind(
-        const PhoneNotification& notification, const TopologyState& state); ///< "duplicate · 00:24"
+        const PhoneNotification& notification, const TopologyState& state); ///< A label such as "duplicate · 00:24".
     static QString notificationSender(const PhoneNotification& notification);
     /// Returns a label such as "and 3 earlier". It stands for the older notifications that don't fit on a receiver's
     /// card, which is drawn as a phone.

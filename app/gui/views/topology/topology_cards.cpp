@@ -207,7 +207,8 @@ void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
     paintChip(painter, box, view);
 }
 
-/// Paints a tag with the node's special properties on the card's upper edge.
+/// Paints a small tag on the upper edge of a node's card. The tag lists special properties of the node, such as "no
+/// volume".
 void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
     const auto text = sanitizeLine(lab::picture::nodeTagsText(view));

@@ -78,8 +78,8 @@ const lab::picture::DiagramFrame* TopologyView::frameAt(const QPointF& position,
     return nullptr;
 }
 
-/// Returns the lab's links whose drawn line (see lineOf()) satisfies `accepts`. The result has at most one link per
-/// pair of nodes.
+/// Returns the links between nodes that the predicate `accepts` selects. The predicate is called with the line that
+/// represents each link in the diagram (see lineOf()). The result has at most one link per pair of nodes.
 std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const
 {
     std::vector<lab::LinkView> links;
@@ -90,9 +90,9 @@ std::vector<lab::LinkView> TopologyView::linksForLines(const std::function<bool(
     return links;
 }
 
-/// Returns the links that a click at `position` hits, or an empty list if no line is within lineHitTolerance. A
-/// separately drawn line takes priority over a bundle. In a bundle, the nearest branch selects a card, and only that
-/// card's links are returned.
+/// Returns the network links under a click at `position`, or an empty list if no line is within lineHitTolerance. A
+/// link with its own line takes priority over a bundle (links that share one line, with a branch to each node card).
+/// For a bundle, returns only the links of the card whose branch is nearest to the click.
 std::vector<lab::LinkView> TopologyView::linksAt(const QPointF& position) const
 {
     const auto at = mapToScene(position);
@@ -403,7 +403,8 @@ void TopologyView::selectNextFrame()
     m_viewport->ensureVisible(frameTitleRect(next % frames.size()));
 }
 
-/// Activates the selection or opens its menu. Links, machines and zones always open their menu.
+/// Activates the selected node, or opens its menu if `forMenu` is true. For a selected link, machine or zone, always
+/// opens the menu.
 void TopologyView::activateSelection(bool forMenu)
 {
     const auto* job = plan().jobOf(cardName(m_selectedNode));

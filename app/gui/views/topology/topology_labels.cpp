@@ -20,8 +20,8 @@ namespace {
 constexpr qreal markerTextGap = 4;
 /// The margin that link labels keep around a node's card. It leaves space for the outline of a selected node.
 constexpr qreal cardClearance = 5;
-/// The maximum number of faults that all get a text label. More labels would hide the diagram, so above this limit only
-/// the faults of the hovered node get text.
+/// The topology view labels every fault with text as long as there are at most this many faults. More labels would hide
+/// the diagram, so above this limit only the faults of the hovered node get text.
 constexpr std::size_t labelledFaultsMax = 10;
 
 QFont faultFont(int line) { return line == 0 ? Theme::font(0.85, QFont::DemiBold) : Theme::font(0.85); }
@@ -160,7 +160,8 @@ void TopologyView::paintFaultLabel(QPainter& painter, const LinkLabel& label) co
     }
 }
 
-/// Names the dashed line between the first two peers, unless the labels of faults may need that space.
+/// Paints the label "gossip" next to the dashed line between the first two Alertmanagers. Paints nothing if the diagram
+/// has fault labels, which may need that space, or if it has bundled links, machines or zones.
 void TopologyView::paintGossipLabel(QPainter& painter) const
 {
     const auto line = std::ranges::find_if(*m_figures, [&](const lab::picture::Figure& figure) {

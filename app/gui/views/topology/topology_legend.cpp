@@ -89,7 +89,7 @@ std::vector<TopologyLegend::Entry> TopologyLegend::entries() const
     return out;
 }
 
-/// Paints as many entries as fit beside the button.
+/// Paints as many legend entries as fit to the left of the replay button.
 void TopologyLegend::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();

@@ -28,7 +28,8 @@ struct SampleStrip {
 
     std::string target;
     std::vector<Sample> samples = {};
-    std::vector<double> folds = {}; ///< X positions at which the axis omits a period without changes.
+    /// The x positions of the breaks in the time axis. Each break skips a period in which nothing changed.
+    std::vector<double> folds = {};
 
     bool operator==(const SampleStrip&) const = default;
 };
@@ -51,7 +52,8 @@ struct StoredRecord {
     bool isLocal = true;
     std::string peer = {}; ///< The Alertmanager that gossiped this silence or notification log entry. Empty if unknown.
     Time at = zeroTime;
-    bool isNew = false; ///< It was stored less than recentHighlightDuration ago.
+    /// True if this silence or notification log entry was stored less than recentHighlightDuration ago.
+    bool isNew = false;
 
     bool operator==(const StoredRecord&) const = default;
 };
@@ -60,7 +62,8 @@ struct StoredRecord {
 struct StoredRecords {
     std::optional<StoredRecord> newest = {};
     int otherCount = 0; ///< Number of log entries or active silences besides `newest`.
-    /// False if the node may hold records that the trace doesn't show, such as those loaded from disk.
+    /// True if all of the Alertmanager's silences or notification log entries are known. False if some may be missing
+    /// from the event trace, for example because they were loaded from disk.
     bool isComplete = true;
 
     bool operator==(const StoredRecords&) const = default;
@@ -74,7 +77,8 @@ struct PhoneNotification {
     bool isResolved = false;
     std::string title = {}, sender = {};
     Time at = zeroTime;
-    int attempts = 1; ///< Number of consecutive failed attempts.
+    /// For a failed notification: the number of consecutive failed send attempts that this entry represents.
+    int attempts = 1;
     bool isFromEarlierStep = false;
 
     bool operator==(const PhoneNotification&) const = default;
@@ -82,9 +86,10 @@ struct PhoneNotification {
 
 /// The state of a receiver, which the topology view draws as a phone.
 struct PhoneState {
-    int receivedCount = 0; ///< Notifications since the start of the run.
+    int receivedCount = 0; ///< The number of notifications that the receiver has got since the start of the run.
     std::vector<PhoneNotification> recentNotifications = {}; ///< The receiver's latest notifications, newest first.
-    /// A notification arrived less than recentHighlightDuration ago.
+    /// True if the receiver's phone icon is shown ringing, because a notification arrived less than
+    /// recentHighlightDuration ago.
     bool isRinging = false;
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
     int firingCount = 0, resolvedCount = 0; ///< Notifications received during the current step, by their status.
@@ -102,10 +107,11 @@ struct NodeCardState {
     bool operator==(const NodeCardState&) const = default;
 };
 
-/// Gossip that was sent into a link which is still cut.
+/// A gossip message that was lost because its network link was cut. It is listed only while that link remains cut.
 struct LostGossip {
     std::string from, to;
-    bool isSilence = false; ///< True for a silence, false for a notification log entry.
+    /// True if the lost gossip message carried a silence, false if it carried a notification log entry.
+    bool isSilence = false;
 
     bool operator==(const LostGossip&) const = default;
 };
@@ -121,7 +127,7 @@ struct TopologyState {
     std::vector<LostGossip> lostGossip = {};
     std::string sampleTarget = {}; ///< The target whose scrapes are shown.
 
-    /// Returns the state of `node`, or nullptr if it displays none.
+    /// Returns the state that the card of `node` displays, or nullptr if that card displays no state.
     const NodeCardState* findCard(const std::string& node) const;
     /// Returns the index of `server` in `servers`, or -1.
     int serverIndexOf(const std::string& server) const;

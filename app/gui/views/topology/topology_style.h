@@ -11,7 +11,8 @@ namespace halab::app {
 struct TopologyStyle {
     NodeCardStyle cards;
     lab::picture::DiagramMetrics measures;
-    /// Whether cards show their node's full state, or only a one-line summary (a band).
+    /// `showsState` is true if each card shows its node's full state. `showsBands` is true if each card shows only a
+    /// one-line summary (a band). Both may be false.
     bool showsState = false, showsBands = false;
 };
 

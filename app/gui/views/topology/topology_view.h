@@ -92,8 +92,9 @@ public:
     /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
     lab::picture::DiagramFocus focus() const;
 
-    /// The next three functions act like a click on a card, frame or link. If the element represents several nodes or
-    /// links, a menu lets the user choose one. `at` is in screen coordinates.
+    /// activateCard(), activateFrame() and activateLink() act like a click on a node's card, on the frame around a
+    /// machine or zone, and on a link. If the element represents several nodes or links, a menu lets the user choose
+    /// among them. `at` is in screen coordinates.
     void activateCard(const std::string& card, const QPoint& at, bool forMenu);
     void activateFrame(const lab::picture::DiagramFrame& frame, const QPoint& at);
     void activateLink(const std::vector<lab::LinkView>& links, const QPoint& at);
@@ -108,7 +109,7 @@ public:
         QStringList lines;
         bool hasLoss = false; ///< True if gossip was lost on the link. The label's second line then says what was lost.
     };
-    /// Returns the labels as last painted, in scene coordinates.
+    /// Returns the labels of the links between nodes as last painted, in scene coordinates.
     const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels; }
 
     QSize sizeHint() const override { return {760, 520}; }
@@ -187,7 +188,7 @@ private:
     void invalidateCard(const std::string& card);
     void invalidateChanges(const lab::picture::DiagramPlan& before);
     void invalidateChanges(const TopologyState& before);
-    /// Returns the state displayed on the node's card, or nullptr for a plain card.
+    /// Returns the state details that the node's card displays, or nullptr if the card displays no such details.
     const NodeCardState* shownStateOf(const std::string& node) const
     {
         return m_showsState ? m_state.findCard(node) : nullptr;
@@ -259,7 +260,8 @@ private:
     bool m_areLabelsStale = true;
     mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Polyline> m_routeCache;
     std::vector<MovingGlyph> m_glyphs;
-    std::vector<PlacedMessage> m_placedMessages; ///< The visible subset of m_glyphs, with positions.
+    /// The animated messages that are currently visible, with their positions. A subset of m_glyphs.
+    std::vector<PlacedMessage> m_placedMessages;
 };
 
 } // namespace halab::app

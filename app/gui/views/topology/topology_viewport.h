@@ -35,8 +35,8 @@ public:
     /// Returns the transform from scene to widget coordinates.
     QTransform transform() const;
     qreal scale() const { return m_scale * m_zoom; }
-    /// Returns the area in which the zoom buttons would hide content permanently. Returns a null rectangle if the
-    /// buttons are hidden, the user has zoomed, or the diagram can scroll vertically.
+    /// Returns the rectangle that the zoom buttons cover, if the user cannot scroll the diagram out from under them.
+    /// Returns a null rectangle if the buttons are hidden, the user has zoomed, or the diagram can scroll vertically.
     QRect areaUnderButtons() const;
 
     void zoomBy(qreal factor, const QPointF& around);

@@ -12,8 +12,8 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// The tabbed pane below the topology view. It holds the story of the step, the pages of the selected node, and the
-/// detail pages such as the events. Double-clicking the tabs collapses it.
+/// The tabbed pane below the topology view. It holds the current step's timeline, the selected node's inspector pages,
+/// and detail pages such as the event list. Double-clicking the tabs collapses the pane.
 class BottomPane : public QFrame {
     Q_OBJECT
 
@@ -23,17 +23,22 @@ public:
         QString id;
         QString title;
         QWidget* page = nullptr;
-        QWidget* tools = nullptr; ///< Shown beside the tabs while the page is current. May be nullptr.
+        /// The page's toolbar widget, shown beside the tabs while the page is current. May be nullptr.
+        QWidget* tools = nullptr;
         Visibility visibility = Visibility::WithDetails;
         double heightEm = 0; ///< The height that the page needs, in multiples of the font size. 0 accepts any height.
-        bool isLiveOnly = false; ///< The page cannot show the past, so it also gets the space of the timeline.
+        /// True if the page can show only the present state of the lab. The timeline is then hidden, and the page gets
+        /// its space.
+        bool isLiveOnly = false;
     };
 
     explicit BottomPane(QWidget* parent = nullptr);
 
-    /// Places `timeLine` below the page, and takes ownership. It is one of the details.
+    /// Places the widget `timeLine` below the pane's current page, and takes ownership. The widget belongs to the
+    /// detailed view, which setHasDetails() switches on and off.
     void setTimeLine(QWidget* timeLine);
-    /// Places `statusBar` below the pages that belong to the details, and takes ownership.
+    /// Places `statusBar` below the pane's pages and takes ownership of it. The bar is shown with the pages of the
+    /// detailed view.
     void setStatusBar(QWidget* statusBar);
     /// Inserts a tab at `index`, or appends it if `index` is negative. Takes ownership of the page and its tools.
     void addPage(const Page& page, int index = -1);
@@ -60,9 +65,11 @@ public:
     bool isCollapsed() const { return m_isCollapsed; }
 
     enum class DisplayMode {
-        Full, ///< The timeline, the tabs and the current page.
-        TimeLineOnly, ///< Only the timeline, below another pane in a small window.
-        SinglePage, ///< The current page and the timeline. For a small window, which provides the tabs itself.
+        Full, ///< The bottom pane shows the timeline, its tabs and the current page.
+        /// The bottom pane shows only the timeline. Used in a small window while another pane is shown above it.
+        TimeLineOnly,
+        /// Shows the current page and the timeline, but no tabs. Used in a small window, which has its own tab bar.
+        SinglePage,
     };
     void setDisplayMode(DisplayMode mode);
     DisplayMode displayMode() const { return m_displayMode; }

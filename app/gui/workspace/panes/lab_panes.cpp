@@ -22,8 +22,10 @@ namespace {
 // All sizes are in em. Below the first three, more panes collapse into tabs.
 constexpr double collapseToTabsBelowWidth = 70, collapseToTabsBelowHeight = 36, collapseGuideBelow = 44;
 constexpr double defaultGuideWidth = 27.5, guideMin = 22;
-constexpr double narrowGuideBelow = 92; ///< In a window narrower than this, the guide gets only its minimum width.
-/// By default the topology view gets the height that its full cards need. The bottom pane gets the rest, within limits.
+/// The window width, in em, below which the exercise guide gets only its minimum width.
+constexpr double narrowGuideBelow = 92;
+/// Default pane heights, in em. The topology view gets topologyHeightPreferred, which fits full-size node cards. The
+/// bottom pane gets the remaining height, clamped to bottomPaneDefaultMin and bottomPaneDefaultMax.
 constexpr double topologyHeightPreferred = 38, bottomPaneDefaultMin = 15, bottomPaneDefaultMax = 28;
 constexpr double topologyHeightMin = 13, bottomPaneMin = 8;
 constexpr double savedPaneSizeMax = 200;
@@ -306,8 +308,9 @@ int LabPanes::bottomPaneHeight() const
     return std::min(std::max(normal, m_bottomPane->requestedHeight()), height() - emToPixels(topologyHeightMin));
 }
 
-/// Called when the user moves the splitter. The new height applies to all pages, unless the current page needed more
-/// height than the others. Resizing the editor therefore does not shrink the topology view for good.
+/// Stores the bottom pane's height after the user has moved the splitter. The height normally applies to all pages of
+/// the pane. If the current page requests extra height, as the editor does, only that page's height changes. Enlarging
+/// the editor therefore does not permanently shrink the topology view.
 void LabPanes::onBottomPaneResized()
 {
     if (isTabbed() || m_bottomPane->isCollapsed())
@@ -335,8 +338,8 @@ void LabPanes::showEvent(QShowEvent* event)
     updateLayout();
 }
 
-/// Closes the pages of a node on Esc. While the user is typing, Esc is meant for a completion popup, so they stay open.
-/// Otherwise further keys would go to the topology view, where they could stop a node.
+/// Closes the node inspector on Esc, unless the user is typing. While typing, Esc is meant for a completion popup.
+/// Closing the inspector then would send the next keystrokes to the topology view, where they could stop a node.
 void LabPanes::keyPressEvent(QKeyEvent* event)
 {
     const auto page = isTabbed() ? m_tabs->current() : m_bottomPane->currentPage();

@@ -48,8 +48,9 @@ public:
     TabStrip* tabs() const { return m_tabs; }
 
 Q_SIGNALS:
-    void detailsRequested(); ///< Emitted when the user requests a page that is only shown with the details.
-    void closeRequested(); ///< Emitted on Esc while the pages of a node are shown.
+    /// Emitted when the user requests a page that is available only in the lab's detailed view.
+    void detailsRequested();
+    void closeRequested(); ///< Emitted when the user presses Esc while the inspector shows a node.
     void arranged(); ///< Emitted when the set of visible panes may have changed.
 
 protected:
@@ -64,7 +65,9 @@ private:
     void updateLayout();
     void updateVisibility();
     void updateSizes();
-    bool isStacked() const; ///< Returns true if the topology view is above the guide, as when embedded and narrow.
+    /// Returns true if the topology view is above the exercise guide instead of beside it. That is the case if the app
+    /// is embedded in a web page and is narrow.
+    bool isStacked() const;
     /// Returns the ID of the pane that contains `widget`, or an empty string.
     QString pageContaining(const QWidget* widget) const;
     int guideWidth() const;
@@ -85,7 +88,8 @@ private:
     QString m_guideTitle = tr("Guide");
     CollapseLevel m_collapseLevel = CollapseLevel::Nothing;
     double m_guideWidthEm;
-    double m_bottomPaneHeightEm; ///< The height that the user chose, or 0 to derive it from the window's height.
+    /// The bottom pane's height in em, as chosen by the user. If 0, the height is derived from the window's height.
+    double m_bottomPaneHeightEm;
     bool m_hasGuide = true;
 };
 

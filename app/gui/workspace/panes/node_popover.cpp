@@ -53,8 +53,9 @@ void NodePopover::refresh()
         place();
 }
 
-/// Moves the popover to the side of the card where it covers the least of the cards and the banner. It prefers the side
-/// that faces away from the middle, where the links are.
+/// Positions the popover next to its node's card. Chooses the side on which the popover hides the smallest area of node
+/// cards and the banner. Prefers the side facing away from the diagram's centre, because the links run through the
+/// centre.
 void NodePopover::place()
 {
     constexpr int padding = 6, distance = 4;

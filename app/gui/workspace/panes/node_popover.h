@@ -13,8 +13,8 @@ class NodePopover : public QFrame {
     Q_OBJECT
 
 public:
-    /// `parent` must contain `topology`. The popover is not a child of the view, whose accessible children are its
-    /// nodes.
+    /// Creates the popover, initially hidden. `parent` must be a widget that contains `topology`. The popover is not a
+    /// child of `topology` itself, because that view exposes only its nodes to screen readers.
     NodePopover(TopologyView& topology, QWidget* parent);
 
     /// Opens the popover for the selected node. It stays hidden if the lab does not control that node.

@@ -73,8 +73,8 @@ void RunPanes::makeCanvas(QWidget* page)
     m_popover = new NodePopover(*m_topology, box);
 }
 
-/// Shows or hides the tab of the step's evidence. The tab opens in place of the story, but not in place of a page that
-/// the user may be working in.
+/// Shows the tab with the step's evidence chart under `title`, or hides the tab if `title` is empty. Switches to the
+/// tab only from the step's timeline page, because the user may be working in any other page.
 void RunPanes::showEvidenceTab(const QString& title)
 {
     using enum BottomPane::Visibility;
@@ -177,8 +177,8 @@ void RunPanes::selectNode(const QString& node)
     m_rewind->sequence()->view()->setSelectedNode(node);
 }
 
-/// Shows the node's actions and opens its pages. In a small window the pages would hide the actions, so they open only
-/// on a second click.
+/// Shows the popover with the node's actions, and opens the node's inspector. In a small window the inspector would
+/// hide the popover, so the inspector opens only on a second click.
 void RunPanes::onNodePressed(const QString& node)
 {
     const bool isSecondClick = !m_popover->isHidden() && m_popover->node() == node;

@@ -36,15 +36,16 @@ public:
 
     /// Removes all actions that could change the nodes.
     void setReadOnly();
-    /// Marks the run as finished: even its last moment counts as past, and its nodes are read-only.
+    /// Marks the run as finished. The nodes become read-only, and even the end of the timeline is shown as history
+    /// instead of live state.
     void markRunFinished();
-    /// Returns the bottom pane to its normal size, and to its first page that is about the run instead of one node.
+    /// Restores the bottom pane's normal size, and selects its first tab other than the node inspector.
     void showOverview();
     /// Discards the run and leaves the panes empty until another run sends data.
     void clear();
     /// Selects `node` in all panes. An empty name selects the entire cluster.
     void selectNode(const QString& node);
-    /// Switches between the topology view and the node table. Has no effect while the canvas shows something else.
+    /// Switches between the topology view and the node table. Has no effect while another view is shown in their place.
     void toggleTable();
     bool showsTopologyOrTable() const;
     void focusCanvas();
@@ -53,7 +54,8 @@ public:
     /// Returns the widget stack that shows the topology view or the table view. The owning page may add other views to
     /// it.
     QStackedWidget* canvas() const { return m_canvas; }
-    /// Lets the page add widgets above and below the canvas.
+    /// Returns the vertical layout that holds the topology view and the node table. The owning page can add widgets
+    /// above and below them.
     QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
     TopologyView* topology() const { return m_topology; }
     TopologyLegend* legend() const { return m_legend; }
@@ -64,7 +66,7 @@ public:
     RewindController* rewind() const { return m_rewind; }
 
 Q_SIGNALS:
-    /// Emitted when the user clicks a node action, such as Stop. `fault` is its keyword.
+    /// Emitted when the user clicks a node action, such as Stop. `fault` is the action's command keyword.
     void nodeActionRequested(const QString& node, const std::string& fault);
     void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
     void tableToggled(bool isTable);
@@ -89,7 +91,8 @@ private:
     RewindController* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
     NodePopover* m_popover = nullptr;
-    /// The page that was open before a click on a node. An action on that node returns to it, to show the effect.
+    /// The bottom pane's page that was open before the user clicked a node. The pane returns to this page after an
+    /// action on the node, to show the action's effect.
     QString m_pageBeforeClick;
     bool m_showsTable = false, m_isReadOnly = false;
 };

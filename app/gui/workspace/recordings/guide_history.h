@@ -14,8 +14,8 @@ namespace halab::app {
 class GuideHistory {
 public:
     GuideHistory() = default;
-    /// Builds the history by grading `recording` again. Returns an error if the recorded lab cannot be loaded. A
-    /// free-play cluster has no guide and yields an empty history.
+    /// Builds the history of the exercise guide's states by grading `recording` again. Returns an error if the recorded
+    /// lab cannot be loaded. A recording of a user's own cluster has no guide, and yields an empty history.
     static Result<GuideHistory> fromRecording(const lab::Recording& recording);
 
     /// Returns the guide as of `moment`, or nullptr if there is none.

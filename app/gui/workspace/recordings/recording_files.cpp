@@ -27,7 +27,8 @@ struct RecordingFiles {
     Q_DECLARE_TR_FUNCTIONS(RecordingFiles)
 };
 
-/// Returns a default path: "Lose one Prometheus" → "~/Documents/lose-one-prometheus.halab".
+/// Returns the default path for saving a file of the lab `title`. For example, "Lose one Prometheus" gives
+/// "~/Documents/lose-one-prometheus.halab".
 QString suggestedPath(const QString& title, const QString& extension)
 {
     QString name;

@@ -61,7 +61,8 @@ private:
     std::unique_ptr<lab::Recording> m_recording;
     GuideHistory m_guideHistory;
     QString m_path, m_comparisonHtml;
-    LabAccess m_nullLabAccess; ///< A placeholder, because no lab is running behind these panes.
+    /// A do-nothing LabAccess for the panes. They require one, but no lab is running while a recording is shown.
+    LabAccess m_nullLabAccess;
     RunHeaderBar* m_header;
     RunSummary* m_summary = nullptr;
     RunPanes* m_panes = nullptr;

@@ -81,8 +81,8 @@ void BranchController::branchAt(Duration at)
         });
 }
 
-/// Saves the current run at position `now`, then starts a branch of that run. `at` is the branch point, measured from
-/// the start of the lab.
+/// Saves the current run up to the journal position `now`. Then starts an alternative run (a branch) by replaying the
+/// journal up to `at`, a time measured from the start of the lab.
 void BranchController::saveRunAndBranch(
     Duration at, const lab::journal::Journal& journal, const lab::journal::JournalPosition& now)
 {

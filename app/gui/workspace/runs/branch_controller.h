@@ -30,13 +30,15 @@ public:
     /// Starts a new run that branches off the current run at the timeline's playhead. A real-time lab cannot branch; in
     /// that case, emits simulatedWorldRequested() instead.
     void branchFromPlayhead();
-    /// Branches from `moment` of a recording of the open lab. The recording becomes the first run.
+    /// Starts a new run that branches off `recording` at the time `moment`. The recording must be of the open lab. It
+    /// becomes the first entry in the list of runs.
     void branchFromRecording(const lab::Recording& recording, Time moment);
     /// Runs one of the exercise's "What if" variants, which repeats a step with a different action.
     void tryFork(int index, const lab::GuideView& guide);
 
 Q_SIGNALS:
-    /// Tells the views to discard their run, because another is about to be replayed from its start.
+    /// Emitted just before a lab run is replayed from its start. The views must discard the data of the run that they
+    /// currently show.
     void restarting();
     void simulatedWorldRequested();
     void branchRejected(const QString& reason);
@@ -49,7 +51,8 @@ private:
     void restoreCurrentRun(); ///< Restores the current run to the state in which the user left it.
     void startPendingFork();
 
-    /// A requested "What if" variant. It waits until there is a simulated run to branch from.
+    /// A "What if" scenario that the user has requested but that has not started yet. It starts once there is a
+    /// simulated run to branch from.
     struct PendingFork {
         /// The requested “What if” variation, as an index into GuideView::forks. -1 if no request is pending.
         int index = -1;

@@ -35,7 +35,8 @@ bool isSameEvent(const RunMark* a, const RunMark* b, Duration tolerance)
     return isAlike && std::chrono::abs(a->at - b->at) <= tolerance;
 }
 
-/// Returns the `marks` that have no counterpart in `others`. Each of `others` is matched at most once.
+/// Compares the timeline events (RunMark) of two runs. Returns the events in `marks` that have no equivalent in
+/// `others` at about the same time. Each event in `others` is matched at most once.
 MarkPointers unmatchedMarks(const MarkPointers& marks, MarkPointers others)
 {
     const auto timeOf = [](const RunMark* mark) { return mark->at; };

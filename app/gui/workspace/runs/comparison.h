@@ -15,7 +15,8 @@ namespace halab::app {
 /// The important events of a run, in time order.
 using RunMarks = std::vector<RunMark>;
 
-/// An event that occurs in only one of two runs. The text for the other run is empty.
+/// An event that occurs in only one of two compared runs. Either `firstRunText` or `secondRunText` describes it; the
+/// text of the run without the event is empty.
 struct RunDifference {
     Time at = zeroTime;
     QString firstRunText, secondRunText;
@@ -46,9 +47,10 @@ struct RunSoFar {
     Time end = zeroTime;
 };
 
-/// Returns the time up to which `run` is compared with `baseline`. The two runs act differently in `step`. The
-/// comparison ends when `run` finishes that step, because later steps aren't a result of the difference. If `run`
-/// hasn't finished the step, the step's end in `baseline` is used. The result is never later than run.end.
+/// Returns the end time for comparing the what-if run `run` with `baseline`. `step` is the exercise step in which their
+/// actions differ. The comparison ends when `run` finishes that step, because later steps aren't a result of the
+/// difference. If `run` hasn't finished the step, uses the time at which `baseline` finished it. The result is never
+/// later than run.end.
 Time variantEndTime(const RunSoFar& run, const RunSoFar& baseline, const QString& step);
 
 /// Summarizes a comparison for the user: until when both runs are the same, and the first event that occurs in only one

@@ -10,8 +10,8 @@ namespace halab::app {
 
 class Runs;
 
-/// Draws a run as a horizontal timeline with marks for its important events. The part that it shares with its parent
-/// run is drawn as a thin line.
+/// An item delegate that draws a lab run as a horizontal timeline with markers for important events. If the run
+/// branched off another run, the time before the branch is drawn as a thin line.
 class LaneDelegate : public QStyledItemDelegate {
     Q_OBJECT
 

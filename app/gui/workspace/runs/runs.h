@@ -20,8 +20,10 @@ struct WhatIfStep {
 struct LabRunBranch {
     QString name{};
     int parent = -1; ///< Index of the run that this one branched from; -1 if it starts at the beginning of the lab.
-    Duration branchOffset{}; ///< Time from the start of the lab to the branch point.
-    /// The lab plays this run, or replays what somebody else did. It does not count as the student's progress.
+    /// The lab time at which this run diverges from its parent run, measured from the start of the lab.
+    Duration branchOffset{};
+    /// True if this run is played automatically or replays somebody else's actions. Such a run does not count as the
+    /// student's progress.
     bool isPlayback = false;
     WhatIfStep whatIfStep{};
     RunMarks marks{};
@@ -56,7 +58,8 @@ public:
     void branch(Duration branchOffset);
     /// Marks the current run as played by the lab rather than by the student, and renames it.
     void markAsPlayback(const QString& name, const WhatIfStep& step = {});
-    /// Makes an existing run current. Its marks are collected again while it is replayed.
+    /// Makes the run at `index` the current run. Clears the run's list of notable events (`marks`), which is filled
+    /// again while the run is replayed.
     void switchTo(int index);
     /// State of the current run. After branch() and switchTo() the run is replayed, and its list of events is
     /// incomplete until the state is Ready.
@@ -80,9 +83,9 @@ public:
     /// Returns whichever of the runs `first` and `second` is a “What if” variation and not an ancestor of the other. If
     /// both are, returns the run that branches off earlier. Returns nullptr if neither is.
     const LabRunBranch* whatIfBetween(int first, int second) const;
-    /// Returns the time at which the comparison of run `index` with another run ends. `whatIf` is a run that tries a
-    /// variation of one step; the comparison ends with that step. If `whatIf` is nullptr, returns the end of run
-    /// `index`.
+    /// Returns the time up to which run `index` is compared with another run. `whatIf` is a run that tries a variation
+    /// of one exercise step, or nullptr. If it is set, the comparison stops at the end of that step. Otherwise it stops
+    /// at the end of run `index`.
     Time comparisonEnd(int index, const LabRunBranch* whatIf) const;
 
 Q_SIGNALS:

@@ -30,7 +30,8 @@ struct DifferenceColumn {
     enum { When, Run, Event, Count };
 };
 
-constexpr int comparisonIntervalMs = 250; ///< Time between updates while a run advances.
+/// The refresh interval of the run comparison page while a run is in progress.
+constexpr int comparisonIntervalMs = 250;
 /// Maximum width of the column with run names, as a fraction of the table's width. The first limit is for the table of
 /// runs, the second for the table of differences. They keep a long name from crowding out the other columns.
 constexpr double nameColumnShareMax = 0.36, onlyInColumnShareMax = 0.22;
@@ -259,7 +260,8 @@ void RunsPage::updateLanes()
     m_runTable->viewport()->update();
 }
 
-/// Returns the “What if” run of the current comparison, or nullptr if it involves none.
+/// Returns the “What if” variation among the two runs being compared. Returns nullptr if no runs are being compared or
+/// neither is such a variation.
 const LabRunBranch* RunsPage::comparedWhatIf() const
 {
     const int selectedIndex = selectedRun(), counterpart = m_runs.counterpartOf(selectedIndex);

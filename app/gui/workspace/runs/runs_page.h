@@ -31,7 +31,8 @@ public:
     QWidget* tools() const { return m_tools; }
     QTableWidget* runTable() const { return m_runTable; }
     QTableWidget* differenceTable() const { return m_differenceTable; }
-    /// Sets whether the lab is simulated. Only a simulated lab can change its past, and so have several runs.
+    /// Sets whether the lab is simulated. Only a simulated lab can have several runs, because only it can branch off
+    /// from an earlier point in time.
     void setSimulated(bool simulated);
     void selectRun(int run);
     int selectedRun() const;

@@ -25,16 +25,18 @@ class VariationView : public QWidget {
 public:
     struct Texts {
         QString title;
-        /// The question displayed during playback, in the place where the outcome appears afterwards.
+        /// The question displayed while a “What if” scenario plays. The scenario's outcome replaces the question at the
+        /// end.
         QString question;
         QString backLabel; ///< Label of the button that leaves the view.
     };
 
     explicit VariationView(QWidget* parent);
 
-    /// Loads `played` and shows its final state.
+    /// Loads `played`, the result of a simulation such as a “What if” scenario, and shows the lab's state at its end.
     void showPlayed(const PlayedVariationPtr& played, const Texts& texts);
-    /// Plays the variation from its beginning. A long one is played faster than lab time.
+    /// Plays back the what-if run from its beginning. A long run is sped up, so that the playback takes at most 15
+    /// seconds.
     void play();
     bool isPlaying() const { return m_frameTimer.isActive(); }
 
@@ -44,7 +46,8 @@ public:
 
 Q_SIGNALS:
     void backRequested();
-    void ended(const QString& outcome); ///< Emitted when the final state is shown.
+    /// Emitted when the playback of the “What if” scenario ends. `outcome` is the displayed summary.
+    void ended(const QString& outcome);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -58,7 +61,7 @@ private:
     void showEnd();
 
     PlayedVariationPtr m_played;
-    lab::SnapshotPtr m_shownFrame; ///< The frame of m_played that is on screen.
+    lab::SnapshotPtr m_shownFrame; ///< The snapshot of the what-if run (m_played) that is currently on screen.
     Texts m_texts;
     StateHistory m_state;
     lab::StoryBuilder m_storyReader;

@@ -69,8 +69,9 @@ void Variations::play(int index, std::optional<std::size_t> value, const Variati
         .sliderValueIndex = value});
 }
 
-/// Shows a finished simulation. If a slider requested it, the final state appears at once and the slider keeps the
-/// keyboard focus. A “What if” is played from its beginning.
+/// Shows the result of simulating a variation of the exercise. If the student chose the variation with a slider, its
+/// final state appears at once, and the slider keeps the keyboard focus. A “What if” scenario is instead played from
+/// its beginning.
 void Variations::show(const PlayedVariationPtr& played)
 {
     if (!m_view) {

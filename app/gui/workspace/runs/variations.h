@@ -24,7 +24,7 @@ public:
 
     /// Plays one of the exercise's alternative “What if” scenarios. `index` refers to GuideView::forks.
     void playFork(int index);
-    /// Cancels or hides the variation and shows the student's lab again.
+    /// Cancels or hides the “What if” scenario and shows the student's lab again.
     void close();
     /// Returns the widget that shows “What if” scenarios, or nullptr if no scenario has been shown yet.
     VariationView* view() const { return m_view; }
@@ -46,7 +46,8 @@ private:
     LabPanes& m_panes;
     VariationPlayer m_player;
     VariationView* m_view = nullptr;
-    VariationView::Texts m_texts; ///< Texts of the most recently requested variation.
+    /// The title and labels for the most recently requested simulation, such as a “What if” scenario.
+    VariationView::Texts m_texts;
     /// The index of the exercise step whose slider started the latest simulation. -1 if a “What if” variant started it
     /// instead.
     int m_sliderStep = -1;

@@ -28,7 +28,8 @@ private:
     /// The state of one notification attempt across its requests.
     struct Progress {
         Step step = Step::Search;
-        std::string issueKey = {}; ///< Key of the issue that the search found; empty if it found none.
+        /// The key of the existing Jira issue found by the search request. Empty if no issue was found.
+        std::string issueKey = {};
         /// Whether the Jira issue found by the search is done. std::nullopt if the issue has no status.
         std::optional<bool> isDone = {};
         std::string transition = {}; ///< Name of the transition to apply to the issue.

@@ -170,7 +170,8 @@ private:
         return message;
     }
 
-    /// Set by the first attempt, so that the warning about an ignored role or profile is logged only once.
+    /// True once a notification attempt has checked the settings for an AWS role or profile, which are ignored. Ensures
+    /// that the warning about them is logged only once.
     bool m_isRoleChecked = false;
     std::optional<std::string> m_templateError; ///< The first template error of the attempt that is being built.
 };

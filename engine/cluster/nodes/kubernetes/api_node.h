@@ -21,8 +21,8 @@ struct ApiOptions {
 void bindFlags(Flags& flags, ApiOptions& options);
 std::unique_ptr<Node> makeApiNode(Host& host, const NodeSpec& spec, const ApiOptions& options);
 
-/// Returns the objects that the node last applied; every apply yields a new pointer. Returns nullptr for other kinds of
-/// nodes.
+/// Returns the Kubernetes objects that the lab's `kubernetes` node last applied. Every apply yields a new pointer.
+/// Returns nullptr if `node` is of another kind.
 std::shared_ptr<const ManifestObjects> appliedObjectsOf(const Node* node);
 
 /// Checks that the lab has at most one `kubernetes` node, that its manifests are valid, and that each of their pods is

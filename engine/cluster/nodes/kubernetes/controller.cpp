@@ -16,7 +16,8 @@ namespace halab::lab::kubernetes {
 namespace {
 
 constexpr auto tickInterval = std::chrono::milliseconds{200};
-constexpr auto evictionRetryInterval = std::chrono::seconds{5}; ///< kubectl drain: "will retry after 5s"
+/// The delay before a rejected pod eviction is retried. Matches `kubectl drain`, which prints "will retry after 5s".
+constexpr auto evictionRetryInterval = std::chrono::seconds{5};
 constexpr auto upgradeDuration = std::chrono::seconds{5};
 
 } // namespace

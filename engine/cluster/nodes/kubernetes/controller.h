@@ -37,7 +37,8 @@ public:
     Status drain(const std::string& machine, bool isUpgrade);
     Status uncordon(const std::string& machine);
     bool isCordoned(const std::string& machine) const;
-    /// Returns true if the node is a pod without a machine, which cannot be started.
+    /// Returns true if the lab node is a Kubernetes pod that has not been scheduled onto a machine. Such a pod cannot
+    /// be started.
     bool isPending(const std::string& node) const;
     /// Adds the Kubernetes status of a node to its state text and badge.
     void annotateNodeView(NodeView& view) const;
@@ -79,7 +80,9 @@ private:
     struct Drain {
         std::string machine;
         bool isUpgrade = false, hasBegun = false, isComplete = false;
-        Time nextActionAt = zeroTime; ///< when to retry evictions, or when the upgrade ends
+        /// When to retry evicting the machine's pods. Once a drain for an upgrade is complete, this is instead the time
+        /// at which the upgrade ends.
+        Time nextActionAt = zeroTime;
     };
 
     void tick();
@@ -127,7 +130,8 @@ private:
     std::vector<Drain> m_drains;
     std::map<std::string, Fields> m_reportedStatus; ///< the last recorded status, by StatefulSet name
     using LinkEnds = std::pair<std::string, std::string>;
-    /// the last recorded list of open ports, by source node and pod
+    /// The ports that the NetworkPolicies leave open from a lab node to a pod, as last recorded in the event trace.
+    /// Keyed by source node and pod.
     std::map<LinkEnds, std::string> m_reportedOpenPorts;
     /// The link faults that simulate the NetworkPolicies, keyed by the link's two nodes. Covers only traffic that the
     /// nodes actually send.

@@ -12,7 +12,7 @@ namespace halab::lab::kubernetes {
 namespace {
 
 constexpr Duration initialBackOff = std::chrono::seconds{10}, backOffMax = std::chrono::minutes{5};
-/// a container that has run this long resets its back-off
+/// A container's restart delay (CrashLoopBackOff) is reset once the container has run for this long.
 constexpr Duration backOffResetAfter = std::chrono::minutes{10};
 constexpr std::array<const char*, 3> probeNames{"startupProbe", "livenessProbe", "readinessProbe"};
 

@@ -10,7 +10,8 @@ namespace halab::deploy::compose {
 
 namespace {
 
-/// Returns true for names such as "machine-1.env" and ".env.production", but not for ".env" or sample files.
+/// Returns true if `name` has the form "NAME.env" or ".env.NAME", such as "machine-1.env". Returns false for plain
+/// ".env", and for sample files such as ".env.example".
 bool isNamedEnvFile(std::string_view name)
 {
     for (const std::string_view sample : {"example", "sample", "template", "dist", "default"})

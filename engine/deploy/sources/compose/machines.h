@@ -9,7 +9,7 @@
 
 namespace halab::deploy::compose {
 
-/// A machine that runs the project, with the variables used for interpolation there.
+/// A machine that runs the Compose project, with that machine's values for the project's ${VARIABLE} references.
 struct ComposeMachine {
     /// The machine's name, taken from its env file: "machine-1" for machine-1.env. Empty if there is only one machine.
     std::string name;

@@ -16,15 +16,19 @@ struct ComposeProject {
     /// servers.
     std::string site;
     std::vector<std::string> files; ///< Paths of the project's Compose files. Later files override earlier ones.
-    Tristate isInSwarm = Tristate::Unknown; ///< Whether a script deploys it to a Swarm; Unknown if no script starts it.
-    /// The entries of `files` that are only assumed to be started with the others.
+    /// Whether a script deploys this Compose project to a Docker Swarm. Unknown if no script starts the project.
+    Tristate isInSwarm = Tristate::Unknown;
+    /// The Compose files in `files` that are only assumed to belong to this project. Nothing confirms that they are
+    /// started together with the project's other files.
     std::vector<std::string> assumedFiles = {};
 };
 
-/// Returns all compose projects in the input. Files that a script starts together form one project. In each folder, the
-/// default file and its override file form the main project. Another file joins the main project if its services are
-/// all new, or if it is a partial override that the user named. A self-contained file that redefines services forms a
-/// separate project.
+/// Groups the input's Compose files into projects:
+/// - Files that a script starts together form one project.
+/// - In each folder, the default Compose file and its override file form the main project.
+/// - Another file joins the main project if all its services are new.
+/// - A partial override file joins the main project if the user named that file.
+/// - A self-contained file that redefines services forms a separate project.
 std::vector<ComposeProject> findProjects(DeploymentInput& input);
 
 /// Returns the project's services, merged from all its files, `extends` and `include`. Fills `topLevel`, and adds the

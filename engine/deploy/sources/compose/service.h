@@ -16,7 +16,7 @@ namespace halab::deploy::compose {
 
 /// The top-level volumes, networks, configs and secrets of a project, by name. Later files override earlier ones.
 struct TopLevelElements {
-    /// A definition and the file that contains it.
+    /// The YAML definition of one Compose volume, network, config or secret, and the file that contains it.
     struct Entry {
         const yaml::Node* node = nullptr;
         std::string file;
@@ -30,7 +30,9 @@ struct ComposeService {
     std::string name;
     SourceLocation location;
     SourceValue image;
-    std::string buildContext, dockerfile; ///< Paths from `build`; empty if the image is not built.
+    /// The paths of the build context and the Dockerfile, from the service's `build` key. Empty if the service does not
+    /// build its image.
+    std::string buildContext, dockerfile;
     std::optional<std::vector<SourceValue>> entrypoint, command;
     std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;

@@ -23,7 +23,8 @@ struct FieldMapping {
     std::string_view parentField, field, setting;
 };
 
-/// The custom resource fields whose alertmanager.yml key is not simply the field name in snake case.
+/// Maps fields of prometheus-operator resources, such as AlertmanagerConfig, to alertmanager.yml keys. Lists only the
+/// exceptions. Other field names are just converted to snake case.
 constexpr std::array fieldMappings{FieldMapping{"", "sourceMatch", "source_matchers"},
     FieldMapping{"", "targetMatch", "target_matchers"}, FieldMapping{"", "urlSecret", "url"},
     FieldMapping{"", "bearerTokenSecret", "bearer_token"}, FieldMapping{"", "keySecret", "key"},
@@ -86,7 +87,8 @@ std::string mountPathOfReference(const Node& value)
     return std::string("/etc/alertmanager/") + (map != nullptr ? "configmaps/" : "secrets/") + name + "/" + key;
 }
 
-/// Converts the keys and values under `node` to alertmanager.yml form, in place.
+/// Converts the AlertmanagerConfig fields under `node` to their alertmanager.yml form, in place. `parentField` is the
+/// key that holds `node`. `namePrefix` is prepended to the names of receivers and time intervals.
 void convertFields(Node& node, std::string_view parentField, const std::string& namePrefix);
 
 void convertFieldValue(

@@ -15,7 +15,8 @@ namespace {
 struct WorkloadBudgets {
     std::vector<k8s::PodDisruptionBudget> budgets;
     SourceLocation location; ///< Source location of the last PodDisruptionBudget that was read.
-    bool isComplete = true; ///< False if a budget that may cover the pods could not be read.
+    /// True if `budgets` is complete. False if a PodDisruptionBudget may cover the pods but could not be read.
+    bool isComplete = true;
 };
 
 WorkloadBudgets readBudgets(

@@ -15,8 +15,9 @@ namespace {
 
 using yaml::Node;
 
-/// Finds known chart keys that are written in the wrong letter case, and adds them to `ignored`. Renames each key to
-/// avoid follow-up findings, unless the correct spelling is also present.
+/// Finds keys in Helm values that differ from a known chart key only in letter case, and adds them to `ignored`. Also
+/// corrects each such key in `values`, so that the typo causes no further findings. Leaves the key unchanged if the
+/// correct spelling is present too.
 void fixKeyCase(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
     struct KnownKey {

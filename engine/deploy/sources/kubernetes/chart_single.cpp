@@ -72,7 +72,8 @@ std::string chartFullName(const HelmRelease& release, const std::string& chart)
 Node& podSpecOf(Node& spec) { return ensureMember(ensureMember(spec, "template"), "spec"); }
 Node& firstContainerOf(Node& spec) { return ensureMember(podSpecOf(spec), "containers").items.front(); }
 
-/// Sets the pod labels and the anti-affinity that selects them.
+/// Sets the name and instance labels of the pod template in `spec`. Also sets the anti-affinity between these pods, as
+/// configured in the Helm `values`.
 void setLabelsAndAntiAffinity(Node& spec, const std::string& name, const std::string& instance, const Node& values)
 {
     Node& labels = ensureMember(ensureMember(ensureMember(spec, "template"), "metadata"), "labels");

@@ -91,7 +91,8 @@ bool hasDefaultAntiAffinity(std::string_view version)
     return count == 0 || (count < 3 && parsed.major == since.major) || parsed >= since;
 }
 
-/// Returns the base name of the chart's objects, like its `fullname` template.
+/// Returns the base name of the Kubernetes objects that the kube-prometheus-stack Helm chart creates. Follows the
+/// chart's `fullname` template.
 std::string stackFullName(const HelmRelease& release)
 {
     constexpr std::size_t lengthMax = 26;
@@ -120,7 +121,8 @@ void normalizeOperatorSpec(Node& spec)
         setScalar(ensureMember(spec, "version"), tag);
 }
 
-/// Adds an operator resource with the `chart` label that identifies the chart.
+/// Adds a prometheus-operator resource of `kind` to `cluster`, as the Helm chart would. The resource's `chart` label
+/// identifies the chart.
 void addChartResource(const HelmRelease& release, std::string_view kind, const std::string& name,
     const Node& locationNode, Node spec, ManifestCluster& cluster)
 {

@@ -73,7 +73,8 @@ std::string chartOfRelease(HelmRelease& release)
     return {};
 }
 
-/// Returns a release for `subchart` that has only the subchart's values.
+/// Converts the Helm `release` of a parent chart into a release of its `subchart`. The result keeps only the values
+/// under the subchart's key.
 HelmRelease subchartRelease(HelmRelease release, const Subchart& subchart)
 {
     release.chart = subchart.chart;

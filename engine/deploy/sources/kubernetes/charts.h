@@ -27,14 +27,18 @@ struct HelmRelease {
     SourceLocation location; ///< Location of the command or resource that installs this Helm release.
     /// The Helm values, with one layer per source, such as a values file or --set. Later layers override earlier ones.
     std::vector<ValuesLayer> layers;
-    std::vector<Subchart> subcharts; ///< The supported dependencies, if this is the user's own chart.
+    /// The chart's dependencies, limited to the charts that HA Lab supports. Used if the release installs the user's
+    /// own chart.
+    std::vector<Subchart> subcharts;
     std::vector<Gap> gaps;
     // `values` and `document` are filled in by mergeLayers().
     /// The Helm values that result from merging all `layers`. Their line and column numbers refer to the file of
     /// `document`.
     yaml::Node values;
     SourceDocument document;
-    bool areDefaultsKnown = true; ///< False if values that were not read may override the chart's defaults.
+    /// True if the Helm chart's defaults are known to apply. False if some Helm values could not be read, because they
+    /// might override the defaults.
+    bool areDefaultsKnown = true;
     std::string version = {}; ///< The chart version as written; empty means the latest.
 };
 
@@ -48,7 +52,8 @@ std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestClust
 /// empty, the chart's name is used.
 std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName);
 
-/// Adds the release's objects to `cluster`. Values that have no effect on the chart are recorded in `ignored`.
+/// Adds the Kubernetes objects of a Helm release to `cluster`. Helm values that have no effect on the chart are
+/// recorded in `ignored`.
 void installRelease(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored);
 
 /// Returns the chart name without its repository ("kube-prometheus-stack" for
@@ -63,24 +68,27 @@ std::string detectChart(const yaml::Node* values);
 /// Adds the Helm values in `document` to `release`, overriding earlier values. If the document is unavailable or
 /// invalid, records it as missing information (a Gap) under `displayName`. The chart's defaults then count as unknown.
 void addLayer(HelmRelease& release, const SourceDocument& document, const std::string& displayName);
-/// Adds a values file as the top layer. `path` is resolved against `folder` or one of its parents.
+/// Adds the Helm values file at `path` to `release`, overriding earlier values. `path` is resolved against `folder` or
+/// one of that folder's parents.
 void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::string& folder, const SourceValue& path);
-/// Adds a layer with one value, like `--set`. `path` is dotted: "alertmanager.alertmanagerSpec.replicas".
+/// Overrides one Helm value of `release`, as `helm --set` does, by adding a new layer of values. `path` is the dotted
+/// key, such as "alertmanager.alertmanagerSpec.replicas".
 void addSetting(HelmRelease& release, const std::string& path, const SourceValue& value);
-/// Returns the supported dependencies in the Chart.yaml of `folder`.
+/// Returns the Helm chart dependencies listed in `folder`/Chart.yaml. Includes only charts that HA Lab supports.
 std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& folder);
-/// Sets the release's subcharts from the chart in `folder`, and adds its values.yaml as the lowest layer.
+/// Loads the Helm chart in `folder` into `release`. Sets the release's subcharts, and adds the chart's values.yaml with
+/// the lowest priority.
 void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder);
-/// Returns a copy of `release` with its layers merged into `values`. YAML nodes store a line but no file, so all
-/// positions must refer to a single layer. `path` selects that layer: the topmost layer that contains `path` is used.
-/// If no layer does, shorter prefixes of `path` are tried. Values from other layers get the position of their parent
-/// map.
+/// Returns a copy of `release` with its layers of Helm values (such as values files) merged into `values`.
+/// YAML nodes store a line but no file, so only one layer can keep its source positions. That is the topmost layer
+/// containing the key `path`. If no layer contains it, shorter prefixes of `path` are tried. Values from other layers
+/// get the position of their parent map.
 HelmRelease mergeLayers(const HelmRelease& release, std::string_view path);
 
 // The emulated charts. Each install function adds the chart's objects to the cluster.
 
-/// Finds settings that kube-prometheus-stack ignores, and adds them to `ignored`. Misplaced specs and keys in the wrong
-/// letter case are also corrected in `values`, to avoid follow-up findings.
+/// Finds Helm values that kube-prometheus-stack ignores, and adds them to `ignored`. To avoid follow-up findings, also
+/// corrects two mistakes in `values`: a spec block in the wrong place, and a key in the wrong letter case.
 void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector<IgnoredSetting>& ignored);
 void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);

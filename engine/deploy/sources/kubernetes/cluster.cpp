@@ -48,7 +48,8 @@ std::string commonFolder(std::string_view a, std::string_view b)
     return std::string(a.substr(0, common));
 }
 
-/// Appends `cluster` to `out`, split into one cluster per folder if several files define the same server.
+/// Appends `cluster`, a set of Kubernetes manifests, to `out`. If several files define the same server, first splits
+/// the set into one ManifestCluster per folder.
 void splitByFolder(ManifestCluster cluster, std::vector<ManifestCluster>& out)
 {
     std::map<std::string, std::string> files;
@@ -84,8 +85,9 @@ void splitByFolder(ManifestCluster cluster, std::vector<ManifestCluster>& out)
         splitByFolder(std::move(part), out);
 }
 
-/// Appends `cluster` to `out`. If the same server exists in several namespaces, appends one cluster per namespace
-/// instead. Objects without a namespace are then copied to every cluster, unless they may define a server.
+/// Appends `cluster`, a set of Kubernetes objects, to `out`. If the same server exists in several namespaces, appends
+/// one set per namespace instead. An object without a namespace is then copied to every set, unless that object may
+/// define a Prometheus or Alertmanager.
 void splitByNamespace(ManifestCluster cluster, std::vector<ManifestCluster>& out)
 {
     std::map<std::string, std::string> namespaceByIdentity;

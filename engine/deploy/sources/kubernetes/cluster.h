@@ -26,8 +26,8 @@ struct ManifestCluster {
     void markIncomplete(
         Gap::Reason reason, SourceLocation location, std::string text, ServerAspect aspect = ServerAspect::Other);
 
-    /// Resolves a reference from `nameSpace` by the object's original or final name. Returns nullptr if there is no
-    /// match.
+    /// Returns the Kubernetes object with this kind, namespace and name, or nullptr. If an object was renamed, for
+    /// example by a kustomization, both its original and its final name match.
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;
 };
 
@@ -35,8 +35,8 @@ struct ManifestCluster {
 /// kustomization are not also read as plain manifests.
 std::vector<ManifestCluster> readClusters(DeploymentInput& input);
 
-/// Returns one cluster for each top-level kustomization, that is, each kustomization not included by another.
-/// `consumedFiles` receives the files that the kustomizations use.
+/// Returns one set of Kubernetes objects for each kustomization that no other kustomization includes. Adds the files
+/// that the kustomizations use to `consumedFiles`.
 std::vector<ManifestCluster> kustomizedClusters(DeploymentInput& input, std::set<std::string>& consumedFiles);
 
 } // namespace halab::deploy::kubernetes

@@ -13,12 +13,14 @@
 
 namespace halab::deploy::kubernetes {
 
-/// The pods of one workload, as Services, policies and budgets see them.
+/// The pods of one Kubernetes workload, with the properties that matter to Services, NetworkPolicies and
+/// PodDisruptionBudgets.
 struct PodGroup {
     std::string nameSpace;
     std::map<std::string, std::string> labels;
     std::vector<k8s::ContainerPortSpec> ports;
-    const yaml::Node* spec = nullptr; ///< The spec that holds `affinity` and `topologySpreadConstraints`.
+    /// The YAML spec that holds the pods' scheduling settings: `affinity` and `topologySpreadConstraints`.
+    const yaml::Node* spec = nullptr;
     std::vector<int> hostPorts = {};
     /// The servers that run in these pods, as indexes into `Deployment::servers`.
     std::vector<std::size_t> serverIndexes;
@@ -47,7 +49,8 @@ struct ClusterContext {
 /// Returns the DNS names of a Service, shortest first: "alertmanager", "alertmanager.monitoring" and so on.
 std::vector<std::string> serviceDnsNames(const std::string& service, const std::string& nameSpace);
 
-/// Returns `name`, qualified with the namespace, site or a number if another server already has it.
+/// Returns a unique server name based on `name`. If another server already has `name`, adds the Kubernetes namespace,
+/// the cluster's site name or a number.
 std::string uniqueServerName(const ClusterContext& site, const std::string& name, const std::string& nameSpace);
 
 /// Returns the port of --cluster.listen-address, or 9094 by default.
@@ -56,8 +59,8 @@ std::uint16_t gossipPortOf(const DeployedServer& server);
 /// Returns the location of `metadata.name`, which findings about the object as a whole point to.
 SourceLocation nameLocation(const Manifest& manifest);
 
-/// Returns a gap if the replica count in `countNode` is not a number or exceeds `modelledCount`, the number of pods in
-/// the model. Otherwise returns an empty vector.
+/// Returns one "not checked" note (Gap) if the replica count in `countNode` is not a number or exceeds `modelledCount`.
+/// `modelledCount` is the number of pods that HA Lab models. Otherwise returns an empty vector.
 std::vector<Gap> replicaCountGaps(const yaml::Node* countNode, int modelledCount, const std::string& file);
 
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.
@@ -68,7 +71,8 @@ void addWorkload(ClusterContext& site, const Manifest& manifest);
 void addFrontends(ClusterContext& site);
 /// Records for each Alertmanager whether the NetworkPolicies allow gossip over TCP and UDP.
 void applyNetworkPolicies(ClusterContext& site);
-/// Decides whether the pods of each resource may share a node, and gives each server a machine and a zone.
+/// Determines for each workload whether its pods may run on the same Kubernetes node. Also gives each server a machine
+/// and a zone.
 void evaluatePlacement(ClusterContext& site);
 /// Determines for each workload whether its PodDisruptionBudgets let a drain evict all its pods at once, and whether
 /// they block every eviction.

@@ -68,7 +68,8 @@ bool isShell(std::string_view program)
     return std::ranges::find(shells, fileNameOf(program)) != shells.end();
 }
 
-/// Appends the words of `script` that need no shell expansion to `out`, without quotes.
+/// Splits the shell command `script` into words, removes their quotes and appends them to `out`. Skips words that would
+/// need shell expansion.
 void addLiteralWords(const SourceValue& script, std::vector<SourceValue>& out)
 {
     std::string word;

@@ -34,7 +34,9 @@ SourceValue expandEnvReferences(SourceValue text, const ContainerEnvironment& en
 
 struct ContainerCommand {
     std::vector<SourceValue> words; ///< `command` followed by `args`.
-    bool isKnown = true; ///< False if a shell script builds the command line.
+    /// True if `words` is the server's actual command line. False if `command` starts a shell, whose script builds the
+    /// command line.
+    bool isKnown = true;
     bool usesImageDefaults = false; ///< True if neither `command` nor `args` is set.
     bool hasEntrypoint = false; ///< True if `command` overrides the image's entrypoint.
 };

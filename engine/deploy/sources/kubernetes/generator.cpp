@@ -18,7 +18,7 @@ SourceDocument loadGeneratorFile(DeploymentInput& input, const std::string& fold
     return documentOf(input, path);
 }
 
-/// Adds the `files`, `envs` and `literals` of a generator entry to `out`.
+/// Adds the `files`, `envs` and `literals` of a kustomization's configMapGenerator or secretGenerator entry to `out`.
 void addGeneratorData(DeploymentInput& input, const SourceDocument& kustomization, const yaml::Node& entry,
     const std::string& folder, std::map<std::string, SourceDocument>& out)
 {

@@ -13,7 +13,8 @@ namespace halab::deploy::kubernetes {
 void runGenerators(DeploymentInput& input, const SourceDocument& kustomization, const std::string& folder,
     std::vector<Manifest>& objects);
 
-/// The pseudo kind of the manifests that makeChartManifest() returns.
+/// The made-up Kubernetes `kind` of a manifest that wraps an entry of a kustomization's `helmCharts`.
+/// makeChartManifest() creates these manifests.
 inline constexpr std::string_view kustomizeChartKind = "HelmChartOfAKustomization";
 
 /// Wraps an entry of `helmCharts` in a manifest. Manifest::root is the entry, and Manifest::files holds the values

@@ -27,8 +27,9 @@ void mergeValues(Node& lower, const Node& upper)
         mergeValues(ensureMember(lower, key.text()), value);
 }
 
-/// Copies the source positions of `layerNode` to the merged `node`. Parts that the layer does not have get the position
-/// of their parent.
+/// Copies line and column numbers from `layerNode` to `node`, recursively. `node` holds the merged Helm values, and
+/// `layerNode` is its counterpart in one of the merged sources. A value that does not come from that source gets the
+/// position of its parent.
 void copyPositions(Node& node, const Node* layerNode, const Node& parent)
 {
     if (layerNode == nullptr || layerNode->kind != Node::Kind::Map || node.kind != Node::Kind::Map) {

@@ -112,8 +112,8 @@ bool mayHoldValues(std::string_view text)
         std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
 }
 
-/// Replaces release-dependent labels in scheduling selectors with a placeholder. This covers `affinity` and
-/// `topologySpreadConstraints`. A values file does not reveal the Helm release name, so these pod labels are unknown.
+/// Replaces the labels that depend on the Helm release name with a placeholder, because a values file does not reveal
+/// that name. Applies to the pod selectors under `affinity` and `topologySpreadConstraints`.
 void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
 {
     static constexpr std::array<std::string_view, 4> releaseLabels{
@@ -135,7 +135,8 @@ void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
     }
 }
 
-/// Returns true if `folder` is a copy of a supported chart. Its values are then only defaults that nobody deploys.
+/// Returns true if `folder` holds a copy of a supported upstream Helm chart. The values.yaml of such a copy holds only
+/// the chart's defaults, and does not describe a deployment.
 bool isVendoredChart(DeploymentInput& input, const std::string& folder)
 {
     const auto& documents = documentsOf(input, resolvePath(folder, "Chart.yaml"));

@@ -16,7 +16,8 @@ namespace halab::deploy::kubernetes {
 /// One Kubernetes object.
 struct Manifest {
     std::string group, kind; ///< The object's API group and kind, such as "apps" and "StatefulSet".
-    std::string name; ///< The final name in the cluster.
+    /// The object's name in the Kubernetes cluster, including any prefix and suffix from a kustomization.
+    std::string name;
     std::string originalName; ///< The name that other manifests use, without a kustomization's prefix and suffix.
     /// The object's Kubernetes namespace. Empty if the namespace is chosen only when the manifest is applied.
     std::string nameSpace;

@@ -14,7 +14,7 @@ namespace halab::deploy::kubernetes {
 /// Returns true if any value under `node` contains an unrendered template.
 bool containsTemplate(const yaml::Node* node);
 
-/// Returns one pod for each server of a workload, without scheduling rules.
+/// Builds a k8s::Pod for each server of the Kubernetes workload `pods`. The pods' scheduling rules are left unset.
 std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods);
 
 /// Adds `gap`, a record of missing information, to each server of the workload `pods`.

@@ -32,8 +32,9 @@ Tristate selectsResource(
 /// The result of merging it with the selected AlertmanagerConfigs goes into `operatorGeneratedFiles`.
 void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, DeployedServer& server);
 
-/// Finds AlertmanagerConfig routes that never receive an alert they were written for, and records them as ignored
-/// settings. The operator adds a namespace matcher to each route, so an alert without a `namespace` label cannot match.
+/// Finds AlertmanagerConfig routes that miss their intended alerts, and records them as ignored settings. This happens
+/// because the Prometheus Operator adds a namespace matcher to each route, so an alert without a `namespace` label
+/// cannot match.
 void recordNamespaceMismatches(ClusterContext& site);
 
 } // namespace halab::deploy::kubernetes

@@ -22,7 +22,7 @@ namespace {
 using yaml::Node;
 
 constexpr std::string_view operatorConfigPath = "/etc/alertmanager/config_out/alertmanager.env.yaml";
-/// The configuration that the operator uses if there is no Secret.
+/// The Alertmanager configuration that prometheus-operator uses if no Secret provides one.
 constexpr std::string_view operatorDefaultConfig = "{route: {receiver: 'null'}, receivers: [{name: 'null'}]}";
 
 /// Returns true if the operator restricts the AlertmanagerConfig `configuration` to alerts from its own namespace.
@@ -182,7 +182,8 @@ private:
         m_server.alertmanager = readAlertmanagerSetup(document, m_server.alertmanagerRelease());
     }
 
-    /// Loads the top-level AlertmanagerConfig `name`. The operator then ignores the Secret.
+    /// Loads the AlertmanagerConfig resource `name` as the Alertmanager's top-level configuration. The Prometheus
+    /// Operator uses such a resource instead of the configuration Secret.
     void loadBaseConfig(const Node& name)
     {
         const auto* base = m_cluster.find("AlertmanagerConfig", m_manifest.nameSpace, name.scalar);
@@ -270,7 +271,9 @@ private:
     DeployedServer& m_server;
     Node m_mergedConfig;
     std::vector<const Manifest*> m_mergedResources;
-    std::size_t m_insertedRouteCount = 0; ///< Number of routes inserted before those of the base configuration.
+    /// The number of routes from AlertmanagerConfig resources merged so far. They are inserted before the routes of the
+    /// base configuration.
+    std::size_t m_insertedRouteCount = 0;
 };
 
 bool hasVectorSelector(const promql::Expr& expression)
@@ -292,8 +295,8 @@ bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
     return expression && !hasVectorSelector(*expression);
 }
 
-/// Records the routes of `configuration` that miss an alert only because of the operator's namespace matcher. Checks
-/// those alerts of `prometheus` that have no `namespace` label.
+/// Records routes of the AlertmanagerConfig `configuration` that would match an alert if prometheus-operator did not
+/// add a `namespace` matcher. Checks only the alerts of `prometheus` that have no `namespace` label.
 void recordUnreachableRoutes(ClusterContext& site, const Manifest& configuration, const PrometheusSetup& prometheus)
 {
     AlertmanagerSetup setup; // a match-all root with this route as its child

@@ -16,7 +16,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-constexpr int operatorPodsMax = 50; ///< Maximum number of pods modelled per resource.
+/// The maximum number of pods that HA Lab models for one Prometheus or Alertmanager custom resource.
+constexpr int operatorPodsMax = 50;
 constexpr std::uint16_t prometheusWebPort = 9090;
 constexpr std::uint16_t alertmanagerWebPort = 9093;
 constexpr std::uint16_t meshPort = 9094;
@@ -240,8 +241,8 @@ void setImageAndVersion(const Manifest& manifest, const std::string& program, De
     server.version = versionOfImage(version.empty() ? server.image : ":" + version);
 }
 
-/// Returns a Gap saying that the startup probe is not simulated. The user sees it after importing the deployment as a
-/// simulated cluster.
+/// Returns a note (Gap) saying that HA Lab does not simulate the Kubernetes startup probe. The user sees the note after
+/// importing the deployment as a simulated cluster.
 Gap startupProbeGap(const StartupDeadline& limit)
 {
     return {.reason = Gap::Reason::Skipped,

@@ -188,7 +188,8 @@ ScrapeJob toScrapeJob(const Manifest& manifest, const yaml::Node& spec)
 
 void setJobs(const ClusterContext& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
 {
-    /// A kind of scrape resource, and the prefix of its selector fields in the Prometheus spec.
+    /// A prometheus-operator resource kind that defines scrape jobs, such as ServiceMonitor. `selectorPrefix` starts
+    /// the names of the Prometheus spec fields that select such resources, as in serviceMonitorSelector.
     struct ScrapeKind {
         std::string_view kind, selectorPrefix;
     };

@@ -14,13 +14,15 @@ namespace {
 /// Pointer to either the ingress or the egress rules of a policy.
 using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 
-/// The combined effect of the ingress or egress policies on gossip.
+/// The combined effect of the Kubernetes NetworkPolicies on Alertmanager gossip in one direction (ingress or egress).
 struct GossipFilter {
     /// `isRestricted` is true if any NetworkPolicy may select the Alertmanager pods. `isKnown` is false if the
     /// policies' effect on gossip is uncertain.
     bool isRestricted = false, isKnown = true;
     bool allowsTcp = true, allowsUdp = true;
-    SourceLocation location; ///< Location of the last port entry that covers gossip, or else of the first policy.
+    /// The source location of the last NetworkPolicy `ports` entry that covers the gossip port. If there is no such
+    /// entry, the location of the first applicable NetworkPolicy.
+    SourceLocation location;
 };
 
 /// Returns true for a standard NetworkPolicy, as opposed to Calico's kind of the same name.
@@ -29,8 +31,9 @@ bool isStandardNetworkPolicy(const Manifest& manifest)
     return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
 
-/// Returns the most permissive interpretation of `policies`. For some peers, such as an ipBlock, the files do not show
-/// whether they match `pod`. A rule with such a peer is changed to allow all peers.
+/// Returns the NetworkPolicies in their most permissive interpretation. For some `from` or `to` entries, such as an
+/// ipBlock, the manifests do not show whether the entry matches `pod`. A rule with such an entry is changed to allow
+/// all peers.
 std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     std::vector<k8s::NetworkPolicy> policies, Direction direction, const k8s::Pod& pod)
 {

@@ -29,10 +29,12 @@ private:
     struct Volume {
         const yaml::Node* node = nullptr;
         bool isClaimTemplate = false;
-        bool hasFiles = false; ///< True for ConfigMap and Secret volumes; the content of others is unknown.
+        /// True if the volume's files come from ConfigMaps or Secrets. The content of other volumes is unknown.
+        bool hasFiles = false;
         /// False if a referenced ConfigMap or Secret is not in the input.
         bool areFilesKnown = true;
-        /// True if the source object is renamed when its content changes, which replaces the pods.
+        /// True if the volume's ConfigMap or Secret has a content hash in its name. Changing the content then changes
+        /// the name, so Kubernetes replaces the pods.
         bool hasNameSuffixHash = false;
         std::map<std::string, SourceDocument> files;
     };

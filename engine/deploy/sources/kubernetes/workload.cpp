@@ -165,7 +165,8 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     return out;
 }
 
-/// Adds a uniquely named resource for the workload and returns its index.
+/// Adds a uniquely named WorkloadResource for the Kubernetes workload `manifest` to the deployment. Returns its index
+/// in Deployment::resources.
 std::size_t addResource(ClusterContext& site, const Manifest& manifest, ServerKind kind, const ReplicaCount& count)
 {
     std::string name = manifest.kind + "/" + manifest.name;

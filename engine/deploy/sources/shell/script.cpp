@@ -23,8 +23,8 @@ struct TokenRange {
     std::size_t begin = 0, end = 0;
 };
 
-/// Implements readScript(). The functions that handle a construct take the index of its first token and return the
-/// index after it.
+/// Interprets a shell script for readScript(). A method that handles a shell construct, such as a loop, takes the index
+/// of the construct's first token. It returns the index after the construct's last token.
 class ScriptInterpreter {
 public:
     ScriptInterpreter(

@@ -12,7 +12,7 @@
 
 namespace halab::deploy::shell {
 
-/// A simple command after expansion.
+/// One command of a shell script, with its variables already expanded.
 struct ShellCommand {
     std::vector<SourceValue> words;
     std::string folder; ///< The working directory, as an input path.

@@ -9,7 +9,8 @@
 namespace halab::deploy::shell {
 
 struct ShellToken {
-    /// The operators are ";" (also used for a newline), "&&", "||", "|", "&", ";;", "(" and ")".
+    /// Whether a token is a word or a shell operator. The operators are ";" (also used for a newline), "&&", "||", "|",
+    /// "&", ";;", "(" and ")".
     enum class Kind { Word, Operator };
 
     Kind kind = Kind::Word;

@@ -24,7 +24,7 @@ std::string stripDirectoryMarker(const std::string& path);
 /// repeating X=$X$X.
 inline constexpr std::size_t wordBytesMax = 16 * 1024;
 
-/// The variables, arguments and folders that expansion depends on.
+/// The state of a shell script that is needed to expand its words: variables, positional arguments and folders.
 struct ShellState {
     /// The values of the shell variables, keyed by variable name. Only an array variable has more than one value.
     std::map<std::string, std::vector<SourceValue>, std::less<>> variables;
@@ -37,7 +37,8 @@ struct ShellState {
     std::string folder, scriptFolder;
 };
 
-/// Expands one source word into zero or more words.
+/// Applies shell expansion, such as of braces and variables, to one word of a script. The result has zero or more
+/// words.
 std::vector<SourceValue> expandWord(std::string_view word, const SourceLocation& location, const ShellState& state);
 
 /// Splits `text` at unquoted whitespace and removes the quotes. Does not expand variables.

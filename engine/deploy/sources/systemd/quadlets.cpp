@@ -226,7 +226,8 @@ private:
     std::vector<SourceValue> m_words;
 };
 
-/// Rewrites the sources of bind mounts to input paths if the input contains them under `root`.
+/// Points bind mounts at the files that were read. Looks up each absolute source path under the input folder `root`. If
+/// it exists there, replaces the source with that input path.
 void resolveQuadletMounts(const DeploymentInput& input, const std::string& root, std::vector<ContainerVolume>& volumes)
 {
     for (ContainerVolume& volume : volumes) {
@@ -249,8 +250,8 @@ bool hasInstances(const DeploymentInput& input, const std::string& file)
     });
 }
 
-/// Returns true if two files have the same name. In that case each folder represents a separate machine; otherwise all
-/// files belong to one machine.
+/// Returns true if two of the Quadlet `files` have the same file name. The caller then treats each folder as a separate
+/// machine. Otherwise it assigns all files to one machine.
 bool hasDuplicateFileNames(const std::vector<std::string>& files)
 {
     std::set<std::string_view> names;

@@ -10,7 +10,7 @@
 
 namespace halab::deploy::systemd {
 
-/// The Quadlet containers and networks of one machine.
+/// The containers and networks that Podman Quadlet files (systemd units for containers) define on one machine.
 struct Quadlets {
     std::string machine;
     std::map<std::string, DockerNetwork> networks;

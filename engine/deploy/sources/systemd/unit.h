@@ -11,7 +11,8 @@
 
 namespace halab::deploy::systemd {
 
-/// The value of a variable, and the words that $NAME expands to in a command line.
+/// An environment variable of a systemd unit. `text` is its value, and `words` are the arguments that $NAME expands to
+/// in a command line.
 struct UnitVariable {
     SourceValue text;
     std::vector<SourceValue> words;

@@ -15,8 +15,8 @@ constexpr std::array debianPackages{
     DebianPackage{"prometheus-alertmanager", "/usr/bin/prometheus-alertmanager", "storage.path",
         "/var/lib/prometheus/alertmanager/"}};
 
-/// Returns the path before `part` ("machine-1/etc" for "machine-1/etc/default/prometheus" and "default/"), or
-/// std::nullopt if `part` does not occur.
+/// Returns the portion of the path `name` that precedes `part`, or std::nullopt if `part` does not occur.
+/// Example: pathBefore("machine-1/etc/default/prometheus", "default/") returns "machine-1/etc".
 std::optional<std::string> pathBefore(const std::string& name, std::string_view part)
 {
     const auto at = name.rfind(part);

@@ -28,10 +28,10 @@ struct UnitFiles {
     std::string defaultsFile; ///< Path of the /etc/default/NAME file; empty if it is not in the input.
 };
 
-/// Identifies one unit on one machine.
+/// Identifies one systemd unit on one machine.
 struct UnitKey {
-    /// The input folder that stands for the machine's /etc. If the unit file is not under systemd/system, this is "-"
-    /// and the member `folder` holds the file's directory.
+    /// The folder of the user's input that corresponds to the machine's /etc. It is "-" if the unit file is not under
+    /// systemd/system; UnitKey::folder then holds the file's directory.
     std::string etcFolder;
     std::string folder, name;
 

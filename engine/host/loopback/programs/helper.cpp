@@ -223,7 +223,8 @@ void resetSignals()
     ::_exit(127);
 }
 
-/// Executes a Run command of `bytes` bytes. Stores the log pipe and the pidfd in `out`.
+/// Starts the program that a Run command describes. `bytes` is the command's size, including the strings that follow
+/// it. Stores the program's log pipe and pidfd in `out`.
 StepError spawnProgram(const HelperCommand& command, std::size_t bytes, std::array<int, 2>& out)
 {
     const std::size_t stringCount = 3 + command.mountPathCount + command.argumentCount + command.variableCount;
@@ -267,7 +268,8 @@ StepError spawnProgram(const HelperCommand& command, std::size_t bytes, std::arr
     return out[1] < 0 ? errorAtStep("start a process") : StepError{};
 }
 
-/// Sends the status and, on success, the descriptors to the lab's process. Closes the descriptors.
+/// Sends the result of a command from this helper process to the lab's process. On success, the reply also carries the
+/// file descriptors in `descriptors`. Closes those descriptors afterwards.
 void sendReply(StepError failure, std::array<int, 2> descriptors)
 {
     HelperStatus status{.error = failure.step == nullptr ? 0 : failure.error};

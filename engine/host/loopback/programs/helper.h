@@ -6,8 +6,9 @@
 
 namespace halab::loopback {
 
-/// Main loop of the helper. Executes commands (helper_protocol.h) from `socket`, and exits when the other end closes.
-/// Exiting also kills all programs that the helper started. Call in a freshly forked process.
+/// Runs the main loop of the helper process that owns the lab hosts' Linux namespaces. Executes commands
+/// (helper_protocol.h) from `socket`, and exits when the other end closes. Exiting also kills all programs that the
+/// helper started. Call it in a freshly forked process.
 [[noreturn]] void runNamespaceHelper(int socket);
 
 } // namespace halab::loopback

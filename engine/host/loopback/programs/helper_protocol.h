@@ -9,13 +9,16 @@ namespace halab::loopback {
 
 struct HelperCommand {
     enum class Kind : std::uint32_t {
-        AddHost, ///< Creates a network namespace. The reply carries its TUN descriptor.
-        OpenSocket, ///< Opens a socket in a host. The reply carries the socket.
+        /// Creates the network namespace for a lab host. The reply carries the file descriptor of the namespace's TUN
+        /// device.
+        AddHost,
+        /// Opens a socket in a lab host's network namespace. The reply carries the socket's file descriptor.
+        OpenSocket,
         Run, ///< Starts a program. The reply carries its log pipe and its pidfd.
     };
 
     Kind kind = Kind::AddHost;
-    std::uint32_t host = 0; ///< Host number, starting at 0.
+    std::uint32_t host = 0; ///< The 0-based index of the lab host that the command applies to.
     std::uint32_t address = 0; ///< For AddHost: the IPv4 address in network byte order.
     std::int32_t family = 0, type = 0; ///< For OpenSocket: the arguments of socket().
     // For Run. Null-terminated strings follow this struct: the program's path, the host's root folder and the host

@@ -46,7 +46,8 @@ Error toHelperError(const HelperStatus& status)
     return {.kind = ErrorKind::Unsupported, .message = formatText(text, {detail}), .file = {}};
 }
 
-/// Starts the helper with a double fork, so that this process never has to reap it.
+/// Starts the helper process that manages Linux namespaces. Uses a double fork, so that this process never has to reap
+/// the helper.
 bool forkHelper(int socket)
 {
     const auto child = ::fork();

@@ -35,9 +35,11 @@ public:
 
     struct LaunchRequest {
         std::string program, rootFolder, hostName;
-        /// Pairs of a folder on the machine and its mount point in the host.
+        /// The folders to bind-mount. Each pair holds a folder on the real machine and the path at which the launched
+        /// program sees that folder.
         std::vector<std::pair<std::string, std::string>> bindMounts;
-        /// `arguments` starts with the program name. `environment` has "NAME=value" entries.
+        /// The command line and environment of the program to launch. `arguments` starts with the program name.
+        /// `environment` has "NAME=value" entries.
         std::vector<std::string> arguments, environment;
     };
     struct Process {

@@ -22,7 +22,7 @@ public:
     PacketSwitch& operator=(const PacketSwitch&) = delete;
 
     void attach(const std::string& host, const IpAddress& address, Descriptor tun);
-    /// Drops all further packets from and to the host's current interface.
+    /// Disconnects `host` from the switch. All further packets to or from its current network interface are dropped.
     void detach(const std::string& host);
 
 private:

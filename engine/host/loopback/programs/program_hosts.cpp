@@ -17,13 +17,15 @@ namespace fs = std::filesystem;
 /// How long to wait for a program to print its version. It is generous, because the machine may be busy.
 constexpr int versionTimeoutMs = 30'000;
 
-/// The machine's folders that a program needs for its executable, libraries, time zones and certificates.
+/// The folders of the real machine that are mounted into each program's container. They provide the executable,
+/// libraries, time zones and certificates.
 constexpr std::array mountedFolders{
     "/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix", "/gnu", "/dev", "/proc", "/sys"};
 
 using Mounts = std::vector<std::pair<std::string, std::string>>; ///< Pairs of source folder and mount point.
 
-/// Creates mount points for the machine's folders under `root`, and returns the mounts to perform.
+/// Creates mount points under `root` for this computer's system folders, such as /usr and /lib. Returns the mounts to
+/// perform.
 Mounts createMountPoints(const fs::path& root)
 {
     Mounts out;

@@ -30,7 +30,8 @@ public:
     Status start();
     /// Creates a network namespace for the host, with an internal address derived from its loopback address.
     void addHost(Place& node, const std::vector<HostAlias>& aliases);
-    /// Moves the host into a new network namespace. `externalAddress` is its new loopback address on the machine.
+    /// Changes the IP address of `node` by moving the node into a new network namespace. `externalAddress` is the new
+    /// loopback address at which the real machine reaches the node.
     Status changeAddress(Place& node, const IpAddress& externalAddress);
     /// Suspends or resumes the program that runs on `host`, if any.
     void setPaused(const std::string& host, bool isPaused);

@@ -13,7 +13,8 @@ namespace halab::loopback {
 
 namespace {
 
-constexpr std::size_t lineBytesMax = 256 * 1024; ///< Longer lines are split.
+/// The maximum length of one line of the program's log. Longer lines are split.
+constexpr std::size_t lineBytesMax = 256 * 1024;
 constexpr int logReadsPerWakeupMax = 16;
 constexpr int killTimeoutMs = 5000; ///< How long to wait for the exit after SIGKILL.
 

@@ -23,7 +23,8 @@ struct ObjectKey {
 using ObjectCache = std::map<ObjectKey, json::Value>;
 
 ObjectKey keyOf(const json::Value& object);
-/// Returns a copy without environment variables, volumes, probes and similar fields, which make up most of a pod.
+/// Returns a copy of a Kubernetes object without fields that service discovery does not use, such as environment
+/// variables, volumes and probes. These fields make up most of a pod's size.
 json::Value stripUnusedFields(const json::Value& value);
 
 } // namespace halab::prometheus::kubernetes

@@ -176,7 +176,7 @@ private:
         return false;
     }
 
-    /// The pods that endpoints have referred to so far, with the ports that they used.
+    /// Maps each pod seen so far to those of its ports that a Kubernetes endpoint refers to.
     using UsedPortsByPod = std::map<ObjectKey, std::set<std::uint16_t>>;
 
     /// Adds the labels of the pod that an endpoint refers to, and records `port` in `usedPorts`. As in Prometheus, the

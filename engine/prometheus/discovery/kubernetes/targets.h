@@ -24,7 +24,8 @@ struct RoleOptions {
     /// Whether the endpoints and endpointslice roles include init containers, as they do since 3.0. The pod role always
     /// does.
     bool includesInitContainers = false;
-    /// Namespaces whose initial lists are incomplete. Their objects are skipped.
+    /// The namespaces whose objects have not yet been fully listed from the Kubernetes API. No targets are built for
+    /// these namespaces.
     std::set<std::string> unsyncedNamespaces{};
 };
 

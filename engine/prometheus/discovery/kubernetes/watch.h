@@ -36,7 +36,7 @@ public:
         ObjectCache& cache, Listener listener);
 
     void start() { requestListPage({}); }
-    /// Returns true once the first list is complete.
+    /// Returns true once the initial list of objects has been fully received from the Kubernetes API.
     bool hasSynced() const { return m_hasSynced; }
     const std::string& nameSpace() const { return m_resource.nameSpace; }
 
@@ -54,7 +54,8 @@ private:
     /// Applies one watch event to the cache. Returns false if the objects must be listed again.
     bool applyEvent(std::string_view line);
     void onWatchEnded(const Result<http::Response>& response);
-    /// Reports the error and lists again, with exponential backoff.
+    /// Reports `error` to the listener, and schedules a new list request to the Kubernetes API with exponential
+    /// backoff.
     void failAndRetry(const std::string& error);
 
     Services& m_services;

@@ -290,7 +290,8 @@ extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
         answer(question.mapped());
 }
 
-/// Called from JavaScript after a drop into subfolder `number`. `fits` is 0 if the files exceed the limits.
+/// Called from JavaScript after the user has dropped files on the window. `number` names the subfolder into which the
+/// files were copied. `fits` is 0 if the files exceed the upload limits.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_dropped(int number, int fits)
 {
     using namespace halab::app;

@@ -26,7 +26,7 @@ void fitToScreen(QWidget& dialog)
         fitDialogInto(dialog, dialog.screen()->availableGeometry() - dialog.windowHandle()->frameMargins());
 }
 
-/// Fits the dialog after Qt has given it a size and position.
+/// Fits `dialog` to the screen from the event loop, after Qt has given the dialog a size and position.
 void fitToScreenLater(QWidget& dialog)
 {
     QMetaObject::invokeMethod(

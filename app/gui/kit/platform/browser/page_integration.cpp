@@ -34,7 +34,8 @@ namespace halab::app {
 
 namespace {
 
-/// Drops input method events for read-only widgets, and forwards them to an open menu as key presses.
+/// Filters input method events. While a menu is open, a typed character is sent to the menu as a key press. Otherwise,
+/// events for read-only widgets are dropped.
 class TextInputFilter : public QObject {
 public:
     using QObject::QObject;

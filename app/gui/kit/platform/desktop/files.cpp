@@ -69,8 +69,8 @@ void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const Path
 
 void setDropHandler(QWidget* /*window*/, const PathListCallback& /*onDropped*/) { }
 
-/// On the desktop, the user creates the folder in the dialog or picks an empty one. The suggested name is ignored
-/// because it only applies to browser downloads.
+/// Asks the user for a folder to save into. In this desktop version, the user creates the folder in the dialog or picks
+/// an empty folder. The name suggested in `options` is ignored, because it applies only to browser downloads.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
     chooseFolder(parent, {.title = options.title}, onChosen);
