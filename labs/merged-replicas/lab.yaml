@@ -81,6 +81,7 @@ steps:
         pass: Saved. Now try it.
 
   - id: upgrade
+    evidence: story   # this gap arises in a query, so the samples do not show it
     title: Upgrade the pair
     text: |-
       Press *Play the upgrade*, and watch the two strips.
@@ -116,6 +117,7 @@ steps:
 
   # [iter] dedupSeriesIterator.Next: the replica that was not taken has to skip twice the distance of the last two samples.
   - id: why
+    evidence: story   # this gap arises in a query, so the samples do not show it
     title: Explain the gap
     text: Did the missing samples ever reach the store? A query for one replica shows its samples without any merging. Compare the three charts.
     kind: explain

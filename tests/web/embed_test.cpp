@@ -43,7 +43,7 @@ private Q_SLOTS:
         scrollWheel();
         QVERIFY(m_blog->becomes("scrollY > 0"));
         m_blog->evaluate("scrollTo(0, 0)");
-        m_blog->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create"});
+        m_blog->clickInOrder({"alertmanager-2", "Inspect", "Silences", "New silence", "Create"});
         QCOMPARE(focusedElementId(), "frame");
         m_blog->clickInOrder({"Picture", "Continue", "Next step"});
         QVERIFY(m_blog->waitForWidget("STEP 2"));

@@ -95,7 +95,7 @@ private Q_SLOTS:
 
     void dialogFitsInBothOrientations()
     {
-        tap({"alertmanager-2", "Silences", "New silence"});
+        tap({"alertmanager-2", "Inspect", "Silences", "New silence"});
         const QString fits = "((box) => box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= "
                              "innerHeight)(frame.getBoundingClientRect())";
         QVERIFY(waitForDialog(fits));

@@ -90,7 +90,7 @@ void showKeyboardShortcuts(QWidget* window)
         "<tr><td><b>L, G</b></td><td>in the picture: select the node's next link; the next machine or zone</td></tr>"
         "<tr><td><b>+ − 0</b></td><td>in the picture: zoom in, zoom out, fit</td></tr>"
         "<tr><td><b>Delete</b></td><td>stop the node</td></tr>"
-        "<tr><td><b>Esc</b></td><td>in the picture: show the whole cluster</td></tr>"
+        "<tr><td><b>Esc</b></td><td>in the picture: deselect the node</td></tr>"
         "<tr><td><b>Ctrl+L</b></td><td>picture or table</td></tr>"
         "<tr><td><b>Ctrl+1 to 5</b></td><td>picture, node, sequence, events, runs</td></tr>"
         "<tr><td><b>Ctrl+Shift+E</b></td><td>query a Prometheus</td></tr>"

@@ -140,7 +140,11 @@ void LabPage::connectLab()
 
 void LabPage::connectGuide()
 {
-    connect(m_guide, &GuidePanel::showEventRequested, rewind(), &RewindController::goToEvent);
+    connect(m_guide, &GuidePanel::showEventRequested, this, [this](EventId event) {
+        rewind()->goToEvent(event);
+        if (!inspector()->node().isEmpty())
+            bottomPane()->showPage(QStringLiteral("node"));
+    });
     connect(m_guide, &GuidePanel::forkRequested, this, [this](int index) {
         if (!hasDetails())
             m_variations->playFork(index);
@@ -381,6 +385,8 @@ void LabPage::showPage(const QString& id)
 {
     if (!panes()->showPage(id))
         return;
+    if (id != u"guide")
+        m_variations->close(); // it covers the other panes
     if (id == u"picture")
         m_keys->focusPane(m_run->canvas()->parentWidget());
     else if (id != u"node" || !m_keys->focusPane(inspector()->tabs()))

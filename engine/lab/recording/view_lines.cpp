@@ -93,7 +93,8 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.badge = in.text("badge");
     out.badgeKind = in.text("badge_kind");
     out.waitFraction = std::clamp(in.number("wait", -1), -1.0, 1.0);
-    out.clockSkew = Duration{in.integer("skew")};
+    constexpr double skewMax = 2e18; // 63 years, which is more nanoseconds than integer() accepts
+    out.clockSkew = Duration{static_cast<Duration::rep>(std::clamp(in.number("skew"), -skewMax, skewMax))};
     out.standsInFor = in.text("plays");
     out.machine = in.text("machine");
     out.hasVolume = !in.flag("no_volume");

@@ -24,7 +24,7 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     , m_addressNote(new ElidedLabel(this))
     , m_asOfLabel(new QLabel(this))
     , m_menuButton(makeIconButton(this, "nodeMenu", tr("All actions for this node"), QStringLiteral("M")))
-    , m_closeButton(makeIconButton(this, "inspectorClose", tr("Close this pane"), QStringLiteral("Esc")))
+    , m_closeButton(makeIconButton(this, "inspectorClose", tr("Close this pane"), {}))
 {
     m_title->setFont(Theme::font(1.1, QFont::DemiBold));
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse);

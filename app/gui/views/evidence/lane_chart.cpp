@@ -87,6 +87,9 @@ void LaneChart::setLanes(Lanes lanes)
     for (const auto& lane : m_lanes.rows) {
         auto parts = lane.cells;
         parts.removeAll(QString());
+        for (const auto& entry : m_lanes.legend)
+            if (const auto count = std::ranges::count(lane.marks, entry.first, &LaneMark::style); count > 0)
+                parts << QStringLiteral("%1: %2").arg(entry.second, QString::number(count));
         for (const auto& band : lane.bands)
             if (band.to > m_lanes.from)
                 parts << labTime(band.from, m_lanes.labStart) + u' ' + band.text;

@@ -111,7 +111,7 @@ Lanes PodHistory::lanes(const lab::Snapshot& snapshot) const
     using namespace std::chrono_literals;
     Lanes out{.labStart = snapshot.startedAt,
         .headings = QStringLiteral("NAME READY STATUS RESTARTS NODE").split(u' '),
-        .legend = {{LaneMark::Style::Failure, tr("failed liveness or startup probe")}}};
+        .legend = {{LaneMark::Style::Failure, tr("failed probe")}}};
     std::set<std::string> statefulSets;
     Time lastChange = snapshot.startedAt;
     for (const auto& node : snapshot.nodes) {

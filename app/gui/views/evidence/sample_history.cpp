@@ -56,7 +56,7 @@ void addSampleGaps(Lane& lane, Duration interval, Time now, Duration delayMax)
 
 void SampleHistory::add(const Event& event)
 {
-    if (event.kind == kind::nodeStarted || event.kind == kind::nodeWiped)
+    if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled || event.kind == kind::nodeWiped)
         appendBounded(m_nodeEvents, {event.node, event.kind}, event.at);
     else if (event.kind.starts_with("remote_write.") && event.field("newest_ms"))
         appendBounded(m_writes, {event.fieldText("from"), event.node},
@@ -75,14 +75,15 @@ Time SampleHistory::lastTimeOf(const std::string& node, const std::string& kind,
     return after == times->second.begin() ? zeroTime : *std::prev(after);
 }
 
-/// Returns the remote write state of one sample at the time `moment`: waiting, stored in `store`, or dropped.
-/// Prometheus sends samples in order, and sends only new samples after a restart. A missing sample therefore counts as
-/// dropped once a newer sample has arrived or `server` has restarted.
+/// A server sends its samples in order, and after a restart it sends only new ones. A sample that has not arrived is
+/// therefore lost once a newer sample has arrived, or once the server has stopped.
 SampleHistory::Delivery SampleHistory::deliveryOf(
     const std::string& server, const std::string& store, Time scrapedAt, std::int64_t timestampMs, Time moment) const
 {
     constexpr std::int64_t toleranceMs = 2; // Prometheus aligns a timestamp to the scrape schedule by up to this much
-    auto delivery = lastTimeOf(server, kind::nodeStarted, moment) > scrapedAt ? Delivery::Dropped : Delivery::Waiting;
+    const Time endedAt =
+        std::max(lastTimeOf(server, kind::nodeStopped, moment), lastTimeOf(server, kind::nodeKilled, moment));
+    auto delivery = endedAt > scrapedAt ? Delivery::Dropped : Delivery::Waiting;
     const auto writes = m_writes.find({server, store});
     if (writes == m_writes.end())
         return delivery;
@@ -112,7 +113,7 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
         const std::chrono::milliseconds timestamp{scrape->timestampMs};
         if (scrape->isUp && scrape->timestampMs != 0)
             clockOrigin = scrape->at - timestamp;
-        const Time previous = scrape == begin ? scrape->at : std::prev(scrape)->at;
+        const Time previous = scrape == begin ? scrape->at : std::min(std::prev(scrape)->at, scrape->at);
         const LaneMark sample{
             .at = clockOrigin ? std::clamp<Time>(*clockOrigin + timestamp, previous, scrape->at) : scrape->at,
             .style = scrape->isUp ? Solid : Failure,

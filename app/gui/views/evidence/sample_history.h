@@ -45,8 +45,7 @@ private:
     using Key = std::pair<std::string, std::string>;
     /// The recorded remote write requests, keyed by the names of the sending Prometheus and the receiving store.
     std::map<Key, std::deque<Write>> m_writes;
-    /// The times at which each node started or had its disk wiped, keyed by node name and event kind.
-    std::map<Key, std::deque<Time>> m_nodeEvents;
+    std::map<Key, std::deque<Time>> m_nodeEvents; ///< The times of stops, kills and disk wipes, by node and event kind.
 };
 
 } // namespace halab::app

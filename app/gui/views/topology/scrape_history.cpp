@@ -78,13 +78,14 @@ void ScrapeHistory::addScrape(const Event& event)
         return;
     auto& [scrapes, isInterrupted] = m_series[key];
     const auto previous = scrapes.empty() ? Scrape{} : scrapes.back();
+    constexpr std::int64_t timestampMaxMs = 4'500'000'000'000; // sums in nanoseconds must not overflow
     const bool isUp = event.kind == kind::scrapeOk;
     scrapes.push_back({.at = event.at,
         .lastWentDownAt = previous.isUp && !isUp ? event.at : previous.lastWentDownAt,
         .successCount = previous.successCount + (isUp ? 1 : 0),
         .isUp = isUp,
         .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp,
-        .timestampMs = event.fieldInteger("timestamp_ms")});
+        .timestampMs = std::clamp<std::int64_t>(event.fieldInteger("timestamp_ms"), 0, timestampMaxMs)});
     if (scrapes.size() > scrapesMax)
         scrapes.pop_front();
 }

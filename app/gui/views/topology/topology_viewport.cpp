@@ -16,7 +16,8 @@ namespace halab::app {
 namespace {
 
 constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
-constexpr qreal readableZoom = 0.8; ///< Lower limit of the automatic zoom.
+/// The smallest zoom at which text is legible. A larger diagram scrolls, unless the view is told to fit all of it.
+constexpr qreal readableZoom = 0.8;
 constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 
 } // namespace

@@ -85,8 +85,10 @@ void RewindController::showTopology(const lab::SnapshotPtr& snapshot)
     const bool isReviewing = m_reviewedStep >= 0 && m_reviewedStep < int(guide.steps.size());
     const auto parts = isReviewing ? guide.steps[std::size_t(m_reviewedStep)].topologyOptions
                                    : m_stateHistory.partsAt(guide, snapshot->now);
+    // The picture is live, so a phone cannot count for a step that later steps have already followed.
+    const int countedStep = m_reviewedStep == guide.currentStep - 1 ? m_reviewedStep : -1;
     m_panes.topology.showSnapshot(snapshot,
-        m_stateHistory.at(*snapshot, parts, m_stateHistory.experimentStart(guide, snapshot->now, m_reviewedStep)));
+        m_stateHistory.at(*snapshot, parts, m_stateHistory.experimentStart(guide, snapshot->now, countedStep)));
     m_evidence->showSnapshot(snapshot, m_panes.topology.state());
 }
 

@@ -78,7 +78,10 @@ RecordingPage::RecordingPage(QWidget* parent)
     connect(rewind->timeLine(), &TimeLine::branchRequested, this,
         [this, rewind] { Q_EMIT branchRequested(rewind->playhead().moment()); });
     connect(m_summary, &RunSummary::momentRequested, this, [rewind](Time at) { rewind->playhead().goTo(at); });
-    connect(m_summary, &RunSummary::eventRequested, rewind, &RewindController::goToEvent);
+    connect(m_summary, &RunSummary::eventRequested, this, [this, rewind](EventId event) {
+        rewind->goToEvent(event);
+        m_panes->panes()->showPage(QStringLiteral("node"));
+    });
     connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
         &QShortcut::activated, this, &RecordingPage::backRequested);
     connect(&Theme::instance(), &Theme::changed, this, &RecordingPage::applyTheme);
