@@ -32,8 +32,7 @@ private Q_SLOTS:
         const auto title = page.evaluate("document.title").toString();
         QVERIFY2(title.endsWith(" — HA Lab"), qPrintable(title));
         const int entries = page.evaluate("history.length").toInt();
-        page.clickInOrder(
-            {"One more", "Answer", "Next step", "alertmanager-1", "Make this pane wider", "Configuration"});
+        page.clickInOrder({"One more", "Answer", "Next step", "alertmanager-1", "Configuration"});
         // one entry for the start page, and none for steps
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
         QVERIFY(page.waitForWidget("config.yml of alertmanager-1"));
