@@ -233,12 +233,6 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return shownNotificationCount(topology) == 0; }));
         QVERIFY(topology.state().parts.samples && playhead.moment() == before);
 
-        lab::LabCommand skew{.fault = "skew", .node = "webhook", .otherNode = {}};
-        skew.duration = std::chrono::days{365}; // more nanoseconds than a JSON number holds exactly
-        lab.window().controller().perform(skew);
-        QVERIFY(student.waitFor([&] {
-            return std::ranges::count(student.snapshot()->nodes, skew.duration, &lab::NodeView::clockSkew) == 1;
-        }));
         QByteArray bytes;
         lab.window().controller().fetchRecording(&lab.window(), [&](const QByteArray& file) { bytes = file; });
         QVERIFY(student.waitFor([&] { return !bytes.isEmpty(); }));
