@@ -57,6 +57,7 @@ private Q_SLOTS:
         QCOMPARE(inspector().node(), QString());
         QCOMPARE(topology->selectedNode(), QString());
         QVERIFY(inspector().tabs()->button(QStringLiteral("figures")));
+        m_student->click(m_student->find(QStringLiteral("tab:node")));
         QVERIFY(figuresPage().isVisible());
         // The empty page offers to create a silence.
         QVERIFY(m_student->find<QPushButton>(QStringLiteral("newSilenceHere")));
@@ -91,6 +92,7 @@ private Q_SLOTS:
         QVERIFY(!inspector().node().isEmpty());
         m_student->key(Qt::Key_Escape);
         QCOMPARE(inspector().node(), QString());
+        m_student->key(Qt::Key_2, Qt::ControlModifier);
         QVERIFY(m_student->tabToName(QStringLiteral("spreadChart")));
         m_student->key(Qt::Key_Home);
         m_student->key(Qt::Key_Right);
