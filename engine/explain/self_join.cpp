@@ -8,7 +8,7 @@ namespace halab::explain {
 
 namespace {
 
-/// The "peer joined" events that an Alertmanager logs between starting and loading its configuration.
+/// The "peer joined" events that an Alertmanager logs directly after starting.
 struct StartupJoins {
     /// The last incoming peer connection that was logged before the first "peer joined" event, or nullptr.
     HistoryEvent* earlyConnection = nullptr;
@@ -48,7 +48,8 @@ void moveSelfJoinsFirst(std::vector<HistoryEvent>& events)
             starts[event.member] = {};
         } else if (const auto start = starts.find(event.member); start != starts.end()) {
             start->second.addEvent(event);
-            if (event.kind == HistoryEventKind::ConfigLoaded)
+            // Any other event ends the startup. Alertmanager 0.33 does not log that it loaded its first configuration.
+            if (event.kind != HistoryEventKind::PeerJoined && event.kind != HistoryEventKind::PeerConnected)
                 starts.extract(start).mapped().end();
         }
     }

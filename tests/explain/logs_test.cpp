@@ -475,10 +475,19 @@ private Q_SLOTS:
             else
                 log.peerEvent(1, name);
         }
-        log.line(2, R"(level=info msg="Completed loading of configuration file")");
-        log.alert(60, firingAlert).flush(70, appGroup, firingAlert).gossipEntry(74.2, 74, appGroup).notified(75);
-        const auto report = diagnose({{"a.log", logUpToFlush("A", "B").notified(74).text()}, {"b.log", log.text()}});
-        QCOMPARE(report.stories.at(0).positions, (std::map<std::string, int>{{"a", 0}, {"b", 1}}));
+        // Alertmanager 0.33 logs only the second of these lines.
+        for (const char* nextLine : {R"(level=info msg="Completed loading of configuration file")",
+                 R"(level=info msg="gossip not settled" polls=0 before=0 now=2)"}) {
+            auto whole = log;
+            whole.line(2, nextLine)
+                .alert(60, firingAlert)
+                .flush(70, appGroup, firingAlert)
+                .gossipEntry(74.2, 74, appGroup)
+                .notified(75);
+            const auto report =
+                diagnose({{"a.log", logUpToFlush("A", "B").notified(74).text()}, {"b.log", whole.text()}});
+            QCOMPARE(report.stories.at(0).positions, (std::map<std::string, int>{{"a", 0}, {"b", 1}}));
+        }
     }
 
     /// A suspended Alertmanager receives gossip late, although the clocks agree. The delay must not be mistaken for
