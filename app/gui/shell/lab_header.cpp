@@ -16,6 +16,7 @@
 #include "lab/checks/judge.h"
 
 #include <QDateTime>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QShortcut>
@@ -303,6 +304,13 @@ void LabHeader::fitTitle()
     const auto margins = layout()->contentsMargins();
     optionalLabel->setVisible(
         margins.left() + row()->sizeHint().width() + hiddenWidth + margins.right() <= parentWidget()->width());
+}
+
+bool LabHeader::event(QEvent* event)
+{
+    if (event->type() == QEvent::LayoutRequest) // a text has changed, such as that of the step counter
+        fitTitle();
+    return RunHeaderBar::event(event);
 }
 
 void LabHeader::updateLayout()

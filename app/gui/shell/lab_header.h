@@ -64,8 +64,10 @@ Q_SIGNALS:
     void themeToggleRequested();
     void detailsRequested(bool on);
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
-    void makeClock();
     void makeSpeedBox();
     void setUpDetailsButton();
     void buildLayout();
