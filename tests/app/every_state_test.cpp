@@ -161,7 +161,6 @@ class EveryStateTest : public QObject {
         auto& window = tour.lab.window();
         window.explainer().explain();
         tour.inspect(QStringLiteral("story"));
-        window.goHome();
         window.labExport().show();
         const auto hasPage = [&] { return window.labExport().page() && window.labExport().page()->isVisible(); };
         QVERIFY(tour.student.waitFor(hasPage));

@@ -19,7 +19,7 @@ class EvidenceTest : public QObject {
     struct Played {
         Lanes last;
         QStringList rows; ///< Every state of every row: its cells and the text of its latest band.
-        std::set<LaneMark::Style> styles;
+        std::set<LaneSample::Style> styles;
     };
 
     static void play(const QString& name, Played& played, const std::function<void(lab::Session&)>& onFinished = {})
@@ -27,7 +27,7 @@ class EvidenceTest : public QObject {
         StateHistory state;
         SampleHistory samples;
         PodHistory pods;
-        LaneChart chart;
+        LaneView chart;
         chart.resize(1007, 185);
         int step = -1;
         const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
@@ -39,8 +39,9 @@ class EvidenceTest : public QObject {
             const bool showsPods = state.partsAt(snapshot.guide, snapshot.now).evidence == lab::StepEvidence::Pods;
             played.last = showsPods ? pods.lanes(snapshot) : samples.lanes(snapshot, state.scrapes(), "app");
             for (const auto& lane : played.last.rows) {
-                played.rows << lane.cells.join(u' ') + ": " + (lane.bands.empty() ? QString() : lane.bands.back().text);
-                for (const auto& mark : lane.marks)
+                played.rows << lane.cells.join(u' ') + ": " +
+                        (lane.items.empty() ? QString() : lane.items.back().labels.first());
+                for (const auto& mark : lane.samples)
                     played.styles.insert(mark.style);
             }
             if (const int finished = std::exchange(step, snapshot.guide.currentStep);
@@ -80,10 +81,10 @@ private Q_SLOTS:
         QVERIFY2(answer.has_value(), body.value_or("no response").c_str());
         const auto& store = played.last.rows.back();
         QCOMPARE(store.cells.first(), "store");
-        QCOMPARE(QString::number(store.marks.size()),
+        QCOMPARE(QString::number(store.samples.size()),
             QString::fromStdString((*answer)["data"]["result"].at(0)["value"].at(1).text()));
-        QVERIFY(played.styles.contains(LaneMark::Style::Hollow) || name != "store-away");
-        QVERIFY(played.styles.contains(LaneMark::Style::Struck) || name != "elected-replica");
+        QVERIFY(played.styles.contains(LaneSample::Style::Hollow) || name != "store-away");
+        QVERIFY(played.styles.contains(LaneSample::Style::Struck) || name != "elected-replica");
     }
 
     void showsWhatTheLabIsAbout_data()

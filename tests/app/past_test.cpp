@@ -125,10 +125,10 @@ private Q_SLOTS:
         rewind().playhead().goTo(findEvent(kind::notificationSend, "alertmanager-1")->at);
         QVERIFY(m_student->waitFor([&] { return findSequenceItem(kind::notificationSend) != nullptr; }));
         const auto* sent = findSequenceItem(kind::notificationSend);
-        const auto message = sent->item->event;
-        QCOMPARE(sent->item->endEvent, findEvent(kind::notificationReceived, "webhook")->id);
-        // The arrows of the notification and of the following log entry start together, so click near the arrow's end.
-        const auto end = sent->line.pointAt(0.9) + lanes->boxOf(*sent).topLeft() - sent->box.topLeft();
+        const auto message = sent->item().id;
+        QCOMPARE(sent->item().from, findEvent(kind::notificationReceived, "webhook")->at);
+        lanes->scrollToLine(sent->line);
+        const auto end = lanes->boxOf(*sent).center();
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
         QCOMPARE(rewind().playhead().selectedEvent(), message);
         QCOMPARE(m_lab->page().inspector()->node(), QStringLiteral("alertmanager-1"));
@@ -172,13 +172,9 @@ private:
         return nullptr;
     }
 
-    const PlacedSequenceItem* findSequenceItem(const char* kind) const
+    const PlacedLaneItem* findSequenceItem(const char* kind) const
     {
-        for (const auto& placedItem : rewind().sequence()->view()->placedItems())
-            if (const auto* event = findEvent(kind, placedItem.item->node.c_str());
-                event && event->id == placedItem.item->event)
-                return &placedItem;
-        return nullptr;
+        return rewind().sequence()->view()->findItem(findEvent(kind, "alertmanager-1")->id);
     }
 
     /// Returns the node's state as shown in the node table.

@@ -9,7 +9,6 @@
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/sequence/sequence_items.h"
-#include "gui/views/sequence/sequence_layout.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "support/registry.h"
 
@@ -213,143 +212,6 @@ private Q_SLOTS:
         QVERIFY(!sequence.isCausallyRelated(*secondPost, *wait));
     }
 
-    void quietNodesShareALane()
-    {
-        const auto snapshot = test::sampleSnapshot();
-        const std::deque<SequenceItem> noItems;
-        const TimeScale scale{.from = traceStart, .to = traceStart + 10s, .left = 0, .right = 100};
-        const auto sizes = SequenceSizes::fromTheme(false);
-        QCOMPARE(layoutLanes(snapshot->nodes, noItems, scale, sizes).size(),
-            snapshot->nodes.size()); // without items, every node gets a lane
-        std::deque<SequenceItem> singleItem(1);
-        singleItem[0].from = singleItem[0].to = traceStart + 1s;
-        singleItem[0].node = "webhook";
-        const auto lanes = layoutLanes(snapshot->nodes, singleItem, scale, sizes);
-        QCOMPARE(lanes.size(), std::size_t{2});
-        QCOMPARE(lanes[0].nodes.front(), Text("webhook"));
-        QCOMPARE(lanes[1].nodes.size(), snapshot->nodes.size() - 1);
-    }
-
-    void collapsesSimilarMessagesWithCount_data()
-    {
-        QTest::addColumn<int>("messages");
-        QTest::addColumn<int>("drawnCount");
-        QTest::addColumn<int>("number");
-        QTest::newRow("five") << 5 << 5 << 1;
-        QTest::newRow("six") << 6 << 1 << 6;
-        QTest::newRow("forty") << 40 << 1 << 40;
-    }
-
-    void collapsesSimilarMessagesWithCount()
-    {
-        QFETCH(int, messages);
-        QFETCH(int, drawnCount);
-        QFETCH(int, number);
-        std::deque<SequenceItem> items;
-        for (int i = 0; i < messages; ++i) {
-            auto& item = items.emplace_back();
-            item.kind = SequenceItem::Kind::Message;
-            item.event = EventId(i) + 1;
-            item.from = item.to = traceStart + 5s + std::chrono::milliseconds{i};
-            item.node = "alertmanager-1";
-            item.peer = "webhook";
-            item.icon = Glyph::NotificationFiring;
-        }
-        const TimeScale scale{.from = traceStart, .to = traceStart + 10s, .left = 0, .right = 1000};
-        const auto sizes = SequenceSizes::fromTheme(false);
-        const auto lanes = layoutLanes(test::sampleSnapshot()->nodes, items, scale, sizes);
-        const auto placed = layoutSequence(items, lanes, scale, sizes, scale.to);
-        QCOMPARE(int(placed.size()), drawnCount);
-        QCOMPARE(placed.front().count, number);
-        QVERIFY(placed.front().line.dx() >= slantPerLaneMin); // otherwise the slant would be invisible
-    }
-
-    void omitsDecisionTextWithoutSpace()
-    {
-        std::deque<SequenceItem> items(2);
-        for (std::size_t i = 0; i < 2; ++i) {
-            items[i].kind = SequenceItem::Kind::Decision;
-            items[i].event = i + 1;
-            items[i].from = traceStart + std::chrono::seconds{i * 3};
-            items[i].to = items[i].from;
-            items[i].node = "alertmanager-1";
-            items[i].text = QStringLiteral("sent: first notification");
-        }
-        const auto sizes = SequenceSizes::fromTheme(false);
-        const auto textsIn = [&](qreal width) {
-            const TimeScale scale{.from = traceStart, .to = traceStart + 10s, .left = 0, .right = width};
-            const auto lanes = layoutLanes(test::sampleSnapshot()->nodes, items, scale, sizes);
-            QStringList texts;
-            for (const auto& placedItem : layoutSequence(items, lanes, scale, sizes, scale.to))
-                texts << placedItem.text;
-            return texts;
-        };
-        QCOMPARE(textsIn(2000), QStringList(2, items[0].text));
-        QCOMPARE(textsIn(300), (QStringList{QString(), items[0].text}));
-    }
-
-    void layoutKeepsTextsClear_data()
-    {
-        QTest::addColumn<int>("width"); // view width in pixels
-        QTest::addColumn<int>("seconds"); // visible duration
-        for (const int width : {440, 900, 1400})
-            for (const int seconds : {10, 20, 60})
-                QTest::addRow("%d s on %d pixels", seconds, width) << width << seconds;
-    }
-
-    /// No text may overlap another text or cover another item's icon. The trace contains a stopped server, failed
-    /// scrapes and a firing alert.
-    void layoutKeepsTextsClear()
-    {
-        QFETCH(int, width);
-        QFETCH(int, seconds);
-        SplitBrainTrace trace;
-        trace.addEvent(23s, "prometheus-2", kind::nodeStopped, {{"by", Text("solve")}});
-        for (int i = 0; i < 8; ++i)
-            trace.addEvent(24s + i * 2s, "prometheus-1", kind::scrapeFailed,
-                {{"to", Text("prometheus-2")}, {"duration", 0.001}, {"error", Text("refused")}});
-        SequenceItems sequence([](const Event&) { return true; });
-        std::ranges::stable_sort(trace.events, {}, &Event::at);
-        for (const auto& event : trace.events)
-            sequence.add(event);
-        sequence.markLostGossip(traceStart + 60s);
-        const TimeScale scale{.from = traceStart + 22s,
-            .to = traceStart + 22s + std::chrono::seconds{seconds},
-            .left = 150,
-            .right = qreal(width)};
-        const auto sizes = SequenceSizes::fromTheme(false);
-        const auto lanes = layoutLanes(test::sampleSnapshot()->nodes, sequence.items(), scale, sizes);
-        const auto placed = layoutSequence(sequence.items(), lanes, scale, sizes, traceStart + 40s);
-        const QFontMetricsF metrics(sizes.font);
-        const auto textRectOf = [&](const PlacedSequenceItem& placedItem) {
-            using Kind = SequenceItem::Kind;
-            const bool isInside = placedItem.item->kind == Kind::Wait || placedItem.item->kind == Kind::Decision;
-            if (placedItem.text.isEmpty() || (placedItem.item->kind == Kind::Message && !placedItem.item->isLost))
-                return QRectF();
-            const qreal textWidth = metrics.horizontalAdvance(placedItem.text);
-            const qreal left = isInside ? placedItem.box.center().x() - textWidth / 2 : placedItem.textX;
-            return QRectF(left, placedItem.box.center().y() - 5, textWidth, 10);
-        };
-        int texts = 0;
-        for (const auto& placedItem : placed) {
-            const auto text = textRectOf(placedItem);
-            texts += !text.isEmpty();
-            for (const auto& other : placed) {
-                const auto otherRect = textRectOf(other);
-                const auto description = placedItem.item->text + QStringLiteral(" and ") + other.item->text;
-                QVERIFY2(&placedItem == &other || !text.intersects(otherRect), qPrintable(description));
-                const bool isMessage = other.item->kind == SequenceItem::Kind::Message;
-                const QPointF iconPosition = !isMessage ? other.line.p1()
-                    : other.item->isLost                ? other.line.p2()
-                                                        : other.box.center();
-                QVERIFY2(&placedItem == &other || text.isEmpty() || other.item->kind == SequenceItem::Kind::Wait ||
-                        !text.contains(iconPosition),
-                    qPrintable(description));
-            }
-        }
-        QVERIFY(texts > 0);
-    }
-
     /// Labels in the sequence diagram must not overlap. The test fires two alerts at nearly the same time, so each
     /// node's lane shows every event twice, close together.
     void noTextIsPrintedOverAnother()
@@ -384,53 +246,34 @@ private Q_SLOTS:
         QVERIFY2(texts.contains(QStringLiteral("waits for position 0: 3 s")), qPrintable(texts.join(u'\n')));
     }
 
-    /// The arrow of an alert must end no later than the start of the group wait that the alert causes.
-    void effectsComeAfterTheirMessage()
-    {
-        ViewFixture fixture;
-        const auto& pending = fixture.itemWithText(QStringLiteral("group waits"));
-        for (const auto& placedItem : fixture.view.placedItems())
-            if (placedItem.item->text == u"AppDown" && placedItem.peerLane == pending.lane)
-                QVERIFY(placedItem.line.x2() <= pending.box.left() + 0.5);
-        QVERIFY2(pending.text.contains(QStringLiteral("waits")), qPrintable(pending.text));
-    }
-
-    void killReplacesImmediatelyPrecedingResume()
+    void killEndsTheWaitsOfItsNode()
     {
         SplitBrainTrace trace;
-        trace.events.clear();
-        trace.addEvent(1s, "alertmanager-1", kind::nodePaused, {{"by", Text("student")}});
-        trace.addEvent(3s, "alertmanager-1", kind::nodeResumed, {{"by", Text("student")}});
-        trace.addEvent(3010ms, "alertmanager-1", kind::nodeKilled, {{"by", Text("student")}});
-        SequenceItems sequence([](const Event&) { return true; });
+        const auto wait = trace.addEvent(40s, "alertmanager-1", kind::groupCreated, SplitBrainTrace::groupFields({}));
+        trace.addEvent(41s, "alertmanager-1", kind::nodeKilled, {{"by", Text("student")}});
+        SequenceItems sequence(isNotGossipOrScrape);
         for (const auto& event : trace.events)
             sequence.add(event);
-        const TimeScale scale{.from = traceStart, .to = traceStart + 20s, .left = 0, .right = 900};
-        const auto sizes = SequenceSizes::fromTheme(false);
-        const auto lanes = layoutLanes(test::sampleSnapshot()->nodes, sequence.items(), scale, sizes);
-        QStringList texts;
-        for (const auto& placedItem : layoutSequence(sequence.items(), lanes, scale, sizes, traceStart + 5s))
-            texts << placedItem.text;
-        QVERIFY2(texts.contains(QStringLiteral("killed by you")) && texts.size() == 2, qPrintable(texts.join(u'\n')));
+        QCOMPARE(sequence.find(wait)->to, traceStart + 41s);
     }
 
     void selectsItemsAndNodesByMouse()
     {
         ViewFixture fixture;
-        const QSignalSpy opened(&fixture.view, &SequenceView::eventActivated),
+        const QSignalSpy opened(&fixture.view, &SequenceView::itemActivated),
             nodes(&fixture.view, &SequenceView::nodeSelected);
         const auto& decision = fixture.itemWithText(QStringLiteral("sent: no log entry found"));
-        const auto event = decision.item->event;
+        const auto event = decision.item().id;
         QTest::mouseClick(fixture.view.viewport(), Qt::LeftButton, {}, fixture.view.boxOf(decision).center().toPoint());
         QCOMPARE(fixture.playhead.selectedEvent(), event);
         QCOMPARE(fixture.playhead.moment(), traceStart + 32002ms);
         QCOMPARE(opened.count(), 1);
         QCOMPARE(opened.front().front().value<EventId>(), event);
         // Clicking a lane's name selects the node without moving the playhead.
-        for (std::size_t i = 0; i < fixture.view.lanes().size(); ++i)
-            if (fixture.view.lanes()[i].nodes.front() == "alertmanager-1")
+        for (std::size_t i = 0; i < fixture.view.lanes().rows.size(); ++i)
+            if (fixture.view.lanes().rows[i].node == "alertmanager-1")
                 QTest::mouseClick(
-                    fixture.view.viewport(), Qt::LeftButton, {}, fixture.view.laneNamePosition(int(i)).toPoint());
+                    fixture.view.viewport(), Qt::LeftButton, {}, fixture.view.cellsBoxOf(i).center().toPoint());
         QCOMPARE(nodes.front().front().toString(), QStringLiteral("alertmanager-1"));
         QCOMPARE(fixture.playhead.moment(), traceStart + 32002ms);
     }
@@ -458,7 +301,7 @@ private Q_SLOTS:
         fixture.events.add(std::make_shared<const std::vector<Event>>(trace.events));
         fixture.view.rebuild();
         const auto& arrow = fixture.itemWithText(QStringLiteral("firing"));
-        const auto head = arrow.line.p2() + fixture.view.boxOf(arrow).topLeft() - arrow.box.topLeft();
+        const auto head = fixture.view.boxOf(arrow).center();
         QTest::mouseClick(fixture.view.viewport(), Qt::LeftButton, {}, head.toPoint());
         QCOMPARE(fixture.playhead.selectedEvent(), sent);
         QCOMPARE(fixture.view.placedItems().size(), std::size_t{1});
@@ -469,16 +312,17 @@ private Q_SLOTS:
         ViewFixture fixture;
         fixture.view.setSelectedNode(QStringLiteral("alertmanager-2"));
         fixture.view.setFocus();
-        const QSignalSpy opened(&fixture.view, &SequenceView::eventActivated);
+        const QSignalSpy opened(&fixture.view, &SequenceView::itemActivated);
         const auto key = [&](Qt::Key key) { QTest::keyClick(&fixture.view, key); };
         const auto currentDescription = [&] { return fixture.view.accessibleDescription(); };
         key(Qt::Key_Left);
         QVERIFY2(currentDescription().contains(QStringLiteral("alertmanager-2, sent: no log entry found")),
             qPrintable(currentDescription()));
-        key(Qt::Key_Left);
+        key(Qt::Key_Down);
         QVERIFY2(currentDescription().contains(QStringLiteral("firing, to webhook")) &&
                 currentDescription().contains(QStringLiteral("3 s after the previous one")),
             qPrintable(currentDescription()));
+        key(Qt::Key_Up);
         key(Qt::Key_Up);
         QVERIFY2(currentDescription().contains(QStringLiteral("alertmanager-1")), qPrintable(currentDescription()));
         key(Qt::Key_Return);
@@ -571,10 +415,10 @@ private:
             view.zoom(13.0 / 20, traceStart + 36s);
         }
 
-        const PlacedSequenceItem& itemWithText(const QString& text) const
+        const PlacedLaneItem& itemWithText(const QString& text) const
         {
             for (const auto& placedItem : view.placedItems())
-                if (placedItem.item->text == text)
+                if (placedItem.item().labels.contains(text))
                     return placedItem;
             qFatal("it is not in view: %s", qPrintable(text));
         }

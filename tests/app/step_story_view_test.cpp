@@ -116,16 +116,17 @@ struct StepStoryFixture {
     QStringList blockTexts() const
     {
         QStringList out;
-        for (const auto& block : story.view()->placedBlocks())
-            if (block.shape != PlacedBlock::Shape::Tick)
+        for (const auto& block : story.view()->placedItems())
+            if (block.shape != LaneItem::Shape::Tick)
                 out << story.view()->accessibleText(block);
         return out;
     }
     QStringList rowNames() const
     {
         QStringList out;
-        for (const auto& placedRow : story.view()->rows())
-            out << QString::fromStdString(placedRow.row->node);
+        for (std::size_t i = 0; i < story.view()->lanes().rows.size(); ++i)
+            if (story.view()->laneLayout().rows[i].lineCount > 0)
+                out << story.view()->lanes().rows[i].cells.first();
         return out;
     }
     /// Appends an event to the trace and refreshes the widget immediately.
@@ -147,81 +148,6 @@ struct StepStoryFixture {
     SampleStoryTrace trace;
     StepStoryPanel story;
 };
-
-/// Returns random rows with blocks of every kind, some close together and some far apart. Some blocks lie outside the
-/// range that the test displays, which is the 30 s after `start`.
-std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
-{
-    const auto randomBelow = [&](int end) { return int(random() % unsigned(end)); };
-    std::vector<lab::StoryRow> rows(std::size_t(randomBelow(9)) + 1);
-    for (auto& row : rows) {
-        auto at = start - 5s;
-        for (int left = randomBelow(40); left > 0; --left) {
-            at += std::chrono::milliseconds{randomBelow(randomBelow(2) == 0 ? 100 : 5000)};
-            const auto kind = lab::StoryBlock::Kind(randomBelow(int(lab::StoryBlock::Kind::Scrape) + 1));
-            const auto end = randomBelow(8) == 0 ? zeroTime : at + std::chrono::milliseconds{randomBelow(8000)};
-            row.blocks.push_back({.kind = kind,
-                .from = at,
-                .to = lab::hasDuration(kind) ? end : at,
-                .node = "node",
-                .subjectKey = std::to_string(randomBelow(3)),
-                .text = StoryText(std::size_t(randomBelow(30)) + 1, 'n'),
-                .brief = StoryText(std::size_t(randomBelow(6)), 'b'),
-                .showsDuration = lab::isWait(kind)});
-        }
-    }
-    return rows;
-}
-
-/// Describes what is wrong with the position or label of a timeline entry. Returns an empty string if both are correct.
-QString placementError(const PlacedBlock& placedBlock, const TimeScale& scale, Time now, const StepStorySizes& sizes)
-{
-    constexpr qreal tolerance = 1e-6;
-    const auto& block = placedBlock.block();
-    const qreal x =
-        scale.left + (scale.right - scale.left) * seconds(block.from - scale.from) / seconds(scale.to - scale.from);
-    const auto box = placedBlock.box;
-    if (placedBlock.shape == PlacedBlock::Shape::Bar) {
-        const auto end = std::min(block.isOpen() ? std::max(now, block.from) : block.to, scale.to);
-        if (std::abs(box.left() - std::max(x, scale.left)) > tolerance ||
-            std::abs(box.right() - scale.xOf(end)) > tolerance)
-            return QStringLiteral("a bar is not to scale");
-    } else if (placedBlock.shape == PlacedBlock::Shape::Tick) {
-        if (std::abs(box.center().x() - x) > tolerance)
-            return QStringLiteral("a tick is not at its time");
-    } else {
-        const qreal leftMin = block.kind == lab::StoryBlock::Kind::Started ? x - sizes.markWidth : x;
-        if (box.left() < leftMin - tolerance || box.left() > x + marksShiftMax * sizes.markWidth + tolerance)
-            return QStringLiteral("a mark is not at its time");
-    }
-    const auto bounds = placedBlock.label.isEmpty() ? box : box.united(placedBlock.labelBox);
-    if (bounds.left() < scale.left - sizes.tickWidth || bounds.right() > scale.right + sizes.rightMargin())
-        return QStringLiteral("it leaves the view");
-    auto labels = lab::storyLabels(block, now);
-    labels.insert(labels.end(), {StoryText(), block.text});
-    if (std::ranges::find(labels, placedBlock.label.toStdString()) == labels.end() ||
-        QFontMetricsF(sizes.font).horizontalAdvance(placedBlock.label) > placedBlock.labelBox.width())
-        return QStringLiteral("its label is cut");
-    return {};
-}
-
-/// Returns an error message if two timeline items or their labels overlap, otherwise an empty string. Two overlaps are
-/// allowed: an event icon on a bar, and a label on its `backgroundBar`.
-QString overlapError(const PlacedBlock& placedBlock, const PlacedBlock& other)
-{
-    const auto overlaps = [](const QRectF& a, const QRectF& b) { return a.intersected(b).width() > 1e-6; };
-    const bool isOnBar = (placedBlock.shape == PlacedBlock::Shape::Mark && other.shape == PlacedBlock::Shape::Bar) ||
-        (other.shape == PlacedBlock::Shape::Mark && placedBlock.shape == PlacedBlock::Shape::Bar);
-    if (!isOnBar && overlaps(placedBlock.box, other.box))
-        return QStringLiteral("two blocks overlap");
-    if (placedBlock.label.isEmpty())
-        return {};
-    if (!other.label.isEmpty() && overlaps(placedBlock.labelBox, other.labelBox))
-        return QStringLiteral("two labels overlap");
-    if (placedBlock.backgroundBar != &other.block() && overlaps(placedBlock.labelBox, other.box))
-        return QStringLiteral("a label lies on a block");
-    return {};
-}
 
 } // namespace
 
@@ -248,43 +174,6 @@ private Q_SLOTS:
         QCOMPARE(fixture.clockText(), QStringLiteral("● live 00:24.0"));
     }
 
-    void layoutInvariantsHoldForRandomStories()
-    {
-        const auto sizes = StepStorySizes::fromFont(Theme::font());
-        const auto start = test::sampleSnapshot()->startedAt;
-        const auto first = unsigned(std::max(1, qEnvironmentVariableIntValue("HALAB_SEED")));
-        for (auto seed = first; seed < first + 200; ++seed) {
-            std::mt19937 random(seed);
-            const auto rows = randomStory(random, start);
-            const TimeScale scale{.from = start, .to = start + 30s, .left = 100, .right = 150 + qreal(random() % 1500)};
-            const qreal height = 40 + qreal(random() % 600);
-            const auto now = start + 1min;
-            const auto layout = layoutStory(rows, scale, now, height, sizes);
-            const auto withSeed = [seed](
-                                      const StoryText& error) { return "seed " + std::to_string(seed) + ": " + error; };
-            QVERIFY2(layout.visibleLineCount * layout.lineHeight <= height, withSeed("a row is half hidden").c_str());
-            QVERIFY2(std::ranges::is_sorted(layout.rows, {}, &PlacedStoryRow::row),
-                withSeed("rows change their order").c_str());
-            std::vector<const lab::StoryBlock*> placed;
-            for (const auto& placedBlock : layout.blocks) {
-                auto error = placementError(placedBlock, scale, now, sizes);
-                for (const auto& other : layout.blocks)
-                    if (&other != &placedBlock && std::abs(other.line - placedBlock.line) < 2)
-                        error += overlapError(placedBlock, other);
-                QVERIFY2(error.isEmpty(), withSeed(error.toStdString()).c_str());
-                QVERIFY2(placedBlock.box.top() >= placedBlock.line * layout.lineHeight &&
-                        placedBlock.box.bottom() <= (placedBlock.line + 1) * layout.lineHeight,
-                    withSeed("a block leaves its line").c_str());
-                placed.insert(placed.end(), placedBlock.blocks.begin(), placedBlock.blocks.end());
-            }
-            for (const auto& row : rows)
-                for (const auto& block : row.blocks)
-                    QVERIFY2(
-                        block.from < scale.from || block.from > scale.to || std::ranges::count(placed, &block) == 1,
-                        withSeed("a block has not exactly one place").c_str());
-        }
-    }
-
     void keepsRowsAcrossSteps()
     {
         StepStoryFixture fixture;
@@ -300,8 +189,8 @@ private Q_SLOTS:
     {
         StepStoryFixture fixture;
         const auto scrapes = [view = fixture.story.view()] {
-            return std::ranges::count(view->placedBlocks(), lab::StoryBlock::Kind::Scrape,
-                [](const PlacedBlock& placedBlock) { return placedBlock.block().kind; });
+            return std::ranges::count(view->placedItems(), RunMark::Icon(Glyph::Scrape),
+                [](const PlacedLaneItem& placed) { return placed.item().icon; });
         };
         fixture.appendEvent(24s, "prometheus-1", kind::scrapeOk, {{"to", StoryText("app")}});
         QCOMPARE(scrapes(), 0);
@@ -380,7 +269,7 @@ private Q_SLOTS:
         const auto& view = *fixture.story.view();
         QVERIFY(view.verticalScrollBar()->maximum() > 0);
         const auto newest = std::ranges::max_element(
-            view.placedBlocks(), {}, [](const PlacedBlock& placedBlock) { return placedBlock.block().event; });
+            view.placedItems(), {}, [](const PlacedLaneItem& placedBlock) { return placedBlock.item().id; });
         const auto box = view.boxOf(*newest);
         QVERIFY(box.top() >= 0 && box.bottom() <= view.viewport()->height());
         view.verticalScrollBar()->triggerAction(QScrollBar::SliderToMinimum);
@@ -397,10 +286,11 @@ private Q_SLOTS:
         view.render(&spied);
         for (const auto& painted : spied.texts())
             QVERIFY2(!painted.text.contains(u'…'), qPrintable(painted.text));
-        const auto wait = std::ranges::find(view.placedBlocks(), lab::StoryBlock::Kind::PeerWait,
-            [](const PlacedBlock& placedBlock) { return placedBlock.block().kind; });
+        const auto wait = std::ranges::find_if(view.placedItems(),
+            [](const PlacedLaneItem& placed) { return placed.item().labels.first().startsWith("waits for position"); });
         QCOMPARE(wait->label, QStringLiteral("3 s"));
-        QVERIFY(view.toolTipOf(*wait).startsWith(QStringLiteral("00:20.0  waits for position 0: 3 s\n")));
+        QVERIFY(
+            view.toolTipOf(*wait).startsWith(QStringLiteral("00:20.0, alertmanager-2, waits for position 0: 3 s\n")));
     }
 
     void scrollsBackToEarlierSteps()
@@ -452,7 +342,7 @@ private Q_SLOTS:
         fixture.appendEvent(30s, "alertmanager-1", kind::nodeKilled, {{"by", StoryText("student")}});
         fixture.story.resize(1030, 100);
         QVERIFY(fixture.rowNames().contains(QStringLiteral("alertmanager-1")));
-        QVERIFY(!fixture.rowNames().contains(QStringLiteral("prometheus-2")));
+        QVERIFY(!fixture.rowNames().contains(QStringLiteral("webhook")));
         QCOMPARE(fixture.story.view()->verticalScrollBar()->maximum(), 0);
     }
 
@@ -463,9 +353,9 @@ private Q_SLOTS:
         QSignalSpy events(&fixture.story, &StepStoryPanel::eventRequested),
             nodes(&fixture.story, &StepStoryPanel::nodeSelected);
         QTest::mouseClick(
-            view.viewport(), Qt::LeftButton, {}, view.boxOf(view.placedBlocks().front()).center().toPoint());
-        QCOMPARE(events.takeFirst().front().toULongLong(), view.placedBlocks().front().block().event);
-        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.nameBoxOf(view.rows().front()).center().toPoint());
+            view.viewport(), Qt::LeftButton, {}, view.boxOf(view.placedItems().front()).center().toPoint());
+        QCOMPARE(events.takeFirst().front().toULongLong(), view.placedItems().front().item().id);
+        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.cellsBoxOf(0).center().toPoint());
         QCOMPARE(nodes.takeFirst().front().toString(), QStringLiteral("prometheus-1"));
         QTest::keyClick(&view, Qt::Key_Right);
         QVERIFY2(view.accessibleDescription().endsWith(QStringLiteral("prometheus-1, prometheus-2 is down: firing")),
@@ -477,7 +367,7 @@ private Q_SLOTS:
         QTest::keyClick(&view, Qt::Key_Return);
         QCOMPARE(events.count(), 1);
         const auto* list = QAccessible::queryAccessibleInterface(&view);
-        QCOMPARE(list->childCount(), int(view.placedBlocks().size()));
+        QCOMPARE(list->childCount(), int(view.placedItems().size()));
         QCOMPARE(list->child(list->childCount() - 1)->text(QAccessible::Name),
             QStringLiteral("00:20.0, webhook, firing from alertmanager-1"));
     }

@@ -8,12 +8,15 @@
 #include "explain/traced_lab.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/kit/widgets/card_widget.h"
+#include "gui/kit/widgets/lab_time.h"
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
+#include "gui/views/story/member_activities.h"
 #include "gui/views/story/moment_table.h"
 #include "gui/views/story/story_lanes.h"
 #include "gui/views/story/story_page.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 
@@ -107,23 +110,24 @@ private Q_SLOTS:
         auto* page = openLogs(lab, student, logs.pairPaths());
         QVERIFY(explanationText(student).contains(
             QStringLiteral("because alertmanager-2 waited only about 1 s for its turn")));
-        QCOMPARE(page->lanes()->diagram().lanes().size(), std::size_t{3});
+        QCOMPARE(page->lanes()->lanes().rows.size(), std::size_t{3});
         const auto& moments = page->shownStory().timeline;
-        QCOMPARE(page->lanes()->diagram().marks().size(), moments.size());
+        for (quint64 id = 1; id <= moments.size(); ++id)
+            QVERIFY(page->lanes()->findItem(id));
         QCOMPARE(page->momentTable()->model()->rowCount(), int(moments.size()));
         const int logLookup = page->lanes()->selectedMoment(); // the event that the explanation is based on
         QVERIFY(logLookup >= 0);
         QCOMPARE(moments[std::size_t(logLookup)].kind, HistoryEventKind::NflogChecked);
         QCOMPARE(page->momentTable()->currentIndex().row(), logLookup);
 
-        const auto& first = page->lanes()->diagram().marks().front();
-        QTest::mouseClick(page->lanes(), Qt::LeftButton, {}, first.at.toPoint());
-        QCOMPARE(page->momentTable()->currentIndex().row(), first.momentIndex);
+        QTest::mouseClick(page->lanes()->viewport(), Qt::LeftButton, {},
+            page->lanes()->boxOf(*page->lanes()->findItem(1)).center().toPoint());
+        QCOMPARE(page->momentTable()->currentIndex().row(), 0);
         const auto* line = student.find<QLabel>(QStringLiteral("storyLine"));
         QVERIFY2(line->text().contains(QStringLiteral("Received alert")), qPrintable(line->text()));
         page->momentTable()->setFocus();
         student.key(Qt::Key_Down);
-        QCOMPARE(page->lanes()->selectedMoment(), first.momentIndex + 1);
+        QCOMPARE(page->lanes()->selectedMoment(), 1);
 
         student.click(student.find(QStringLiteral("storyCopy")));
         const auto text = QGuiApplication::clipboard()->text();
@@ -192,7 +196,7 @@ private Q_SLOTS:
         student.key(Qt::Key_End);
         student.key(Qt::Key_Plus);
         QVERIFY(page->lanes()->isZoomed());
-        QVERIFY(page->lanes()->diagram().marks().size() < page->shownStory().timeline.size());
+        QVERIFY(!page->lanes()->findItem(1));
         student.key(Qt::Key_Minus);
         student.key(Qt::Key_Minus);
         QVERIFY(!page->lanes()->isZoomed());
@@ -290,17 +294,20 @@ private Q_SLOTS:
             student.story());
         lab.picture(QStringLiteral("story-asked"));
         student.click(whyButton);
-        auto* page = lab.window().explainer().page();
-        QVERIFY(page->isVisible());
-        QVERIFY(lab.window().controller().isPaused());
+        auto* page = lab.page().run()->whyPage();
+        QVERIFY(page->isVisible() && lab.page().guide()->isVisible() && lab.page().topology()->isVisible());
+        QCOMPARE(page->momentTable()->model()->index(0, 0).data().toString(),
+            labTime(page->shownStory().timeline.front().at, student.snapshot()->startedAt));
         QVERIFY2(explanationText(student).contains(QStringLiteral("waited only 1 s for its turn")),
             qPrintable(explanationText(student)));
         for (const auto& moment : page->report().stories.front().timeline)
             QVERIFY2(moment.isObserved, moment.description.c_str());
         lab.pictures(QStringLiteral("story-lab"));
         page->momentTable()->setFocus();
-        student.key(Qt::Key_Return); // returns to the lab at the selected time
-        QVERIFY(lab.window().isInLab());
+        student.key(Qt::Key_Return);
+        QVERIFY(!lab.page().rewind()->isLive());
+        student.key(Qt::Key_Escape);
+        QVERIFY(!page->isVisible());
         student.key(Qt::Key_W, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(page->isVisible());
     }
@@ -354,7 +361,7 @@ private Q_SLOTS:
             LabWindow lab(size);
             Student student(lab.window());
             auto* page = openLogs(lab, student, logs.pairPaths());
-            page->readEvents(played.events);
+            page->readEvents(played.events, played.events.front().at);
             page->showStoryOf(QString::fromStdString(last->fieldText("group")), QStringLiteral("team"),
                 QString::fromStdString(formatRfc3339Milli(last->at)));
             lab.pictures(QStringLiteral("story-%1-%2").arg(name).arg(size.width()));
@@ -363,15 +370,17 @@ private Q_SLOTS:
             QVERIFY2(notificationLabels(*page).contains(
                          QString::fromStdString(explain::formatOrdinal(chosen + 1) + " notification")),
                 qPrintable(notificationLabels(*page)));
-            for (const auto& stretch : page->lanes()->diagram().activities())
+            for (const auto& stretch : findMemberActivities(page->shownStory()))
                 QVERIFY2(stretch.member != "am-1" || stretch.kind != MemberActivity::Kind::PeerWait,
                     "position 0 never waits");
-            QCOMPARE(std::ranges::count(
-                         page->lanes()->diagram().activities(), MemberActivity::Kind::Retrying, &MemberActivity::kind),
+            QCOMPARE(std::ranges::count(findMemberActivities(page->shownStory()), MemberActivity::Kind::Retrying,
+                         &MemberActivity::kind),
                 name == u"down" ? 2 : 0);
-            for (const auto& fold : page->lanes()->diagram().folds())
-                for (const auto& label : page->lanes()->diagram().labels())
-                    QVERIFY2(!label.box.intersects(fold.box), qPrintable(label.text));
+            for (const auto& fold : page->lanes()->scale().folds)
+                for (const auto& placed : page->lanes()->placedItems())
+                    QVERIFY2(placed.label.isEmpty() || placed.labelBox.right() <= fold.left ||
+                            placed.labelBox.left() >= fold.right,
+                        qPrintable(placed.label));
             QVERIFY2(name != u"routes" || notificationLabels(*page).contains(u"(duplicate)"),
                 qPrintable(notificationLabels(*page)));
             const auto* table = page->momentTable();
@@ -448,9 +457,9 @@ private:
     static QString notificationLabels(const StoryPage& page)
     {
         QStringList out;
-        for (const auto& label : page.lanes()->diagram().labels())
-            if (label.text.contains(u" notification"))
-                out << label.text;
+        for (const auto& placed : page.lanes()->placedItems())
+            if (placed.label.contains(u" notification"))
+                out << placed.label;
         return out.join(QStringLiteral(", "));
     }
 

@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(QApplication::focusWidget()->accessibleName(), QStringLiteral("--cluster.peer-timeout 5s"));
         const auto* view = lab.page().variations()->view();
         QCOMPARE(view->topologyView()->state().findCard("webhook")->phone->receivedCount, 2);
-        QVERIFY(!view->story()->placedBlocks().empty());
+        QVERIFY(!view->story()->placedItems().empty());
         QVERIFY(!lab.page().topology()->isVisible());
         lab.pictures(QStringLiteral("variation-slider"));
         lab.window().resize(1366, 768);

@@ -25,7 +25,7 @@ const std::vector<ModuleLayers>& layeredModules()
             {{"kit"}, {"session"}, {"views"}, {"inspector", "learn"}, {"workspace"}, {"teach", "operate"}, {"shell"}}},
         {"app/gui/kit/", "gui/kit/", {{"theme", "charts"}, {"platform"}, {"widgets"}}},
         {"app/gui/views/", "gui/views/",
-            {{"topology", "timeline", "events", "accessibility", "story"}, {"sequence"}, {"evidence"}}},
+            {{"topology", "timeline", "events", "accessibility"}, {"lanes"}, {"story", "sequence"}, {"evidence"}}},
         {"app/gui/inspector/", "gui/inspector/",
             {{"pages", "expression"}, {"configuration", "query"}, {"figures"}, {"panel"}}},
         {"app/gui/learn/", "gui/learn/", {{"guide", "course"}, {"report"}}},

@@ -19,8 +19,17 @@ Explainer::Explainer(WindowPages& pages, LabOpener& labs)
     , m_pages(pages)
     , m_labs(labs)
 {
-    for (auto* cards : pages.lab()->inspector()->findChildren<CardPage*>())
-        connect(cards, &CardPage::storyRequested, this, &Explainer::explain);
+    connectReplay(pages.lab()->run()->whyPage());
+}
+
+void Explainer::connectReplay(StoryPage* page)
+{
+    connect(page, &StoryPage::replayRequested, this,
+        [this](const deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels) {
+            const auto peerTimeout = QString::fromStdString(formatGoDuration(message.peerTimeout));
+            m_labs.openCluster(
+                clusterFromDuplicate(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(peerTimeout)));
+        });
 }
 
 StoryPage* Explainer::page()
@@ -32,16 +41,7 @@ StoryPage* Explainer::page()
         if (m_pages.currentWidget() != m_page)
             show();
     });
-    connect(m_page, &StoryPage::replayRequested, this,
-        [this](const deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels) {
-            const auto peerTimeout = QString::fromStdString(formatGoDuration(message.peerTimeout));
-            m_labs.openCluster(
-                clusterFromDuplicate(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(peerTimeout)));
-        });
-    connect(m_page, &StoryPage::eventRequested, this, [this](EventId event) {
-        m_pages.goBack();
-        m_pages.lab()->rewind()->goToEvent(event);
-    });
+    connectReplay(m_page);
     return m_page;
 }
 
@@ -59,14 +59,12 @@ void Explainer::openLogs(const QStringList& paths)
 
 void Explainer::chooseLogs() { page()->chooseFiles(); }
 
-void Explainer::explain(const QString& group, const QString& receiver, const QString& received)
+void Explainer::explain()
 {
     if (!m_pages.isInLab())
         return chooseLogs();
-    const auto& events = m_pages.lab()->events()->model()->events();
-    page()->readEvents({events.begin(), events.end()});
-    m_page->showStoryOf(group, receiver, received);
-    show();
+    m_pages.lab()->showPage(QStringLiteral("picture")); // closes a "What if" view, which covers the panes
+    m_pages.lab()->run()->explain();
 }
 
 } // namespace halab::app

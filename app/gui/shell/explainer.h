@@ -17,16 +17,16 @@ class Explainer : public QObject {
 public:
     Explainer(WindowPages& pages, LabOpener& labs);
 
-    /// Explains the notifications of the running lab. The optional `group`, `receiver` and `received` (a time) select
-    /// one notification. Asks for log files instead if no lab is shown.
-    void explain(const QString& group = {}, const QString& receiver = {}, const QString& received = {});
+    /// Explains the notifications of the running lab in its bottom pane. Asks for log files instead if no lab is shown.
+    void explain();
     /// Explains the logs and snapshots in `paths`, which may be files or folders.
     void openLogs(const QStringList& paths);
     void chooseLogs();
-    StoryPage* page(); ///< Returns the “Why?” page, which explains notifications. Creates the page on first use.
+    StoryPage* page(); ///< Returns the page that explains log files. Creates it on first use.
 
 private:
     void show();
+    void connectReplay(StoryPage* page);
 
     WindowPages& m_pages;
     LabOpener& m_labs;

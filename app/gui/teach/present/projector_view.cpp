@@ -181,10 +181,9 @@ void ProjectorView::updateLayout()
     m_title->setGeometry(0, top, contentWidth / 3, headerPixels - top);
     m_waitingLabel->setGeometry(contentWidth / 3, top, contentWidth / 2, headerPixels - top);
     m_clock->setGeometry(contentWidth * 5 / 6, top, contentWidth / 6, headerPixels - top);
-    auto titleFont = Theme::font(1, QFont::DemiBold), clockFont = Theme::mono(), storyFont = Theme::font();
+    auto titleFont = Theme::font(1, QFont::DemiBold), clockFont = Theme::mono();
     titleFont.setPixelSize(std::max(8, int(22 * scale)));
     clockFont.setPixelSize(std::max(8, int(24 * scale)));
-    storyFont.setPixelSize(std::max(8, int(backRowFontSize * textScale)));
     m_title->setFont(titleFont);
     m_waitingLabel->setFont(titleFont);
     m_clock->setFont(clockFont);
@@ -194,7 +193,7 @@ void ProjectorView::updateLayout()
     m_stack->setGeometry(inset, headerPixels, width() - 2 * inset,
         m_bottomPanelTop - headerPixels - (page == m_topologyView ? 0 : padding));
     m_stack->setCurrentWidget(page);
-    m_story->setCustomFont(storyFont);
+    m_story->setTextScale(backRowFontSize * textScale / Theme::letter());
     m_topologyView->setScale(backRowFontSize * textScale / Theme::letter());
     m_pairView->setFontPixels(int(std::ceil(backRowFontSize * textScale)));
     m_question->setFontPixelSize(int(std::ceil(backRowFontSize * textScale)));

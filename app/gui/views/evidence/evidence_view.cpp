@@ -7,9 +7,10 @@
 namespace halab::app {
 
 EvidenceView::EvidenceView(const ScrapeHistory& scrapes, QWidget* parent)
-    : LaneChart(parent)
+    : LaneView(parent)
     , m_scrapes(scrapes)
 {
+    setObjectName(QStringLiteral("laneChart"));
     constexpr int refreshIntervalMs = 200;
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(refreshIntervalMs);
@@ -57,6 +58,17 @@ void EvidenceView::refresh()
     if (m_snapshot)
         setLanes(m_evidence == lab::StepEvidence::Pods ? m_pods.lanes(*m_snapshot)
                                                        : m_samples.lanes(*m_snapshot, m_scrapes, m_target));
+    // Screen readers get the bars as list items. The cells and samples are summarised here.
+    QStringList sentences{lanes().headings.join(QStringLiteral(", "))};
+    for (const auto& lane : lanes().rows) {
+        auto parts = lane.cells;
+        for (const auto& [style, text] : lanes().legend)
+            if (const auto count = std::ranges::count(lane.samples, style, &LaneSample::style); count > 0)
+                parts << QStringLiteral("%1: %2").arg(text, QString::number(count));
+        sentences << parts.join(QStringLiteral(", "));
+    }
+    if (const auto text = sentences.join(QStringLiteral(". ")); text != accessibleDescription())
+        setAccessibleDescription(text);
 }
 
 } // namespace halab::app

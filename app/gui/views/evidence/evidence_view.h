@@ -1,8 +1,8 @@
 #pragma once
 
-#include "gui/views/evidence/lane_chart.h"
 #include "gui/views/evidence/pod_history.h"
 #include "gui/views/evidence/sample_history.h"
+#include "gui/views/lanes/lane_view.h"
 
 #include <QTimer>
 
@@ -12,7 +12,7 @@ struct TopologyState;
 
 /// The page below the topology view that charts either the scraped samples or the Kubernetes pods. The exercise step's
 /// `evidence` key selects which.
-class EvidenceView : public LaneChart {
+class EvidenceView : public LaneView {
     Q_OBJECT
 
 public:

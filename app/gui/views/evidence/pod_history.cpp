@@ -26,20 +26,22 @@ std::optional<ContainerPhase> containerPhaseAfter(const Event& event)
     return event.kind == kind::nodePaused ? std::optional(ContainerPhase::Paused) : std::nullopt;
 }
 
-LaneBand podBand(ContainerPhase phase, bool isReady)
+LaneItem podBand(ContainerPhase phase, bool isReady)
 {
-    using enum LaneBand::Tone;
+    const auto bar = [](const char* color, const QString& text) {
+        return LaneItem{.shape = LaneItem::Shape::Bar, .colorName = QLatin1String(color), .labels = {text}};
+    };
     switch (phase) {
     case ContainerPhase::Down:
-        return {.tone = Neutral, .text = PodHistory::tr("down")};
+        return bar("", PodHistory::tr("down"));
     case ContainerPhase::Starting:
-        return {.tone = Warning, .text = PodHistory::tr("starting")};
+        return bar("pending", PodHistory::tr("starting"));
     case ContainerPhase::Paused:
-        return {.tone = Warning, .text = PodHistory::tr("hangs")};
+        return bar("pending", PodHistory::tr("hangs"));
     case ContainerPhase::Serving:
         break;
     }
-    return {.tone = isReady ? Good : Neutral, .text = isReady ? PodHistory::tr("ready") : PodHistory::tr("not ready")};
+    return isReady ? bar("ok", PodHistory::tr("ready")) : bar("", PodHistory::tr("not ready"));
 }
 
 } // namespace
@@ -59,24 +61,25 @@ Lane PodHistory::podLane(const lab::NodeView& node, const lab::PodView& pod, Tim
 {
     Lane lane{.cells = {sanitizeLine(node.name), QStringLiteral("%1/1").arg(int(pod.isReady)), sanitizeLine(pod.status),
                   QString::number(pod.restarts),
-                  node.machine.empty() ? QStringLiteral("<none>") : sanitizeLine(node.machine)}};
+                  node.machine.empty() ? QStringLiteral("<none>") : sanitizeLine(node.machine)},
+        .node = node.name};
     auto phase = ContainerPhase::Down;
     bool isReady = false;
     for (const auto& event : m_events) {
         if (event.node != node.name || event.at > now)
             continue;
         if (event.kind == kind::probeFailed && event.fieldText("probe") != "readinessProbe")
-            lane.marks.push_back({.at = event.at, .style = LaneMark::Style::Failure});
+            lane.samples.push_back({.at = event.at, .style = LaneSample::Style::Failure});
         phase = containerPhaseAfter(event).value_or(phase);
         isReady = event.kind == kind::podReady || (isReady && event.kind != kind::podUnready);
         auto band = podBand(phase, isReady);
-        if (!lane.bands.empty() && lane.bands.back().text == band.text)
+        if (!lane.items.empty() && lane.items.back().labels == band.labels)
             continue;
-        if (!lane.bands.empty())
-            lane.bands.back().to = event.at;
+        if (!lane.items.empty())
+            lane.items.back().to = event.at;
         band.from = event.at;
         band.to = now;
-        lane.bands.push_back(std::move(band));
+        lane.items.push_back(std::move(band));
     }
     return lane;
 }
@@ -94,14 +97,18 @@ Lane PodHistory::statefulSetLane(const std::string& name, Time now) const
         lane.cells[1] = QStringLiteral("%1/%2").arg(event.fieldInteger("ready")).arg(event.fieldInteger("replicas"));
         const bool isAvailable = event.fieldInteger("ready") > 0 && event.fieldInteger("serving") > 0;
         if (wasAvailable && !isAvailable)
-            lane.bands.push_back({.from = event.at, .to = now, .tone = LaneBand::Tone::Bad, .text = {}});
-        else if (!wasAvailable && isAvailable && !lane.bands.empty())
-            lane.bands.back().to = event.at;
+            lane.items.push_back({.shape = LaneItem::Shape::Bar,
+                .from = event.at,
+                .to = now,
+                .colorName = QStringLiteral("alert"),
+                .style = LaneItem::Style::Outlined});
+        else if (!wasAvailable && isAvailable && !lane.items.empty())
+            lane.items.back().to = event.at;
         wasAvailable = isAvailable;
     }
-    for (auto& band : lane.bands) {
-        band.shortText = tr("%1 s").arg(qRound(seconds(band.to - band.from)));
-        band.text = tr("outage: %1").arg(band.shortText);
+    for (auto& band : lane.items) {
+        const auto length = tr("%1 s").arg(qRound(seconds(band.to - band.from)));
+        band.labels = QStringList{tr("outage: %1").arg(length), length};
     }
     return lane;
 }
@@ -111,7 +118,7 @@ Lanes PodHistory::lanes(const lab::Snapshot& snapshot) const
     using namespace std::chrono_literals;
     Lanes out{.labStart = snapshot.startedAt,
         .headings = QStringLiteral("NAME READY STATUS RESTARTS NODE").split(u' '),
-        .legend = {{LaneMark::Style::Failure, tr("failed probe")}}};
+        .legend = {{LaneSample::Style::Failure, tr("failed probe")}}};
     std::set<std::string> statefulSets;
     Time lastChange = snapshot.startedAt;
     for (const auto& node : snapshot.nodes) {
@@ -119,8 +126,8 @@ Lanes PodHistory::lanes(const lab::Snapshot& snapshot) const
             continue;
         statefulSets.insert(node.pod->statefulSet);
         const auto& lane = out.rows.emplace_back(podLane(node, *node.pod, snapshot.now));
-        if (!lane.bands.empty())
-            lastChange = std::max(lastChange, lane.bands.back().from);
+        if (!lane.items.empty())
+            lastChange = std::max(lastChange, lane.items.back().from);
     }
     for (const auto& name : statefulSets)
         out.rows.push_back(statefulSetLane(name, snapshot.now));

@@ -28,8 +28,8 @@ template <class Map, class Value> void appendBounded(Map& map, const typename Ma
 Duration medianMarkInterval(const Lane& lane)
 {
     std::vector<Duration> intervals;
-    for (std::size_t i = 1; i < lane.marks.size(); ++i)
-        intervals.push_back(lane.marks[i].at - lane.marks[i - 1].at);
+    for (std::size_t i = 1; i < lane.samples.size(); ++i)
+        intervals.push_back(lane.samples[i].at - lane.samples[i - 1].at);
     std::ranges::sort(intervals);
     return intervals.size() < 2 ? Duration::zero() : intervals[(intervals.size() - 1) / 2];
 }
@@ -38,17 +38,18 @@ Duration medianMarkInterval(const Lane& lane)
 /// last sample until `now` gets an extra tolerance of `delayMax`.
 void addSampleGaps(Lane& lane, Duration interval, Time now, Duration delayMax)
 {
-    for (std::size_t i = 0; i < lane.marks.size() && interval > Duration::zero(); ++i) {
-        const bool isOpen = i + 1 == lane.marks.size();
-        const Time from = lane.marks[i].at, to = isOpen ? now : lane.marks[i + 1].at;
+    for (std::size_t i = 0; i < lane.samples.size() && interval > Duration::zero(); ++i) {
+        const bool isOpen = i + 1 == lane.samples.size();
+        const Time from = lane.samples[i].at, to = isOpen ? now : lane.samples[i + 1].at;
         if (to - from < interval * 19 / 10 + (isOpen ? delayMax : Duration::zero()))
             continue;
         const auto length = SampleHistory::tr("%1 s").arg(qRound(seconds(to - from)));
-        lane.bands.push_back({.from = from,
+        lane.items.push_back({.shape = LaneItem::Shape::Bar,
+            .from = from,
             .to = to,
-            .tone = LaneBand::Tone::Bad,
-            .text = SampleHistory::tr("no samples for %1").arg(length),
-            .shortText = length});
+            .colorName = QStringLiteral("alert"),
+            .style = LaneItem::Style::Outlined,
+            .labels = {SampleHistory::tr("no samples for %1").arg(length), length}});
     }
 }
 
@@ -103,8 +104,8 @@ SampleHistory::Delivery SampleHistory::deliveryOf(
 Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& server,
     const std::string& target, int serverIndex, std::map<std::string, Lane>& stores) const
 {
-    using enum LaneMark::Style;
-    Lane lane{.cells = {sanitizeLine(server)}};
+    using enum LaneSample::Style;
+    Lane lane{.cells = {sanitizeLine(server)}, .node = server};
     const Time wipedAt = lastTimeOf(server, kind::nodeWiped, snapshot.now);
     const auto [begin, end] = scrapes.scrapesUntil(server, target, snapshot.now);
     std::optional<Time> clockOrigin; // the lab time at which the server's clock read zero
@@ -114,7 +115,7 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
         if (scrape->isUp && scrape->timestampMs != 0)
             clockOrigin = scrape->at - timestamp;
         const Time previous = scrape == begin ? scrape->at : std::min(std::prev(scrape)->at, scrape->at);
-        const LaneMark sample{
+        const LaneSample sample{
             .at = clockOrigin ? std::clamp<Time>(*clockOrigin + timestamp, previous, scrape->at) : scrape->at,
             .style = scrape->isUp ? Solid : Failure,
             .serverIndex = serverIndex};
@@ -125,19 +126,19 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
             auto& store = stores[link.to];
             const auto delivery = deliveryOf(server, link.to, scrape->at, scrape->timestampMs, snapshot.now);
             if (delivery == Delivery::Stored)
-                store.marks.push_back(sample);
+                store.samples.push_back(sample);
             else if (scrape->isUp)
                 mark.style = delivery == Delivery::Waiting ? Hollow : Struck;
         }
         if (scrape->at > wipedAt)
-            lane.marks.push_back(mark);
+            lane.samples.push_back(mark);
     }
     return lane;
 }
 
 Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& target) const
 {
-    using enum LaneMark::Style;
+    using enum LaneSample::Style;
     constexpr std::chrono::seconds batchDelayMax{5}; // the default batch_send_deadline
     Lanes out{.labStart = snapshot.startedAt, .headings = {tr("samples of %1").arg(sanitizeLine(target))}};
     std::map<std::string, Lane> stores;
@@ -154,20 +155,20 @@ Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& s
 
     for (auto& [name, lane] : stores) {
         lane.cells = QStringList{sanitizeLine(name)};
-        std::ranges::sort(lane.marks, {}, &LaneMark::at);
+        std::ranges::sort(lane.samples, {}, &LaneSample::at);
         addSampleGaps(lane, interval, snapshot.now, batchDelayMax);
         out.rows.push_back(std::move(lane));
     }
 
     interval = std::max<Duration>(std::chrono::round<std::chrono::seconds>(interval), std::chrono::seconds{1});
-    out.markInterval = interval;
+    out.sampleInterval = interval;
     const Time end = snapshot.startedAt + ((snapshot.now - snapshot.startedAt) / interval + 1) * interval;
     out.to = std::max(end, snapshot.startedAt + sampleAxisMin * interval);
     out.from = std::max(snapshot.startedAt, out.to - sampleAxisDefault * interval);
     const Time earliest = std::max(snapshot.startedAt, out.to - sampleAxisMax * interval);
     for (const auto& lane : out.rows)
-        if (!lane.bands.empty() && lane.bands.back().to > earliest)
-            out.from = std::clamp(lane.bands.back().from - 4 * interval, earliest, out.from);
+        if (!lane.items.empty() && lane.items.back().to > earliest)
+            out.from = std::clamp(lane.items.back().from - 4 * interval, earliest, out.from);
 
     out.legend = {{Solid, tr("sample")}};
     if (!stores.empty())

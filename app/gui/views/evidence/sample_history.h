@@ -1,7 +1,7 @@
 #pragma once
 
 #include "exercise/snapshot.h"
-#include "gui/views/evidence/lanes.h"
+#include "gui/views/lanes/lanes.h"
 
 #include <QCoreApplication>
 

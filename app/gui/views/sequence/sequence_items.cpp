@@ -400,6 +400,10 @@ void SequenceItems::addDowntime(const Event& event)
 {
     const auto key = "node\n" + event.node;
     closeOpenItem(key, event);
+    if (event.kind == kind::nodeKilled || event.kind == kind::nodeStopped) // its waits end with the process
+        for (auto& wait : m_items)
+            if (wait.kind == Kind::Wait && isZero(wait.to) && wait.node == event.node)
+                wait.to = event.at;
     auto& item = append(event, Kind::Downtime);
     const bool killed = event.kind == kind::nodeKilled, paused = event.kind == kind::nodePaused;
     item.icon = killed ? Symbol::Cross : paused ? Symbol::Pause : Symbol::Stop;

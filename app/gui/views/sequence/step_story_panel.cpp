@@ -103,7 +103,7 @@ StepStoryPanel::StepStoryPanel(QWidget* parent)
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(storyRefreshIntervalMs);
     connect(&m_refreshTimer, &QTimer::timeout, this, &StepStoryPanel::refresh);
-    connect(m_view, &StepStoryView::eventRequested, this, &StepStoryPanel::eventRequested);
+    connect(m_view, &StepStoryView::itemActivated, this, &StepStoryPanel::eventRequested);
     connect(m_view, &StepStoryView::nodeSelected, this, &StepStoryPanel::nodeSelected);
     connect(&Theme::instance(), &Theme::changed, this, &StepStoryPanel::applyTheme);
     applyTheme();

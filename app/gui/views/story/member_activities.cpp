@@ -1,9 +1,10 @@
 // Derives what each cluster member was doing between the moments of a story.
 
+#include "gui/views/story/member_activities.h"
+
 #include "base/human_duration.h"
 #include "explain/formatting.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/views/story/story_diagram.h"
 
 #include <QCoreApplication>
 

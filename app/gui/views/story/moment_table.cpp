@@ -3,6 +3,7 @@
 #include "explain/formatting.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/row_table.h"
 
 #include <QClipboard>
@@ -44,10 +45,12 @@ QIcon evidenceIcon(bool isObserved)
 
 } // namespace
 
-void MomentModel::setMoments(std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder)
+void MomentModel::setMoments(
+    std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder, halab::Time labStart)
 {
     beginResetModel();
     m_logFolder = logFolder;
+    m_labStart = labStart;
     m_moments = std::move(moments);
     endResetModel();
 }
@@ -89,6 +92,8 @@ QVariant MomentModel::data(const QModelIndex& index, int role) const
         return {};
     switch (index.column()) {
     case Time:
+        if (!isZero(m_labStart))
+            return labTime(moment.at, m_labStart);
         return role == Qt::ToolTipRole ? QString::fromStdString(explain::formatLongDate(moment.at))
                                        : QString::fromStdString(explain::formatTimeOfDay(moment.at));
     case Node:
@@ -106,7 +111,9 @@ QVariant MomentModel::headerData(int section, Qt::Orientation orientation, int r
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return QStringList{tr("Time, UTC"), tr("Node"), tr("What happened"), tr("Observed or concluded")}.value(section);
+    return QStringList{
+        isZero(m_labStart) ? tr("Time, UTC") : tr("Time"), tr("Node"), tr("What happened"), tr("Observed or concluded")}
+        .value(section);
 }
 
 MomentTable::MomentTable(QWidget* parent)
@@ -128,12 +135,13 @@ MomentTable::MomentTable(QWidget* parent)
     connect(&Theme::instance(), &Theme::changed, this, &MomentTable::fitColumns);
 }
 
-void MomentTable::setMoments(const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder)
+void MomentTable::setMoments(
+    const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder, halab::Time labStart)
 {
     m_isRowObserved.clear();
     for (const auto& moment : moments)
         m_isRowObserved.push_back(moment.isObserved);
-    m_model->setMoments(moments, logFolder);
+    m_model->setMoments(moments, logFolder, labStart);
     fitColumns();
     updateGeometry();
 }

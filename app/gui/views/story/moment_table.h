@@ -20,7 +20,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     /// Replaces the rows. `logFolder` is the common prefix that is stripped from the log file names.
-    void setMoments(std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder);
+    void setMoments(std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder, halab::Time labStart);
     /// Returns a row as one line for the clipboard: "03:14:23.000 alertmanager-2 waited … concluded …".
     QString rowText(int row) const;
 
@@ -34,6 +34,7 @@ private:
 
     std::vector<explain::StoryTimelineEntry> m_moments;
     QString m_logFolder;
+    halab::Time m_labStart = zeroTime; ///< zeroTime for log files, which use the time of day.
 };
 
 class MomentTable : public QTableView {
@@ -42,7 +43,8 @@ class MomentTable : public QTableView {
 public:
     explicit MomentTable(QWidget* parent = nullptr);
 
-    void setMoments(const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder);
+    void setMoments(
+        const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder, halab::Time labStart);
     /// Selects the row with this index; -1 clears the selection.
     void selectMoment(int moment);
     /// Shows or hides the rows of directly observed events and those of concluded (inferred) events.

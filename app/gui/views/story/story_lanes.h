@@ -1,54 +1,37 @@
 #pragma once
 
-// The widget that draws a notification story with one lane per Alertmanager.
-//
-// Mouse: a click selects a mark, a drag zooms in, and a double click resets the zoom. Keyboard: Left and Right move
-// between marks, + and − zoom, Home and End select the first and last mark.
+#include "explain/story.h"
+#include "gui/views/lanes/lane_view.h"
 
-#include "gui/views/story/story_diagram.h"
-
-#include <QWidget>
-
-#include <optional>
-#include <utility>
-#include <vector>
+#include <QRubberBand>
 
 namespace halab::app {
 
-class StoryLanes : public QWidget {
+/// Shows the timeline of a "Why?" answer in a LaneView.
+///
+/// A drag zooms in, and a double click resets the zoom. Left and Right move through the events of all rows in time
+/// order, Home and End select the first and last event, and + and − zoom.
+class StoryLanes : public LaneView {
     Q_OBJECT
 
 public:
     explicit StoryLanes(QWidget* parent = nullptr);
 
-    /// Displays the timeline of `story`, the events around one alert group's notifications. Each Alertmanager in
-    /// `members` gets a lane, even if it has no events.
-    void setStory(const explain::NotificationStory& story, const std::vector<std::string>& members);
-    /// Selects the event at index `moment` of NotificationStory::timeline. -1 clears the selection.
+    /// Each of `members` gets a row, even without events. `labStart` is zeroTime for log files.
+    void setStory(const explain::NotificationStory& story, const std::vector<std::string>& members, Time labStart);
+    /// Selects the event at this index of NotificationStory::timeline. -1 clears the selection.
     void selectMoment(int moment);
-    int selectedMoment() const { return m_selectedMoment; }
-    /// Shows or hides the directly observed elements and the concluded (inferred) ones.
+    int selectedMoment() const { return int(selectedId()) - 1; }
+    /// Shows or hides the directly observed items and the concluded ones.
     void setVisibleKinds(bool observed, bool concluded);
-    /// Zooms to a time range. Does nothing if the range contains fewer than two of the diagram's points in time
-    /// (StoryAxis::Anchor), which is too few to span an axis.
-    void zoomTo(Time from, Time until);
-    void resetZoom();
-    bool isZoomed() const { return m_visibleFrom > m_storyStart || m_visibleUntil < m_storyEnd; }
-
-    const StoryDiagram& diagram() const { return m_diagram; }
-    QSize sizeHint() const override;
-    QSize minimumSizeHint() const override;
+    bool isZoomed() const { return !m_zoomedRanges.empty(); }
 
 Q_SIGNALS:
-    /// Emitted when the user selects an event by mouse or keyboard, but not when code selects one. `moment` is an index
-    /// into NotificationStory::timeline.
-    void selectedMomentChanged(int moment);
+    void selectedMomentChanged(int moment); ///< Emitted when the user selects an event.
     void copyRequested();
 
 protected:
-    bool event(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    QString describe(const LaneItem& item, const Lane& lane) const override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
@@ -56,31 +39,17 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void updateLayout();
-    void moveSelection(int direction);
-    void zoomOneStep(bool zoomIn);
-    const PlacedStoryMark* markAt(const QPointF& position) const;
-    QString toolTipOf(int moment) const;
-    bool isKindVisible(bool isObserved) const { return isObserved ? m_showsObserved : m_showsConcluded; }
+    void loadRows();
+    void zoomTo(qreal left, qreal right);
+    void resetZoom();
+    void selectFirstVisible(int moment, int direction);
 
-    void paintGrid(QPainter& painter) const;
-    void paintNames(QPainter& painter) const;
-    void paintBar(QPainter& painter, const StoryBar& bar) const;
-    void paintMessagePaths(QPainter& painter) const;
-    void paintMark(QPainter& painter, const PlacedStoryMark& mark) const;
-    void paintLateEntryArrow(QPainter& painter) const;
-    void paintLabels(QPainter& painter) const;
-
-    explain::NotificationStory m_story;
-    StoryDiagram m_diagram;
-    StoryDiagramSizes m_sizes;
-    Time m_storyStart = zeroTime, m_storyEnd = zeroTime;
-    std::vector<std::pair<Time, Time>> m_zoomHistory; ///< Earlier time ranges, restored when zooming out.
-    Time m_visibleFrom = zeroTime, m_visibleUntil = zeroTime;
-    int m_selectedMoment = -1;
+    std::vector<explain::StoryTimelineEntry> m_timeline;
+    Lanes m_allLanes; ///< The content before zooming and filtering.
+    std::vector<std::pair<Time, Time>> m_zoomedRanges; ///< A stack whose top is the visible time range.
     bool m_showsObserved = true, m_showsConcluded = true;
-    std::optional<qreal> m_dragStartX;
-    qreal m_dragEndX = 0;
+    QRubberBand* m_zoomBand;
+    int m_dragStartX = 0;
 };
 
 } // namespace halab::app

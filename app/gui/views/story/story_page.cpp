@@ -69,7 +69,7 @@ QString storyTitle(const NotificationStory& story)
 }
 
 /// Returns the entry for `explanation` in the notification selector.
-QString explanationLabel(const NotificationStory& story, const NotificationExplanation& explanation)
+QString explanationLabel(const NotificationStory& story, const NotificationExplanation& explanation, Time labStart)
 {
     const auto& messages = story.notifications;
     if (messages.empty())
@@ -84,14 +84,14 @@ QString explanationLabel(const NotificationStory& story, const NotificationExpla
         return StoryPage::tr("2, %1 apart").arg(delayText);
     const auto text = StoryPage::tr("%1, %2 later, %3")
                           .arg(asQString(explain::formatOrdinal(explanation.notificationIndex + 1)), delayText,
-                              asQString(explain::formatTimeOfDay(at).substr(0, 8)));
+                              laneTimeText(at, labStart).chopped(2));
     if (const auto kind = messages[explanation.notificationIndex].kind; kind && explain::isUnwanted(*kind))
         return QStringLiteral("%1 (%2)").arg(text, asQString(explain::notificationKindText(*kind)));
     return explanation.diagnosis.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
 /// Builds the explanation shown for an alert group with only one known notification, which needs no diagnosis.
-NotificationExplanation singleNotificationExplanation(const NotificationStory& story)
+NotificationExplanation singleNotificationExplanation(const NotificationStory& story, Time labStart)
 {
     NotificationExplanation out;
     if (story.notifications.empty())
@@ -103,7 +103,7 @@ NotificationExplanation singleNotificationExplanation(const NotificationStory& s
                                                          : I18n::tr("%1 received the last notification at %2."))
                                               : (isNamed ? I18n::tr("%3 sent one notification to %1, at %2.")
                                                          : I18n::tr("%1 received one notification, at %2.")),
-            {story.target.receiver, explain::formatTimeOfDay(message.at).substr(0, 8), message.member});
+            {story.target.receiver, laneTimeText(message.at, labStart).chopped(2).toStdString(), message.member});
     out.diagnosis.details = message.isFromSnapshotOnly
         ? I18n::tr("A notification log keeps only the last notification of each group. To see more, add the log files.")
         : I18n::tr("There was no second notification.");
@@ -163,7 +163,7 @@ void StoryPage::readFiles(const QStringList& paths)
                 if (!error.isEmpty())
                     return showReadError(error);
                 m_paths = uniquePaths;
-                m_isFromLab = false;
+                m_labStart = zeroTime;
                 setReport(std::move(*report));
             });
     });
@@ -173,7 +173,7 @@ void StoryPage::readFiles(const QStringList& paths)
 void StoryPage::showReadError(const QString& error)
 {
     if (m_report.stories.empty()) {
-        m_isFromLab = false;
+        m_labStart = zeroTime;
         return showPlaceholder(sanitizeText(error), false);
     }
     m_stack->setCurrentWidget(m_scroll);
@@ -181,11 +181,11 @@ void StoryPage::showReadError(const QString& error)
     showMessageBox(this, sanitizeText(error));
 }
 
-void StoryPage::readEvents(std::vector<Event> events)
+void StoryPage::readEvents(const std::vector<Event>& events, Time labStart)
 {
     ++m_generation;
     m_isReading = false;
-    m_isFromLab = true;
+    m_labStart = labStart;
     m_paths.clear();
     setReport(explain::explainTrace(events));
 }
@@ -198,10 +198,9 @@ void StoryPage::setReport(DiagnosisReport report)
     const auto folder = commonFolder(m_report.files);
     for (const auto& file : m_report.files)
         names << sanitizeLine(file).mid(folder.size());
-    m_fileNamesLabel->setText(m_isFromLab ? tr("events of the nodes in this lab") : names.join(QStringLiteral(", ")));
-    m_addFile->setVisible(!m_isFromLab);
-    m_statusNoteLabel->setText(m_isFromLab ? tr("The lab is paused while this page is open")
-                                           : tr("Your files are only read, and nothing is sent anywhere"));
+    m_fileNamesLabel->setText(isFromLab() ? tr("events of the nodes in this lab") : names.join(QStringLiteral(", ")));
+    m_addFile->setVisible(!isFromLab());
+    m_statusNoteLabel->setText(tr("Your files are only read, and nothing is sent anywhere"));
     fillGroups();
     if (m_report.stories.empty() && !m_report.problems.empty()) {
         QStringList lines;
@@ -210,7 +209,7 @@ void StoryPage::setReport(DiagnosisReport report)
         return showPlaceholder(lines.join(u'\n').trimmed(), false);
     }
     if (m_report.stories.empty())
-        return showPlaceholder(m_isFromLab
+        return showPlaceholder(isFromLab()
                 ? tr("No Alertmanager has flushed a group of alerts yet. After the first flush, you can "
                      "see here what happened.")
                 : tr("These files contain no notification and no flush of a group of alerts."),
@@ -277,7 +276,7 @@ void StoryPage::showStory()
         m_notificationSelector->clear();
         int first = -1;
         for (std::size_t i = 0; i < current->explanations.size(); ++i) {
-            m_notificationSelector->addItem(explanationLabel(*current, current->explanations[i]));
+            m_notificationSelector->addItem(explanationLabel(*current, current->explanations[i], m_labStart));
             if (first < 0 && !current->explanations[i].diagnosis.isExpected)
                 first = int(i);
         }
@@ -294,22 +293,22 @@ void StoryPage::showMoments()
     for (const auto& [name, member] : m_report.members)
         if (member.hasLog)
             members.push_back(name);
-    m_lanes->setStory(m_shownStory, members);
-    m_momentTable->setMoments(moments, commonFolder(m_report.files));
+    m_lanes->setStory(m_shownStory, members, m_labStart);
+    m_momentTable->setMoments(moments, commonFolder(m_report.files), m_labStart);
     m_scopeLabel->setText(
         tr("%1, %2").arg(asQString(explain::formatCount(m_shownStory.relatedGroups.size() + 1, "group")),
             asQString(explain::formatCount(members.size(), "Alertmanager"))));
-    m_date->setText(moments.empty()
+    m_date->setText(moments.empty() || isFromLab()
             ? QString()
             : tr("%1, UTC").arg(asQString(explain::formatLongDate(moments.front().at))) + logCaveatsText());
     const auto observed = std::ranges::count(moments, true, &explain::StoryTimelineEntry::isObserved);
     const auto concluded = int(moments.size()) - int(observed);
-    m_momentCountsLabel->setText(m_isFromLab
+    m_momentCountsLabel->setText(isFromLab()
             ? asQString(explain::formatCount(std::size_t(observed), "event"))
             : tr("%1, %2").arg(asQString(explain::formatCount(std::size_t(observed), "log line")),
                   asQString(explain::formatCount(std::size_t(concluded), "conclusion"))));
     for (auto* chip : {m_observedToggle, m_concludedToggle})
-        chip->setVisible(concluded > 0 || !m_isFromLab);
+        chip->setVisible(concluded > 0 || !isFromLab());
     applyKindFilter();
     // Preselect the notification log check, on which the answer is based.
     const auto logCheck =
@@ -342,7 +341,8 @@ void StoryPage::showExplanation()
     const int index = m_notificationSelector->currentIndex();
     m_shownStory = index < 0 ? *current : m_report.focusOnExplanation(*current, std::size_t(index));
     showMoments();
-    const auto explanation = index < 0 ? singleNotificationExplanation(*current) : m_shownStory.explanations.front();
+    const auto explanation =
+        index < 0 ? singleNotificationExplanation(*current, m_labStart) : m_shownStory.explanations.front();
     const auto& diagnosis = explanation.diagnosis;
     m_answer->setText(sanitizeText(diagnosis.summary));
     m_reasonLabel->setText(sanitizeText(diagnosis.details));
@@ -419,12 +419,12 @@ void StoryPage::showMoment(int moment)
     const auto& moments = m_shownStory.timeline;
     m_lanes->selectMoment(moment);
     if (moment < 0 || moment >= int(moments.size())) {
-        m_logLineLabel->setText(m_isFromLab ? tr("Double-click a row to see that moment in the lab.")
+        m_logLineLabel->setText(isFromLab() ? tr("Double-click a row to see that moment in the lab.")
                                             : tr("Select a row or a mark to see its log line."));
         return;
     }
     const auto& source = moments[std::size_t(moment)].source;
-    if (source.traceEventId != 0 || m_isFromLab)
+    if (source.traceEventId != 0 || isFromLab())
         m_logLineLabel->setText(tr("Press Enter or double-click to see this moment in the lab."));
     else
         m_logLineLabel->setText(source.line > 0

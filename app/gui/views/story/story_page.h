@@ -45,8 +45,11 @@ public:
     /// Opens a file dialog and reads the chosen files. If `append` is true, the current files are kept too. Emits
     /// filesChosen() unless the user cancels.
     void chooseFiles(bool append = false);
-    /// Analyzes the trace events of the lab's own nodes.
-    void readEvents(std::vector<Event> events);
+    /// Analyzes the trace events of a lab that started at `labStart`. The page then shows lab time.
+    void readEvents(const std::vector<Event>& events, Time labStart);
+    /// Removes the title, the status bar and the navigation, for use as a page of the bottom pane. Returns the
+    /// remaining controls, which the caller must place.
+    QWidget* embedInPane();
     /// Shows the notification history of the alert group `group` at `receiver`. If `received` (RFC 3339) is given, also
     /// selects the notification received at that time. Does nothing if there is no such history.
     void showStoryOf(const QString& group, const QString& receiver, const QString& received = {});
@@ -101,6 +104,7 @@ private:
     QString readLogLine(const explain::HistoryEventSource& source) const;
     void openMomentInLab(int moment);
     void applyKindFilter();
+    bool isFromLab() const { return !isZero(m_labStart); }
     void updateLayout();
     void applyTheme();
     const explain::NotificationStory* selectedStory() const;
@@ -108,7 +112,8 @@ private:
     explain::DiagnosisReport m_report;
     explain::NotificationStory m_shownStory;
     QStringList m_paths;
-    bool m_isReading = false, m_isFromLab = false;
+    bool m_isReading = false, m_isEmbedded = false;
+    Time m_labStart = zeroTime; ///< zeroTime while the page explains log files.
     /// Lets worker callbacks detect that this page has been destroyed.
     std::shared_ptr<char> m_lifetimeToken = std::make_shared<char>(0);
     quint64 m_generation = 0; ///< Incremented for each read, so that late results of earlier reads are ignored.
@@ -146,8 +151,6 @@ private:
     /// and other problems.
     QList<CardWidget*> m_sideCards;
     ElidedLabel* m_momentCountsLabel = nullptr;
-    /// The label for a status note. When the page explains a lab, the note says that the lab is paused. For log files,
-    /// it says that the files are only read and never sent anywhere.
     ElidedLabel* m_statusNoteLabel = nullptr;
 };
 

@@ -38,7 +38,7 @@ QFrame* makeCard(QWidget* parent, const char* style = "true")
     return card;
 }
 
-/// Returns a filled icon for directly observed events, or a hatched icon for inferred events. The timeline diagram uses
+/// Returns a filled icon for directly observed events, or a dashed icon for inferred events. The timeline diagram uses
 /// the same styles.
 QIcon kindIcon(bool isObserved)
 {
@@ -57,11 +57,6 @@ QIcon kindIcon(bool isObserved)
         return {pixmap};
     }
     QPen pen(colors.muted, 1.2);
-    for (int i = 0; i < int((box.width() - 4) / 4); ++i) {
-        const qreal x = box.left() + 2 + 4 * i;
-        painter.setPen(QPen(colors.muted, 0.9));
-        painter.drawLine(QPointF(x, box.bottom() - 1), QPointF(x + 3, box.top() + 1));
-    }
     pen.setDashPattern({2, 1.5});
     painter.setPen(pen);
     painter.drawRoundedRect(box, 3, 3);
@@ -116,6 +111,26 @@ StoryPage::StoryPage(QWidget* parent)
         &QShortcut::activated, this, &StoryPage::backRequested);
     connect(&Theme::instance(), &Theme::changed, this, &StoryPage::applyTheme);
     applyTheme();
+}
+
+QWidget* StoryPage::embedInPane()
+{
+    m_isEmbedded = true;
+    m_title->parentWidget()->hide();
+    m_statusNoteLabel->parentWidget()->hide();
+    m_scopeLabel->hide();
+    m_date->hide();
+    m_answer->setFont(Theme::font(1.1, QFont::DemiBold));
+    m_answer->parentWidget()->layout()->setContentsMargins(14, 8, 14, 8);
+    m_scroll->widget()->layout()->setContentsMargins(10, 4, 10, 10);
+    m_addFile->parentWidget()->layout()->itemAt(0)->layout()->addWidget(m_copyButton);
+    for (auto* label : m_selectors->findChildren<QLabel*>())
+        label->hide();
+    auto* tools = new QWidget(this);
+    auto* row = new QHBoxLayout(tools);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_selectors);
+    return tools;
 }
 
 QFrame* StoryPage::makeTopBar()
@@ -304,7 +319,7 @@ void StoryPage::showPlaceholder(const QString& text, bool isBusy)
 {
     m_placeholderText->setText(text);
     m_spinner->setVisible(isBusy);
-    m_chooseFilesButton->setVisible(!isBusy && !m_isFromLab);
+    m_chooseFilesButton->setVisible(!isBusy && !isFromLab());
     m_stack->setCurrentWidget(m_placeholder);
     updateLayout();
 }
@@ -339,14 +354,14 @@ void StoryPage::updateLayout()
                areSelectorsInline = width() >= inlineSelectorsWidthMin * fontHeight;
     m_lowerLayout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     auto* targetLayout = areSelectorsInline ? static_cast<QLayout*>(m_topRow) : m_secondBar->layout();
-    if (targetLayout->indexOf(m_selectors) < 0) {
+    if (!m_isEmbedded && targetLayout->indexOf(m_selectors) < 0) {
         if (areSelectorsInline)
             m_topRow->insertWidget(m_topRow->indexOf(m_copyButton), m_selectors, 2);
         else
             targetLayout->addWidget(m_selectors);
     }
     m_selectors->setVisible(hasStory);
-    m_secondBar->setVisible(hasStory && !areSelectorsInline);
+    m_secondBar->setVisible(hasStory && !areSelectorsInline && !m_isEmbedded);
     m_copyButton->setVisible(hasStory);
 }
 

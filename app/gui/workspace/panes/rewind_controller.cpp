@@ -47,7 +47,7 @@ RewindController::RewindController(const Panes& panes, QWidget* parent)
             isShown ? sequenceView->scale().from : zeroTime, isShown ? sequenceView->scale().to : zeroTime);
     });
     connect(sequenceView, &SequenceView::nodeSelected, this, &RewindController::nodeSelected);
-    connect(sequenceView, &SequenceView::eventActivated, this, &RewindController::goToEvent);
+    connect(sequenceView, &SequenceView::itemActivated, this, &RewindController::goToEvent);
     connect(&panes.events, &EventsPanel::eventChosen, this, &RewindController::goToEvent);
 }
 

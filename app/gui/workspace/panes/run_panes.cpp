@@ -1,12 +1,15 @@
 #include "gui/workspace/panes/run_panes.h"
 
+#include "gui/inspector/pages/card_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/widgets/display_text.h"
+#include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
+#include "gui/views/story/story_page.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_legend.h"
@@ -49,6 +52,7 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
         .page = m_events,
         .tools = m_events->tools(),
         .heightEm = listHeightEm});
+    addWhyPage();
     m_panes = new LabPanes(leftPane, m_canvas->parentWidget(), m_bottomPane, page);
     showOverview();
     connectPopover();
@@ -110,6 +114,42 @@ void RunPanes::connectPanes()
     connect(m_panes, &LabPanes::closeRequested, this, &RunPanes::closeNodePanel);
 }
 
+void RunPanes::addWhyPage()
+{
+    constexpr double heightEm = 25;
+    m_whyPage = new StoryPage(m_bottomPane);
+    m_bottomPane->addPage({.id = QStringLiteral("why"),
+        .title = tr("Why?"),
+        .page = m_whyPage,
+        .tools = m_whyPage->embedInPane(),
+        .visibility = BottomPane::Visibility::Hidden,
+        .heightEm = heightEm});
+    for (auto* cards : m_inspector->findChildren<CardPage*>())
+        connect(cards, &CardPage::storyRequested, this, &RunPanes::explain);
+    connect(m_whyPage, &StoryPage::backRequested, this, &RunPanes::closeNodePanel);
+    connect(m_whyPage, &StoryPage::eventRequested, m_rewind, &RewindController::goToEvent);
+    // The answer is not updated as the lab runs, so its tab closes when the user leaves it.
+    connect(
+        m_bottomPane->tabs(), &TabStrip::currentChanged, this,
+        [this] {
+            if (m_bottomPane->currentPage() != u"why")
+                m_bottomPane->setPageVisibility(QStringLiteral("why"), BottomPane::Visibility::Hidden);
+        },
+        Qt::QueuedConnection);
+}
+
+void RunPanes::explain(const QString& group, const QString& receiver, const QString& received)
+{
+    if (!m_topology->snapshot())
+        return;
+    const auto& events = m_events->model()->events();
+    m_whyPage->readEvents({events.begin(), events.end()}, m_topology->snapshot()->startedAt);
+    m_whyPage->showStoryOf(group, receiver, received);
+    m_bottomPane->setPageVisibility(QStringLiteral("why"), BottomPane::Visibility::Always);
+    m_panes->showPage(QStringLiteral("why"));
+    m_whyPage->focusFirst();
+}
+
 void RunPanes::connectPopover()
 {
     auto* actions = m_popover->actionBar();
@@ -156,6 +196,7 @@ void RunPanes::clear()
 {
     selectNode({});
     showTopologyOrTable();
+    m_bottomPane->setPageVisibility(QStringLiteral("why"), BottomPane::Visibility::Hidden);
     m_inspector->clear();
     m_rewind->clear();
     m_topology->clear();

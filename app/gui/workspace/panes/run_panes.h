@@ -21,6 +21,7 @@ class NodePopover;
 class NodeTable;
 class TopologyLegend;
 class RewindController;
+class StoryPage;
 class TopologyView;
 
 /// Creates and connects the panes of a live or recorded run. These are the topology view (or the node table), the
@@ -49,6 +50,10 @@ public:
     void toggleTable();
     bool showsTopologyOrTable() const;
     void focusCanvas();
+    /// Opens the page "Why?", which explains the notifications so far. The optional `group`, `receiver` and `received`
+    /// (a time in RFC 3339) select one notification.
+    void explain(const QString& group = {}, const QString& receiver = {}, const QString& received = {});
+    StoryPage* whyPage() const { return m_whyPage; }
 
     LabPanes* panes() const { return m_panes; }
     /// Returns the widget stack that shows the topology view or the table view. The owning page may add other views to
@@ -76,6 +81,7 @@ private:
     void connectPanes();
     void showTopologyOrTable();
     void connectPopover();
+    void addWhyPage();
     void showEvidenceTab(const QString& title);
     void closeNodePanel();
     void onNodePressed(const QString& node);
@@ -91,6 +97,7 @@ private:
     RewindController* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
     NodePopover* m_popover = nullptr;
+    StoryPage* m_whyPage = nullptr;
     /// The bottom pane's page that was open before the user clicked a node. The pane returns to this page after an
     /// action on the node, to show the action's effect.
     QString m_pageBeforeClick;

@@ -1,4 +1,7 @@
-#include "gui/views/sequence/time_scale.h"
+#include "gui/views/lanes/time_scale.h"
+
+#include "explain/formatting.h"
+#include "gui/kit/widgets/lab_time.h"
 
 #include <algorithm>
 #include <array>
@@ -31,21 +34,45 @@ QString rulerText(double elapsedSeconds, double step)
 
 qreal TimeScale::xOf(Time at) const
 {
-    const double totalSeconds = std::max(1e-9, seconds(to - from));
-    return left + seconds(at - from) / totalSeconds * (right - left);
+    if (points.empty())
+        return left + seconds(at - from) / std::max(1e-9, seconds(to - from)) * (right - left);
+    const auto after = std::ranges::lower_bound(points, at, {}, &Point::at);
+    if (after == points.begin() || after == points.end())
+        return after == points.begin() ? left : right;
+    const auto before = std::prev(after);
+    return before->x + (after->x - before->x) * seconds(at - before->at) / seconds(after->at - before->at);
 }
 
 Time TimeScale::timeAt(qreal x) const
 {
-    return from + Duration(Duration::rep(double((to - from).count()) * (x - left) / std::max(1.0, right - left)));
+    const auto interpolate = [x](const Point& a, const Point& b) {
+        return a.at + Duration(Duration::rep(double((b.at - a.at).count()) * (x - a.x) / std::max(1.0, b.x - a.x)));
+    };
+    if (points.empty())
+        return interpolate({from, left}, {to, right});
+    const auto after = std::ranges::lower_bound(points, x, {}, &Point::x);
+    if (after == points.begin() || after == points.end())
+        return after == points.begin() ? from : to;
+    return interpolate(*std::prev(after), *after);
+}
+
+QString laneTimeText(Time at, Time labStart)
+{
+    return isZero(labStart) ? QString::fromStdString(explain::formatTimeOfDay(at)).chopped(2) : labTime(at, labStart);
 }
 
 std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qreal distance)
 {
+    std::vector<RulerMark> out;
+    for (const auto& point : scale.points)
+        if (out.empty() || point.x - out.back().x >= distance)
+            out.push_back({.x = point.x, .text = laneTimeText(point.at, start)});
+    if (!scale.points.empty() || isZero(start))
+        return out;
     const double step = rulerStep(seconds(scale.to - scale.from) / (scale.right - scale.left), distance);
     const auto first = std::lround(std::ceil(std::max(0.0, seconds(scale.from - start)) / step - 1e-6));
     const auto last = std::lround(std::floor(seconds(scale.to - start) / step));
-    std::vector<RulerMark> out;
+
     for (auto i = first; i <= last; ++i) {
         const double at = double(i) * step;
         out.push_back({.x = scale.xOf(start + Duration(Duration::rep(at * 1e9))), .text = rulerText(at, step)});

@@ -1,0 +1,122 @@
+#include "gui/views/lanes/lane_labels.h"
+
+#include <QFontMetricsF>
+#include <QSet>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+class LaneLabelPlacer {
+public:
+    LaneLabelPlacer(
+        const std::vector<PlacedLaneItem>& line, const QRectF& area, const TimeScale& scale, const LaneSizes& sizes)
+        : m_area(area)
+        , m_sizes(sizes)
+        , m_metrics(sizes.boldFont)
+    {
+        for (const auto& placed : line) {
+            if (placed.shape == LaneItem::Shape::Bar)
+                m_bars.push_back(&placed);
+            else
+                m_occupied.push_back(placed.box);
+        }
+        for (const auto& fold : scale.folds)
+            m_occupied.emplace_back(fold.left, area.top(), fold.right - fold.left, area.height());
+    }
+
+    void place(PlacedLaneItem& placed)
+    {
+        for (auto text : placed.item().labels) {
+            if (placed.shape == LaneItem::Shape::Bar && placed.items.size() > 1)
+                text += QStringLiteral(" +%1").arg(placed.items.size() - 1);
+            for (const auto& box : candidatesFor(placed, std::ceil(m_metrics.horizontalAdvance(text)))) {
+                if (!isFree(box, placed))
+                    continue;
+                placed.label = text;
+                placed.labelBox = box;
+                for (const auto* bar : m_bars)
+                    if (bar->box.contains(box))
+                        placed.backgroundBar = &bar->item();
+                m_occupied.push_back(box.adjusted(-m_sizes.padding, 0, m_sizes.padding, 0));
+                return;
+            }
+        }
+    }
+
+private:
+    /// Returns the possible boxes for a label of the given width, best first.
+    std::vector<QRectF> candidatesFor(const PlacedLaneItem& placed, qreal width) const
+    {
+        constexpr qreal gap = 3;
+        const auto& box = placed.box;
+        const auto inBand = [&](qreal left) {
+            return QRectF(left, placed.labelBox.top(), width, placed.labelBox.height());
+        };
+        std::vector<QRectF> out;
+        if (placed.shape == LaneItem::Shape::Bar) {
+            out.push_back(inBand(box.left() + m_sizes.padding));
+            for (const auto& other : m_occupied)
+                out.push_back(inBand(other.right() + m_sizes.padding));
+            std::erase_if(out,
+                [&](const QRectF& label) { return label.left() < box.left() || label.right() + gap > box.right(); });
+            std::ranges::sort(out, {}, &QRectF::left);
+        } else {
+            out.push_back(inBand(box.right() + gap));
+        }
+        for (const qreal top : {placed.labelBox.top() - m_sizes.textHeight, placed.labelBox.bottom()})
+            for (const qreal left : {box.left(), box.right() - width})
+                out.emplace_back(left, top, width, m_sizes.textHeight);
+        if (placed.item().isDecisive)
+            out.push_back(inBand(box.left() - gap - width));
+        return out;
+    }
+
+    /// Returns true if `placed` may put its label into `box`. A mark's label may lie on a bar with an icon, which shows
+    /// a lasting state. The other bars are waits, whose own label matters more.
+    bool isFree(const QRectF& box, const PlacedLaneItem& placed) const
+    {
+        const auto blocks = [&](const PlacedLaneItem* bar) {
+            const bool isBackground =
+                placed.shape == LaneItem::Shape::Mark && bar->item().icon != RunMark::Icon() && bar->box.contains(box);
+            return bar != &placed && bar->box.intersects(box) && !isBackground;
+        };
+        return m_area.contains(box) && std::ranges::none_of(m_bars, blocks) &&
+            std::ranges::none_of(m_occupied, [&](const QRectF& other) { return other.intersects(box); });
+    }
+
+    QRectF m_area;
+    const LaneSizes& m_sizes;
+    QFontMetricsF m_metrics;
+    std::vector<const PlacedLaneItem*> m_bars;
+    std::vector<QRectF> m_occupied;
+};
+
+} // namespace
+
+void placeLaneLabels(
+    std::vector<PlacedLaneItem>& line, const QRectF& area, const TimeScale& scale, const LaneSizes& sizes)
+{
+    using enum LaneItem::Shape;
+    LaneLabelPlacer placer(line, area, scale, sizes);
+    for (auto& placed : line)
+        if (placed.shape == Mark && placed.item().isDecisive)
+            placer.place(placed);
+    for (auto& placed : line)
+        if (placed.shape == Mark && !placed.item().isDecisive && placed.items.size() == 1)
+            placer.place(placed);
+    for (auto& placed : line) // after the marks, because a bar has more positions to choose from
+        if (placed.shape == Bar)
+            placer.place(placed);
+    QSet<QString> labelledTicks; // ticks repeat, so only the last of each kind is labelled
+    for (auto placed = line.rbegin(); placed != line.rend(); ++placed) {
+        if (placed->shape != Tick || labelledTicks.contains(placed->item().labels.value(0)))
+            continue;
+        labelledTicks.insert(placed->item().labels.value(0));
+        placer.place(*placed);
+    }
+}
+
+} // namespace halab::app

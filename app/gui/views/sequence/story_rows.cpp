@@ -1,0 +1,142 @@
+#include "gui/views/sequence/story_rows.h"
+
+#include "gui/kit/theme/node_kind_styles.h"
+#include "gui/kit/widgets/display_text.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+using StoryBlockKind = lab::StoryBlock::Kind;
+
+struct StoryBlockStyle {
+    const char* colorName = "";
+    /// The icon for a timeline entry that is drawn as a single event rather than as a bar or tick.
+    RunMark::Icon icon = {};
+};
+
+StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
+{
+    if (block.isFailed)
+        return {"alert", Symbol::Cross};
+    if (block.notificationKind == explain::NotificationKind::FalseResolved)
+        return {"pending", Symbol::Warning};
+    if (block.notificationKind == explain::NotificationKind::Outdated)
+        return {"alert", Symbol::Clock};
+    const auto envelope = block.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring;
+    switch (block.kind) {
+    case StoryBlockKind::Stopped:
+        return {"", Symbol::Stop};
+    case StoryBlockKind::Killed:
+        return {"", Symbol::Cross};
+    case StoryBlockKind::Paused:
+        return {"", Symbol::Pause};
+    case StoryBlockKind::Started:
+        return {"ok", Symbol::Play};
+    case StoryBlockKind::TargetUp:
+        return {"ok", Symbol::Check};
+    case StoryBlockKind::Resolved:
+    case StoryBlockKind::Dropped:
+        return {"ok", Glyph::AlertResolved};
+    case StoryBlockKind::Link: // a repaired link has no duration
+        return block.from == block.to ? StoryBlockStyle{"ok", Symbol::Check}
+                                      : StoryBlockStyle{"alert", Symbol::TornLink};
+    case StoryBlockKind::Pending:
+    case StoryBlockKind::Firing:
+    case StoryBlockKind::Resent:
+    case StoryBlockKind::AlertArrival:
+        return {"alert", Glyph::AlertFiring};
+    case StoryBlockKind::Failed:
+    case StoryBlockKind::Undelivered:
+    case StoryBlockKind::TargetDown:
+    case StoryBlockKind::Retry:
+    case StoryBlockKind::FailedRetry:
+        return {"alert", Symbol::Cross};
+    case StoryBlockKind::GroupWait:
+    case StoryBlockKind::Flush:
+        return {"pending"};
+    case StoryBlockKind::PeerWait:
+    case StoryBlockKind::LogEntry:
+        return {"gossip", Glyph::LogEntry};
+    case StoryBlockKind::Silence:
+        return {"gossip", Glyph::Silence};
+    case StoryBlockKind::NotSent:
+        return {"gossip", Symbol::Minus};
+    case StoryBlockKind::LostPeer:
+        return {"gossip", Glyph::Membership};
+    case StoryBlockKind::Notification:
+    case StoryBlockKind::Received:
+        return {explain::isUnwanted(block.notificationKind) ? "alert" : "notification", envelope};
+    case StoryBlockKind::Changed:
+        return {"", Symbol::Reset};
+    case StoryBlockKind::ClockSkewed:
+        return {"", Symbol::Clock};
+    case StoryBlockKind::RemoteWrite:
+        return {"scrape", Glyph::Samples};
+    case StoryBlockKind::Scrape:
+        break;
+    }
+    return {"scrape", Glyph::Scrape};
+}
+
+/// Returns a row's label. A link's two names are abbreviated to save space: "alertmanager-1 – 2".
+QString storyRowName(const lab::StoryRow& row)
+{
+    if (row.peer.empty())
+        return sanitizeLine(row.node);
+    const auto dash = row.peer.rfind('-');
+    const bool hasSamePrefix = dash != std::string::npos && row.node.compare(0, dash + 1, row.peer, 0, dash + 1) == 0;
+    return sanitizeLine(row.node) + QStringLiteral(" – ") +
+        sanitizeLine(hasSamePrefix ? row.peer.substr(dash + 1) : row.peer);
+}
+
+LaneItem makeStoryItem(const lab::StoryBlock& block, Time now)
+{
+    using enum LaneItem::Shape;
+    const auto style = storyBlockStyle(block);
+    const bool isUnwanted = explain::isUnwanted(block.notificationKind);
+    LaneItem item{.shape = lab::isTick(block.kind) ? Tick
+            : lab::hasDuration(block.kind)         ? Bar
+                                                   : Mark,
+        .id = block.event,
+        .from = block.from,
+        .to = block.isOpen() ? std::max(now, block.from) : block.to,
+        .colorName = QLatin1String(style.colorName),
+        .icon = lab::isWait(block.kind) || block.kind == StoryBlockKind::FailedRetry ? RunMark::Icon() : style.icon,
+        .style = block.kind == StoryBlockKind::Firing ? LaneItem::Style::Filled
+            : isUnwanted                              ? LaneItem::Style::Outlined
+                                                      : LaneItem::Style::Normal,
+        .details = sanitizeLine(block.sentence),
+        .subject = block.subjectKey,
+        .isDecisive = isUnwanted || block.isFailed || block.kind == StoryBlockKind::RemoteWrite,
+        .isLeftOfTime = block.kind == StoryBlockKind::Started};
+    for (const auto& label : item.shape == Tick ? std::vector{block.text} : lab::storyLabels(block, now))
+        item.labels << sanitizeLine(label);
+    return item;
+}
+
+} // namespace
+
+std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
+{
+    std::vector<std::string> out;
+    for (std::size_t column = 0; column < lab::columnCount; ++column)
+        for (const auto& node : snapshot.nodes)
+            if (lab::columnOf(actsAsScrapeTarget(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
+                out.push_back(node.name);
+    return out;
+}
+
+Lane makeStoryLane(const lab::StoryRow& row, Time from, Time now)
+{
+    const auto isUnchanged = [&](const lab::StoryBlock& block) { return block.from < from && block.isOpen(); };
+    Lane lane{
+        .cells = {storyRowName(row)}, .node = row.node, .isOptional = std::ranges::all_of(row.blocks, isUnchanged)};
+    for (const auto& block : row.blocks)
+        lane.items.push_back(makeStoryItem(block, now));
+    return lane;
+}
+
+} // namespace halab::app
