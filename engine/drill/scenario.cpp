@@ -207,6 +207,20 @@ void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scena
 
 } // namespace
 
+Scenario withOnlyAlert(Scenario scenario, std::optional<std::size_t> alertIndex)
+{
+    std::optional<std::string> indexLabel;
+    for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
+        if (i == alertIndex)
+            indexLabel = scenario.alerts[i].labels.get(alertIndexLabel);
+        else
+            scenario.alerts[i].role = Part::Plain; // gets no silence
+    }
+    for (NodeSpec& node : scenario.cluster.nodes)
+        keepTestRules(node, indexLabel);
+    return scenario;
+}
+
 Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
 {
     for (NodeSpec& node : cluster.nodes) // a kill must lose the same state as in the real Alertmanager

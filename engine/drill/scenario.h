@@ -12,6 +12,7 @@
 #include "model/labels.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -70,5 +71,9 @@ struct Scenario {
 /// Runs the cluster briefly to discover its targets, then adds the test alerts. Returns a user-facing error if, for
 /// example, a server fails to start or there is no usable alerting rule.
 Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed);
+
+/// Returns a copy of `scenario` in which only the test alert with this index fires and is silenced, for showing a
+/// finding. With std::nullopt, no test alert fires.
+Scenario withOnlyAlert(Scenario scenario, std::optional<std::size_t> alertIndex);
 
 } // namespace halab::lab::drill

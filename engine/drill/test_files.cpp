@@ -163,6 +163,19 @@ Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, c
         [](yaml::Node& root) { ensureList(root, "rule_files").push_back(makeQuotedScalar(testRuleFile)); });
 }
 
+void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
+{
+    const auto isOtherAlert = [&](const yaml::Node& rule) {
+        const auto* label = rule.find("labels")->find(alertIndexLabel);
+        return (label != nullptr ? label->scalar : std::string()) != indexLabel;
+    };
+    // This fails only for a node without test rules.
+    (void)editYamlFile(node, testRuleFile, [&](yaml::Node& root) {
+        for (yaml::Node& group : ensureList(root, "groups"))
+            std::erase_if(ensureList(group, "rules"), isOtherAlert);
+    });
+}
+
 Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server)
 {
     return editYamlFile(node, server.config.file, [&](yaml::Node& root) {

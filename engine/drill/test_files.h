@@ -29,4 +29,8 @@ Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, c
 /// source. Other alerts are unaffected.
 Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server);
 
+/// Removes the rules of all test alerts from `node`, except those whose alertIndexLabel is `indexLabel`. An empty
+/// `indexLabel` keeps the alerts that share a group, and std::nullopt keeps none.
+void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel);
+
 } // namespace halab::lab::drill

@@ -76,6 +76,10 @@ struct NodeView {
     std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
     std::optional<PodView> pod = {}; ///< std::nullopt if the node is not a pod.
 
+    /// Replaces `name` on the node's card if it is not empty. Set by picture::planDiagram().
+    std::string cardTitle = {};
+
+    const std::string& shownName() const { return cardTitle.empty() ? name : cardTitle; }
     bool operator==(const NodeView&) const = default;
 };
 
@@ -132,6 +136,9 @@ struct LinkView {
     /// The number of addresses at which the node `to` is scraped. It can exceed 1, because one lab node can stand in
     /// for many scrape targets.
     int addressCount = 1;
+    /// For a remote write or alert link: the external labels that the sender adds.
+    std::map<std::string, std::string> externalLabels = {};
+    std::string receivers = {}; ///< For a notification link: the names of its receivers in alertmanager.yml.
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;
@@ -147,7 +154,7 @@ struct ResponseView {
 struct FiredAlert {
     std::uint64_t id = 0;
     std::map<std::string, std::string> labels;
-    std::vector<std::string> nodes; ///< The Alertmanagers that the alert is sent to.
+    std::vector<std::string> nodes; ///< The Prometheus servers or Alertmanagers that get the alert first.
     Time since = zeroTime;
     Time until = zeroTime; ///< When the alert resolves automatically, or zeroTime if it must be resolved manually.
 };

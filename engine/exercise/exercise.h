@@ -177,6 +177,7 @@ struct Step {
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
     std::optional<TopologyDisplayOptions> picture = {}; ///< none: as the exercise says
     std::optional<StepEvidence> evidence = {}; ///< std::nullopt derives it from the nodes and from `picture`
+    std::string logNode = {}; ///< The node named by `evidence: {log: NODE}`.
     std::optional<Slider> slider = {}; ///< offered once the step is done
     std::optional<Challenge> challenge = {}; ///< of the kind "challenge"
     std::vector<StepChart> charts = {};

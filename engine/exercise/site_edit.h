@@ -17,6 +17,8 @@ struct SiteEdit {
     /// Removes the zone or machine called `name`. A machine can be removed only if it hosts no nodes. Removing a zone
     /// keeps its machines.
     static constexpr char remove[] = "remove";
+    /// Gives the machine or zone `name` the name `to`. An empty `name` renames the cluster.
+    static constexpr char rename[] = "rename";
     static constexpr char undo[] = "undo"; ///< Reverts the latest edit.
 
     /// The operation to perform. One of SiteEdit's string constants, such as SiteEdit::remove or SiteEdit::undo.

@@ -8,9 +8,8 @@
 
 namespace halab::lab {
 
-/// Selects what the pane below the topology view shows during an exercise step: the event timeline (Story), the scraped
-/// samples or the Kubernetes pods. Parsed from the `evidence` key of lab.yaml.
-enum class StepEvidence { Story, Samples, Pods };
+/// Selects what the pane below the topology view shows during a step. Parsed from the `evidence` key of lab.yaml.
+enum class StepEvidence { Story, Samples, Pods, Charts, Log };
 
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
 struct TopologyDisplayOptions {
@@ -21,6 +20,7 @@ struct TopologyDisplayOptions {
     /// True if the receiver, drawn as a phone, expects heartbeat notifications at regular intervals.
     bool heartbeat = false;
     StepEvidence evidence = StepEvidence::Story;
+    std::string logNode = {}; ///< The node whose log StepEvidence::Log shows.
 
     bool operator==(const TopologyDisplayOptions&) const = default;
 };
@@ -31,6 +31,8 @@ struct StepChart {
     static constexpr std::chrono::seconds queryRange{3600}, queryStep{1};
 
     std::string title, node, expression;
+
+    bool operator==(const StepChart&) const = default;
 };
 
 } // namespace halab::lab

@@ -90,7 +90,7 @@ std::span<const ExportTarget> exportTargets()
     static constexpr std::array<ExportTarget, 7> table{{
         {"docker", I18n::trNoop("docker run commands"), false, writeDocker},
         {"compose", I18n::trNoop("one machine"), false, writeCompose},
-        {"compose-two-machines", I18n::trNoop("two machines"), true, writeComposeTwoMachines},
+        {"compose-two-machines", I18n::trNoop("2 or more machines"), true, writeComposeTwoMachines},
         {"debian", I18n::trNoop("packages and systemd"), true, writeDebian},
         {"kubernetes", I18n::trNoop("plain manifests"), false, writeKubernetes},
         {"operator", "prometheus-operator", false, writeOperator},

@@ -45,7 +45,8 @@ std::uint64_t digestEvent(const Event& event, std::uint64_t state)
     state = digestText(event.kind, state);
     // Links store the digest, so it must ignore the fields that release 1.1 did not have.
     const auto isCovered = [](const auto& field) {
-        return field.first != "timestamp_ms" && field.first != "oldest_ms" && field.first != "newest_ms";
+        return field.first != "timestamp_ms" && field.first != "oldest_ms" && field.first != "newest_ms" &&
+            field.first != "valid_for" && field.first != "fingerprints";
     };
     state = digestNumber(static_cast<std::uint64_t>(std::ranges::count_if(event.fields, isCovered)), state);
     // The text is in the reader's language, and so are these fields.

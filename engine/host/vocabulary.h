@@ -65,13 +65,13 @@ inline constexpr char remoteWriteSkipped[] = "remote_write.skipped";   ///< of a
 inline constexpr char replicaElected[] = "replica.elected"; ///< by a store that takes the samples of one: cluster, replica, from; at a failover before, silence (seconds)
 
 // Alertmanager: alerts and notifications.
-inline constexpr char alertReceived[] = "alert.received"; ///< one a posted alert: from, alertname, labels, instance, fingerprint, status
+inline constexpr char alertReceived[] = "alert.received"; ///< one a posted alert: from, alertname, labels, instance, fingerprint, status, valid_for (seconds until it expires)
 inline constexpr char alertMerged[] = "alert.merged";
 inline constexpr char groupCreated[] = "group.created";   ///< group, labels, receiver, group_wait, start_delay (what is left of it, where that is longer)
-inline constexpr char groupFlush[] = "group.flush";       ///< a flush begins: group, receiver, alerts, firing, resolved, position
+inline constexpr char groupFlush[] = "group.flush";       ///< a flush begins: group, receiver, alerts, firing, resolved, fingerprints (of the first 20 alerts), position
 inline constexpr char notifyWait[] = "notify.wait";       ///< group, receiver, integration, position, wait
 inline constexpr char decision[] = "decision";            ///< ends each flush for each integration: group, receiver, integration, outcome (sent | skipped | failed), alerts, position, peer, age, silences, inhibited_by (fingerprints of the alerts that mute these), inhibitors (their labels, one a line), interval (names of time intervals), until (when it ends, or the next active one begins), attempts, error, remark (what the service said and the original does not look at); `reason` below. Its integration is empty where the receiver has none
-inline constexpr char notificationSend[] = "notification.send";   ///< an attempt: group, receiver, integration, to, status, firing, resolved, attempt
+inline constexpr char notificationSend[] = "notification.send";   ///< an attempt: group, receiver, integration, to, status, firing, resolved, attempt, fingerprints (as in group.flush)
 inline constexpr char notificationRequest[] = "notification.request"; ///< what an attempt sent, rendered: group, receiver, integration, method, url, content_type, bytes, body; bounded, secrets as <secret>
 inline constexpr char notificationSent[] = "notification.sent";   ///< it was taken: the same, reason, firing_names and resolved_names (of its alerts, the first 20)
 inline constexpr char notificationFailed[] = "notification.failed"; ///< an attempt failed: the same, error

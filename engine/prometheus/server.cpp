@@ -21,6 +21,7 @@
 #include "prometheus/flags/release_flags.h"
 #include "prometheus/remote/remote_writer.h"
 #include "prometheus/remote/scraped_metadata.h"
+#include "prometheus/rules/alerting_rule.h"
 #include "prometheus/storage/retention.h"
 #include "prometheus/ticker.h"
 #include "tsdb/replicas.h"
@@ -62,6 +63,7 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
+    Notifier& notifier() { return m_notifier; }
 
 private:
     /// `prefix` goes before what is wrong with the configuration file (not its rule files).
@@ -527,7 +529,14 @@ Status PrometheusNode::reload()
     if (m_options.reloadsByItself())
         m_configContent = configContent();
     if (reloaded) {
-        m_host.trace().record(kind::configReloaded, {{"ok", true}});
+        std::string survivors; // the alerts of a removed rule vanish without an event
+        for (const RuleGroup* group : m_rules.groups())
+            for (const auto& rule : group->rules())
+                if (const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get()))
+                    for (const auto& [key, alert] : alerting->alerts())
+                        if (survivors.size() < 16'384)
+                            survivors += (survivors.empty() ? "" : ",") + model::fingerprintText(alert.labels.fingerprint());
+        m_host.trace().record(kind::configReloaded, {{"ok", true}, {"fingerprints", survivors}});
         return reloaded;
     }
     m_host.trace().record(kind::configReloaded, {{"ok", false}, {"error", reloaded.error().toString()}});
@@ -606,6 +615,15 @@ Status checkConfigFile(Host& host, const Options& options)
                  : logged(host,
                        "Error loading rule file patterns from config (--config.file=" + goQuote(options.configFile) + ")",
                        rules.error());
+}
+
+bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, Time startsAt, Time endsAt, bool isResolved)
+{
+    auto* server = dynamic_cast<PrometheusNode*>(&node);
+    if (server == nullptr || server->notifier().activeUrls().empty())
+        return false;
+    server->notifier().send({{model::Labels::from({labels.begin(), labels.end()}), {}, startsAt, endsAt, {}, isResolved, 0}});
+    return true;
 }
 
 std::unique_ptr<Node> makeServer(Host& host, Options options)

@@ -48,8 +48,9 @@ Status redactLink(ShareLink& link, redact::Redactor& redactor)
 bool isReadOnlyEntry(const lab::journal::JournalEntry& entry)
 {
     const auto* requestInput = std::get_if<lab::journal::HttpRequestInput>(&entry.input);
-    return requestInput ? requestInput->request.method == "GET"
-                        : std::holds_alternative<lab::journal::CancelRequestInput>(entry.input);
+    return requestInput
+        ? requestInput->request.method == "GET" || requestInput->request.path.starts_with("/api/v1/query")
+        : std::holds_alternative<lab::journal::CancelRequestInput>(entry.input);
 }
 
 LinkMaker::LinkMaker(ShareLink draft, std::string labsFolder)

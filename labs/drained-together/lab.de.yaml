@@ -64,7 +64,7 @@ texts:
   - en: Give each pod its own machine
     de: Jedem Pod seine eigene Maschine geben
   - en: |-
-      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Reload* to apply the manifest.
+      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
 
       There is a second kind of rule, whose long name begins with `required`. Its items have neither `weight` nor `podAffinityTerm`:
 
@@ -73,7 +73,7 @@ texts:
         labelSelector: …
       ```
     de: |-
-      Öffne die *Konfiguration* von **kubernetes**. `statefulset.yaml` hat schon eine Regel zur Anti-Affinität, und doch teilen sich beide Pods eine Maschine. Finde heraus, warum, und mache das unmöglich. Drücke *Neu laden*, um das Manifest anzuwenden.
+      Öffne die *Konfiguration* von **kubernetes**. `statefulset.yaml` hat schon eine Regel zur Anti-Affinität, und doch teilen sich beide Pods eine Maschine. Finde heraus, warum, und mache das unmöglich. Drücke *Anwenden*, um das Manifest anzuwenden.
 
       Es gibt eine zweite Art von Regel, deren langer Name mit `required` beginnt. Ihre Einträge haben weder `weight` noch `podAffinityTerm`:
 
@@ -85,8 +85,8 @@ texts:
     de: Die Pods können sich keine Maschine teilen
   - en: A preferred rule gives way when only one machine is open. Your rule does not.
     de: Eine bevorzugte Regel gibt nach, wenn nur eine Maschine offen ist. Deine Regel nicht.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Neu laden“.
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Anwenden“.
   - en: A pod is Pending. If it stays so, uncordon the machine that is closed.
     de: Ein Pod ist Pending. Wenn das so bleibt, gib die gesperrte Maschine frei.
   - en: Kubernetes may still put both pods on one machine. You need a required rule whose labelSelector matches the labels of the pods.
@@ -130,17 +130,17 @@ texts:
   - en: |-
       A PodDisruptionBudget refuses an eviction that would leave too few ready pods. `budget.yaml` on **kubernetes** has one, but it has refused nothing so far.
 
-      Find out why, repair it, and press *Reload*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
+      Find out why, repair it, and press *Apply*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
     de: |-
       Ein PodDisruptionBudget verweigert eine Räumung, nach der zu wenige Pods bereit wären. In `budget.yaml` auf **kubernetes** steht eines, aber es hat bisher nichts verweigert.
 
-      Finde heraus, warum, repariere es und drücke *Neu laden*. Drücke dann noch einmal *Beide Maschinen aktualisieren*. In jedem Moment muss ein Prometheus arbeiten, und das Upgrade muss fertig werden.
+      Finde heraus, warum, repariere es und drücke *Anwenden*. Drücke dann noch einmal *Beide Maschinen aktualisieren*. In jedem Moment muss ein Prometheus arbeiten, und das Upgrade muss fertig werden.
   - en: An upgrade with one Prometheus working throughout
     de: Ein Upgrade, bei dem durchgehend ein Prometheus arbeitet
   - en: Your budget held the eviction back until the other pod was ready.
     de: Dein Budget hat die Räumung zurückgehalten, bis der andere Pod bereit war.
-  - en: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Reload”.
-    de: Beide Pods sind bereit, und dein Budget verweigert die Räumung trotzdem. Dieser Drain würde nie enden. Lass einen Pod gehen und drücke „Neu laden“.
+  - en: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Apply”.
+    de: Beide Pods sind bereit, und dein Budget verweigert die Räumung trotzdem. Dieser Drain würde nie enden. Lass einen Pod gehen und drücke „Anwenden“.
   - en: Both pods were away. Compare the selector of the budget with the labels of the pods. Then upgrade again.
     de: Beide Pods waren weg. Vergleiche den Selektor des Budgets mit den Labels der Pods. Aktualisiere dann noch einmal.
   - en: Both pods were away. Check how many ready pods the budget demands. When both are ready, upgrade again.

@@ -64,7 +64,7 @@ texts:
   - en: Give each pod its own machine
     fr: Donner à chaque pod sa propre machine
   - en: |-
-      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Reload* to apply the manifest.
+      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
 
       There is a second kind of rule, whose long name begins with `required`. Its items have neither `weight` nor `podAffinityTerm`:
 
@@ -73,7 +73,7 @@ texts:
         labelSelector: …
       ```
     fr: |-
-      Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Recharger* pour appliquer le manifeste.
+      Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Appliquer* pour appliquer le manifeste.
 
       Il existe une deuxième sorte de règle, dont le long nom commence par `required`. Ses éléments n'ont ni `weight` ni `podAffinityTerm` :
 
@@ -85,8 +85,8 @@ texts:
     fr: Les pods ne peuvent pas partager une machine
   - en: A preferred rule gives way when only one machine is open. Your rule does not.
     fr: Une règle préférée cède quand une seule machine est ouverte. Votre règle, non.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Recharger ».
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Appliquer ».
   - en: A pod is Pending. If it stays so, uncordon the machine that is closed.
     fr: Un pod est Pending. S'il le reste, rouvrez la machine qui est fermée.
   - en: Kubernetes may still put both pods on one machine. You need a required rule whose labelSelector matches the labels of the pods.
@@ -130,17 +130,17 @@ texts:
   - en: |-
       A PodDisruptionBudget refuses an eviction that would leave too few ready pods. `budget.yaml` on **kubernetes** has one, but it has refused nothing so far.
 
-      Find out why, repair it, and press *Reload*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
+      Find out why, repair it, and press *Apply*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
     fr: |-
       Un PodDisruptionBudget refuse une éviction qui laisserait trop peu de pods prêts. `budget.yaml` sur **kubernetes** en contient un, mais il n'a encore rien refusé.
 
-      Trouvez pourquoi, réparez-le et cliquez sur *Recharger*. Cliquez ensuite de nouveau sur *Mettre à niveau les deux machines*. Un Prometheus doit fonctionner à chaque instant, et la mise à niveau doit finir.
+      Trouvez pourquoi, réparez-le et cliquez sur *Appliquer*. Cliquez ensuite de nouveau sur *Mettre à niveau les deux machines*. Un Prometheus doit fonctionner à chaque instant, et la mise à niveau doit finir.
   - en: An upgrade with one Prometheus working throughout
     fr: Une mise à niveau avec toujours un Prometheus en service
   - en: Your budget held the eviction back until the other pod was ready.
     fr: Votre budget a retenu l'éviction jusqu'à ce que l'autre pod soit prêt.
-  - en: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Reload”.
-    fr: Les deux pods sont prêts, et votre budget refuse quand même l'éviction. Ce drainage ne finirait jamais. Laissez partir un pod et cliquez sur « Recharger ».
+  - en: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Apply”.
+    fr: Les deux pods sont prêts, et votre budget refuse quand même l'éviction. Ce drainage ne finirait jamais. Laissez partir un pod et cliquez sur « Appliquer ».
   - en: Both pods were away. Compare the selector of the budget with the labels of the pods. Then upgrade again.
     fr: Les deux pods étaient absents. Comparez le sélecteur du budget avec les labels des pods. Relancez ensuite la mise à niveau.
   - en: Both pods were away. Check how many ready pods the budget demands. When both are ready, upgrade again.

@@ -144,7 +144,7 @@ steps:
     # [assign] "Types of inter-pod affinity and anti-affinity": a preferred rule that no machine meets gives way.
     # [pod] Only the preferred kind has weight and podAffinityTerm.
     text: |-
-      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Reload* to apply the manifest.
+      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
 
       There is a second kind of rule, whose long name begins with `required`. Its items have neither `weight` nor `podAffinityTerm`:
 
@@ -166,7 +166,7 @@ steps:
         pass: A preferred rule gives way when only one machine is open. Your rule does not.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/statefulset.yaml, path: kind, has: StatefulSet, in_use: true}}}
-            say: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
+            say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
           - when: {newest: {kind: statefulset.status, is: {pending: 1}}}
             say: A pod is Pending. If it stays so, uncordon the machine that is closed.
           - when: {newest: {kind: statefulset.status, is: {updated: 2, kept_apart: false}, not_followed_by: config.reloaded}}
@@ -233,7 +233,7 @@ steps:
     text: |-
       A PodDisruptionBudget refuses an eviction that would leave too few ready pods. `budget.yaml` on **kubernetes** has one, but it has refused nothing so far.
 
-      Find out why, repair it, and press *Reload*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
+      Find out why, repair it, and press *Apply*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
     kind: repair
     anchor: *upgrade
     play:
@@ -261,14 +261,14 @@ steps:
         pass: Your budget held the eviction back until the other pod was ready.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/budget.yaml, in_use: true}}}
-            say: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
+            say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
           # [budget] With zero voluntary evictions "the drain never completes".
           - when:
               all:
                 - newest: {kind: eviction.refused, not_followed_by: config.reloaded}
                 - not: {newest: {kind: eviction.refused, is: {needed: 1}}}
                 - newest: *whole
-            say: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Reload”.
+            say: Both pods are ready, and your budget still refuses the eviction. This drain would never end. Let one pod go, and press “Apply”.
           - when:
               all:
                 - all: &failed [{event: *outage}, {newest: {kind: statefulset.status, match: {serving: 0}, not_followed_by: config.reloaded}}]

@@ -108,19 +108,19 @@ texts:
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Reload* to apply the manifest. Replacing both pods takes about a minute.
+      Press *Apply*. Replacing both pods takes about a minute.
     de: |-
       Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Einen Prometheus, der hängt, muss Kubernetes weiterhin neu starten.
 
       Prometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
 
-      Drücke *Neu laden*, um das Manifest anzuwenden. Beide Pods zu ersetzen dauert etwa eine Minute.
+      Drücke *Anwenden*, um das Manifest anzuwenden. Beide Pods zu ersetzen dauert etwa eine Minute.
   - en: Both pods run with your probes
     de: Beide Pods laufen mit deinen Probes
   - en: Both replays have finished, and both pods are ready.
     de: Beide haben ihr Log eingelesen, und beide Pods sind bereit.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Neu laden“.
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Anwenden“.
   - en: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
     de: Behalte eine livenessProbe mit httpGet. Ohne sie bemerkt Kubernetes keinen Prometheus, der hängt.
   - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its replay, and an update takes both at once.
@@ -133,8 +133,8 @@ texts:
     de: Kubernetes hat noch die alten Probes.
   - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay.
     de: Eine Probe gibt nach `periodSeconds` mal `failureThreshold` auf. Gib ihr mehr als 24 Sekunden, oder lass sie etwas fragen, das beim Einlesen antwortet.
-  - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Reload*.
-    de: Ersetze in der `livenessProbe` den Pfad `/-/ready` durch `/-/healthy`. Drücke dann *Neu laden*.
+  - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
+    de: Ersetze in der `livenessProbe` den Pfad `/-/ready` durch `/-/healthy`. Drücke dann *Anwenden*.
   - en: Test it with a hang
     de: Mit einem Hänger testen
   - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.

@@ -108,19 +108,19 @@ texts:
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Reload* to apply the manifest. Replacing both pods takes about a minute.
+      Press *Apply*. Replacing both pods takes about a minute.
     fr: |-
       Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. Kubernetes doit toujours redémarrer un Prometheus bloqué.
 
       Prometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.
 
-      Cliquez sur *Recharger* pour appliquer le manifeste. Remplacer les deux pods prend environ une minute.
+      Cliquez sur *Appliquer* pour appliquer le manifeste. Remplacer les deux pods prend environ une minute.
   - en: Both pods run with your probes
     fr: Les deux pods tournent avec vos sondes
   - en: Both replays have finished, and both pods are ready.
     fr: Les deux relectures sont finies, et les deux pods sont prêts.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Recharger ».
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Appliquer ».
   - en: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
     fr: Gardez une livenessProbe avec httpGet. Sans elle, Kubernetes ne remarque pas un Prometheus bloqué.
   - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its replay, and an update takes both at once.
@@ -133,8 +133,8 @@ texts:
     fr: Kubernetes a encore les anciennes sondes.
   - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay.
     fr: Une sonde abandonne après `periodSeconds` fois `failureThreshold`. Donnez-lui plus de 24 secondes, ou faites-lui interroger un chemin qui répond pendant la relecture.
-  - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Reload*.
-    fr: Dans la `livenessProbe`, remplacez `/-/ready` par `/-/healthy`. Cliquez ensuite sur *Recharger*.
+  - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
+    fr: Dans la `livenessProbe`, remplacez `/-/ready` par `/-/healthy`. Cliquez ensuite sur *Appliquer*.
   - en: Test it with a hang
     fr: Tester avec un blocage
   - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.

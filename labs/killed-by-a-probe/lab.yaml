@@ -108,6 +108,7 @@ steps:
           - say: Kill prometheus-1.
 
   - id: why
+    evidence: {log: kubernetes}
     title: Find the cause
     text: |-
       Collect the evidence from two places:
@@ -163,7 +164,7 @@ steps:
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Reload* to apply the manifest. Replacing both pods takes about a minute.
+      Press *Apply*. Replacing both pods takes about a minute.
     # [probes] "Protect slow starting containers with startup probes"
     # [lifecycle] "Types of probe": all other probes are disabled until the startup probe succeeds.
     kind: repair
@@ -184,7 +185,7 @@ steps:
         pass: Both replays have finished, and both pods are ready.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/statefulset.yaml, path: kind, has: StatefulSet, in_use: true}}}
-            say: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
+            say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
           # [probes] A TCP probe passes as soon as the connection is accepted.
           - when: {not: {config: *liveness}}
             say: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
@@ -197,7 +198,7 @@ steps:
           - say: Kubernetes still has the old probes.
     hints:
       - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay."}
-      - {after: 120s, cost: 5, say: "In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Reload*."}
+      - {after: 120s, cost: 5, say: "In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*."}
 
   - id: hang
     title: Test it with a hang

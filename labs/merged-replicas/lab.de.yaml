@@ -36,11 +36,11 @@ texts:
   - en: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
     de: |-
       Klick auf *Upgrade abspielen* und beobachte die beiden Streifen.
 
-      Zeichne dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Bei einem Messwert alle 2 Sekunden bleibt sie unter 2.
+      Betrachte dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Bei einem Messwert alle 2 Sekunden bleibt sie unter 2.
   - en: Age in the merged series
     de: Alter in der vereinten Zeitreihe
   - en: Play the upgrade
@@ -82,11 +82,11 @@ texts:
   - en: |-
       The app answers 10 requests a second, day and night. It counts them in `app_requests_total`.
 
-      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and draw the chart.
+      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and look at the chart.
     de: |-
       Die App beantwortet 10 Anfragen pro Sekunde, Tag und Nacht. Sie zählt sie in `app_requests_total`.
 
-      Eine Woche später bekommt das Paar wieder ein Upgrade. Diesmal stimmt mit einem Rechner etwas nicht. Klick auf *Upgrade abspielen*, warte auf das Ergebnis und zeichne die Grafik.
+      Eine Woche später bekommt das Paar wieder ein Upgrade. Diesmal stimmt mit einem Rechner etwas nicht. Klick auf *Upgrade abspielen*, warte auf das Ergebnis und betrachte die Grafik.
   - en: Requests a second
     de: Anfragen pro Sekunde
   - en: The highest rate in the store
@@ -153,8 +153,8 @@ texts:
     de: Sie verschwindet
   - en: Correct the counters
     de: Die Zähler korrigieren
-  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then draw the chart again.
-    de: Öffne *Konfiguration* von **store**. Ändere das Flag `--counters` auf `corrected` und klick auf *Neu starten*. Zeichne dann die Grafik noch einmal.
+  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
+    de: Öffne *Konfiguration* von **store**. Ändere das Flag `--counters` auf `corrected` und klick auf *Neu starten*. Betrachte dann die Grafik noch einmal.
   - en: The highest rate is now {{result}}. The spike was never stored, because the store merges at each query. A dip remains where the spike was, so the clock still needs a repair.
     de: Die höchste Rate ist jetzt {{result}}. Die Spitze war nie gespeichert, denn der Speicher vereint bei jeder Abfrage. An ihrer Stelle bleibt eine Delle, also muss die Uhr trotzdem repariert werden.
   - en: The store no longer merges. Set --replicas to merge, and restart it.
@@ -168,13 +168,13 @@ texts:
   - en: |-
       VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Draw the chart.
+      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     de: |-
       VictoriaMetrics kennt kein Replica-Label. Von jeder Zeitreihe behält es einen Messwert pro Intervall, hier 2 Sekunden.
 
-      Um es nachzuahmen, ändere das Flag `--replicas` von **store** auf `dedup` und klick auf *Neu starten*. Zeichne die Grafik.
+      Um es nachzuahmen, ändere das Flag `--replicas` von **store** auf `dedup` und klick auf *Neu starten*. Betrachte die Grafik.
 
       Dein Ziel: Beide Server senden weiter, und neue Messwerte bilden eine einzige Zeitreihe. Was muss sich noch ändern?
   - en: Samples in 10 seconds
@@ -187,8 +187,8 @@ texts:
     de: Der Speicher ahmt VictoriaMetrics noch nicht nach. Ändere sein Flag --replicas auf dedup.
   - en: The interval of the store has to be the scrape interval. Set --dedup.minScrapeInterval to 2s.
     de: Das Intervall des Speichers muss das Scrape-Intervall sein. Setz --dedup.minScrapeInterval auf 2s.
-  - en: The store makes a series of its own for each server. Draw the chart, and compare their labels.
-    de: Der Speicher bildet für jeden Server eine eigene Zeitreihe. Zeichne die Grafik und vergleiche ihre Labels.
+  - en: The store makes a series of its own for each server. Look at the chart, and compare their labels.
+    de: Der Speicher bildet für jeden Server eine eigene Zeitreihe. Betrachte die Grafik und vergleiche ihre Labels.
   - en: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
     de: Eine alte Zeitreihe endet in der Grafik etwa 20 Sekunden nach dem Neuladen. Laufen zwei Linien weiter, unterscheiden sich ihre Labels noch.
   - en: The store does not show a single series yet. Press “Try this step again”.

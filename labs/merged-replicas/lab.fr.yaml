@@ -36,11 +36,11 @@ texts:
   - en: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
     fr: |-
       Cliquez sur *Jouer la mise à jour* et observez les deux bandes.
 
-      Tracez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Avec un échantillon toutes les 2 secondes, il reste sous 2.
+      Regardez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Avec un échantillon toutes les 2 secondes, il reste sous 2.
   - en: Age in the merged series
     fr: Âge dans la série fusionnée
   - en: Play the upgrade
@@ -82,11 +82,11 @@ texts:
   - en: |-
       The app answers 10 requests a second, day and night. It counts them in `app_requests_total`.
 
-      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and draw the chart.
+      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and look at the chart.
     fr: |-
       L'app répond à 10 requêtes par seconde, jour et nuit. Elle les compte dans `app_requests_total`.
 
-      Une semaine plus tard, la paire est de nouveau mise à jour. Cette fois, une machine a un problème. Cliquez sur *Jouer la mise à jour*, attendez le résultat et tracez le graphique.
+      Une semaine plus tard, la paire est de nouveau mise à jour. Cette fois, une machine a un problème. Cliquez sur *Jouer la mise à jour*, attendez le résultat et regardez le graphique.
   - en: Requests a second
     fr: Requêtes par seconde
   - en: The highest rate in the store
@@ -153,8 +153,8 @@ texts:
     fr: Il disparaît
   - en: Correct the counters
     fr: Corriger les compteurs
-  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then draw the chart again.
-    fr: Ouvrez *Configuration* de **store**. Mettez l'option `--counters` à `corrected` et cliquez sur *Redémarrer*. Tracez ensuite de nouveau le graphique.
+  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
+    fr: Ouvrez *Configuration* de **store**. Mettez l'option `--counters` à `corrected` et cliquez sur *Redémarrer*. Regardez ensuite de nouveau le graphique.
   - en: The highest rate is now {{result}}. The spike was never stored, because the store merges at each query. A dip remains where the spike was, so the clock still needs a repair.
     fr: "Le taux le plus élevé vaut maintenant {{result}}. Le pic n'a jamais été stocké, car le stockage fusionne à chaque requête. Un creux reste à sa place : il faut donc quand même réparer l'horloge."
   - en: The store no longer merges. Set --replicas to merge, and restart it.
@@ -168,13 +168,13 @@ texts:
   - en: |-
       VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Draw the chart.
+      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     fr: |-
       VictoriaMetrics ne connaît pas de label de réplica. De chaque série, il garde un échantillon par intervalle, ici 2 secondes.
 
-      Pour l'imiter, mettez l'option `--replicas` de **store** à `dedup` et cliquez sur *Redémarrer*. Tracez le graphique.
+      Pour l'imiter, mettez l'option `--replicas` de **store** à `dedup` et cliquez sur *Redémarrer*. Regardez le graphique.
 
       Votre but : les deux serveurs continuent d'envoyer, et les nouveaux échantillons forment une seule série. Que faut-il changer d'autre ?
   - en: Samples in 10 seconds
@@ -187,8 +187,8 @@ texts:
     fr: Le stockage n'imite pas encore VictoriaMetrics. Mettez son option --replicas à dedup.
   - en: The interval of the store has to be the scrape interval. Set --dedup.minScrapeInterval to 2s.
     fr: L'intervalle du stockage doit être l'intervalle de collecte. Mettez --dedup.minScrapeInterval à 2s.
-  - en: The store makes a series of its own for each server. Draw the chart, and compare their labels.
-    fr: Le stockage fait une série à part pour chaque serveur. Tracez le graphique et comparez leurs labels.
+  - en: The store makes a series of its own for each server. Look at the chart, and compare their labels.
+    fr: Le stockage fait une série à part pour chaque serveur. Regardez le graphique et comparez leurs labels.
   - en: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
     fr: Une ancienne série quitte le graphique environ 20 secondes après un rechargement. Si deux lignes continuent, leurs labels diffèrent encore.
   - en: The store does not show a single series yet. Press “Try this step again”.

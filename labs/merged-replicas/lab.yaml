@@ -81,12 +81,12 @@ steps:
         pass: Saved. Now try it.
 
   - id: upgrade
-    evidence: story   # this gap arises in a query, so the samples do not show it
+    evidence: charts   # this gap arises in a query, so the samples do not show it
     title: Upgrade the pair
     text: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
     kind: do
     anchor: {kind: node.started, at: prometheus-1}
     charts:
@@ -117,7 +117,7 @@ steps:
 
   # [iter] dedupSeriesIterator.Next: the replica that was not taken has to skip twice the distance of the last two samples.
   - id: why
-    evidence: story   # this gap arises in a query, so the samples do not show it
+    evidence: charts   # this gap arises in a query, so the samples do not show it
     title: Explain the gap
     text: Did the missing samples ever reach the store? A query for one replica shows its samples without any merging. Compare the three charts.
     kind: explain
@@ -147,11 +147,12 @@ steps:
       - {after: 60s, say: "Note the time of a peak in the merged series. Do both replicas have a peak at that time?"}
 
   - id: spike
+    evidence: charts
     title: Another upgrade
     text: |-
       The app answers 10 requests a second, day and night. It counts them in `app_requests_total`.
 
-      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and draw the chart.
+      A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and look at the chart.
     kind: do
     anchor: {kind: node.started, at: prometheus-2}
     charts:
@@ -180,6 +181,7 @@ steps:
           - say: The store shows no spike. Press “Try this step again”.
 
   - id: cause
+    evidence: charts
     title: Find the cause
     text: |-
       When a counter falls, `rate` assumes that it began again at 0. So it counts the whole value as new requests.
@@ -237,8 +239,9 @@ steps:
         pass: Saved. Now try it.
 
   - id: correct
+    evidence: charts
     title: Correct the counters
-    text: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then draw the chart again.
+    text: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
     kind: repair
     anchor: {kind: node.started, at: store}
     charts: [*rate]
@@ -266,11 +269,12 @@ steps:
   # [readme]: the servers of a pair must have identical external_labels, so that they write the same series.
   # [dedup]: of each interval of -dedup.minScrapeInterval, the last sample of a series stays.
   - id: victoria
+    evidence: charts
     title: Move to VictoriaMetrics
     text: |-
       VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Draw the chart.
+      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     kind: repair
@@ -302,7 +306,7 @@ steps:
           - when: {all: [{config: *dedup}, {not: {config: {at: store, flag: dedup.minScrapeInterval, equals: 2s}}}]}
             say: The interval of the store has to be the scrape interval. Set --dedup.minScrapeInterval to 2s.
           - when: {all: [{config: *dedup}, {not: {any: *equal}}]}
-            say: The store makes a series of its own for each server. Draw the chart, and compare their labels.
+            say: The store makes a series of its own for each server. Look at the chart, and compare their labels.
           - when: {all: [{config: *dedup}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global, in_use: true}}]}
             say: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
           - say: The store does not show a single series yet. Press “Try this step again”.

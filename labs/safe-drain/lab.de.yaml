@@ -12,13 +12,13 @@ texts:
   - en: |-
       These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last upgrade of the machines, no Prometheus answered.
 
-      Repair the manifests of **kubernetes** with the fewest changed lines. **Reload** applies them. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
+      Repair the manifests of **kubernetes** with the fewest changed lines. Then press **Apply**. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
 
       *Upgrade the machines* drains one after the other. Try it as often as you like. Change nothing but the manifests. This Kubernetes is a small model.
     de: |-
       Diese zwei Pods haben Anti-Affinität, eine Readiness-Probe und ein Disruption Budget. Trotzdem antwortete beim letzten Upgrade der Maschinen kein Prometheus.
 
-      Repariere die Manifeste von **kubernetes** mit den wenigsten geänderten Zeilen. **Neu laden** wendet sie an. Während eines Upgrades muss jederzeit ein Prometheus Abfragen beantworten. Das Upgrade darf höchstens 40 s dauern.
+      Repariere die Manifeste von **kubernetes** mit den wenigsten geänderten Zeilen. **Anwenden** wendet sie an. Während eines Upgrades muss jederzeit ein Prometheus Abfragen beantworten. Das Upgrade darf höchstens 40 s dauern.
 
       *Maschinen aktualisieren* räumt eine nach der anderen. Probier es, so oft du willst. Ändere nichts außer den Manifesten. Dieses Kubernetes ist ein kleines Modell.
   - en: Upgrade the machines

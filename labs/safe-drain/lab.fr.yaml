@@ -12,13 +12,13 @@ texts:
   - en: |-
       These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last upgrade of the machines, no Prometheus answered.
 
-      Repair the manifests of **kubernetes** with the fewest changed lines. **Reload** applies them. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
+      Repair the manifests of **kubernetes** with the fewest changed lines. Then press **Apply**. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
 
       *Upgrade the machines* drains one after the other. Try it as often as you like. Change nothing but the manifests. This Kubernetes is a small model.
     fr: |-
       Ces deux pods ont une anti-affinité, une sonde de disponibilité et un budget de perturbation. Pourtant, à la dernière mise à niveau des machines, aucun Prometheus ne répondait.
 
-      Réparez les manifestes de **kubernetes** en modifiant le moins de lignes. **Recharger** les applique. Pendant une mise à niveau, un Prometheus doit toujours répondre aux requêtes. Elle doit durer au plus 40 s.
+      Réparez les manifestes de **kubernetes** en modifiant le moins de lignes. **Appliquer** les applique. Pendant une mise à niveau, un Prometheus doit toujours répondre aux requêtes. Elle doit durer au plus 40 s.
 
       *Mettre les machines à niveau* les draine l'une après l'autre. Essayez autant que vous voulez. Ne changez que les manifestes. Ce Kubernetes est un petit modèle.
   - en: Upgrade the machines

@@ -59,7 +59,7 @@ steps:
     text: |-
       These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last upgrade of the machines, no Prometheus answered.
 
-      Repair the manifests of **kubernetes** with the fewest changed lines. **Reload** applies them. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
+      Repair the manifests of **kubernetes** with the fewest changed lines. Then press **Apply**. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
 
       *Upgrade the machines* drains one after the other. Try it as often as you like. Change nothing but the manifests. This Kubernetes is a small model.
     kind: challenge

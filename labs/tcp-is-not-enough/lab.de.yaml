@@ -90,19 +90,19 @@ texts:
   - en: Repair the policy
     de: Die Policy reparieren
   - en: |-
-      Change `policy.yaml` so that all gossip gets through, and press *Reload* to apply it.
+      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
     de: |-
-      Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Neu laden*, um sie anzuwenden.
+      Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Anwenden*, um sie anzuwenden.
 
       Die Policy muss streng bleiben. Prometheus darf nur Port 9093 erreichen und **app** gar keinen Port.
   - en: The policy allows what is needed, and no more
     de: Die Policy erlaubt das Nötige und nicht mehr
   - en: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
     de: Die Alertmanager erreichen einander per TCP und UDP, und kein Pod musste neu starten.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Neu laden“.
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Anwenden“.
   - en: Now app can reach an Alertmanager, too. The policy has to select both Alertmanagers, and each rule needs its “from”.
     de: Jetzt erreicht auch app einen Alertmanager. Die Policy muss beide Alertmanager auswählen, und jede Regel braucht ihr „from“.
   - en: Prometheus has to reach TCP port 9093 of both Alertmanagers, and no other port. Check the rule for Prometheus.

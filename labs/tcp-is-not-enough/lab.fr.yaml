@@ -90,19 +90,19 @@ texts:
   - en: Repair the policy
     fr: Réparer la politique
   - en: |-
-      Change `policy.yaml` so that all gossip gets through, and press *Reload* to apply it.
+      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
     fr: |-
-      Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Recharger* pour l'appliquer.
+      Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Appliquer* pour l'appliquer.
 
       La politique doit rester stricte. Prometheus ne peut atteindre que le port 9093, et **app** aucun port.
   - en: The policy allows what is needed, and no more
     fr: La politique autorise le nécessaire, et pas plus
   - en: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
     fr: Les Alertmanagers s'atteignent par TCP et UDP, et aucun pod n'a dû redémarrer.
-  - en: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
-    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Recharger ».
+  - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
+    fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Appliquer ».
   - en: Now app can reach an Alertmanager, too. The policy has to select both Alertmanagers, and each rule needs its “from”.
     fr: Maintenant, app peut aussi atteindre un Alertmanager. La politique doit sélectionner les deux Alertmanagers, et chaque règle a besoin de son « from ».
   - en: Prometheus has to reach TCP port 9093 of both Alertmanagers, and no other port. Check the rule for Prometheus.

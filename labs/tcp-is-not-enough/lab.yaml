@@ -172,7 +172,7 @@ steps:
   - id: repair
     title: Repair the policy
     text: |-
-      Change `policy.yaml` so that all gossip gets through, and press *Reload* to apply it.
+      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
     kind: repair
@@ -201,7 +201,7 @@ steps:
         pass: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/policy.yaml, in_use: true}}}
-            say: Kubernetes has not applied your changes. Correct any errors, and press “Reload”.
+            say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
           # [policies] A pod that no policy selects is open. [ports] So is a rule without `from`, for its ports.
           - when: {not: {all: *closed}}
             say: Now app can reach an Alertmanager, too. The policy has to select both Alertmanagers, and each rule needs its “from”.

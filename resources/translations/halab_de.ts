@@ -67,10 +67,6 @@
         <translation>%1, der niemanden benachrichtigt</translation>
     </message>
     <message>
-        <source>None of these Alertmanagers is running.</source>
-        <translation>Keiner dieser Alertmanager läuft.</translation>
-    </message>
-    <message>
         <source>The configuration of %1 is not known yet.</source>
         <translation>Die Konfiguration von %1 ist noch nicht bekannt.</translation>
     </message>
@@ -85,6 +81,65 @@
     <message>
         <source>after %1</source>
         <translation>nach %1</translation>
+    </message>
+    <message>
+        <source>Nobody would be notified: the alert reaches no running Alertmanager.</source>
+        <translation>Niemand würde benachrichtigt: Der Alarm erreicht keinen laufenden Alertmanager.</translation>
+    </message>
+</context>
+<context>
+    <name>AlertHistory</name>
+    <message>
+        <source>pending for %1</source>
+        <translation>pending seit %1</translation>
+    </message>
+    <message>
+        <source>no longer firing</source>
+        <translation>feuert nicht mehr</translation>
+    </message>
+    <message>
+        <source>waits %1, %2 left</source>
+        <translation>wartet %1, noch %2</translation>
+    </message>
+    <message>
+        <source>group waits %1, %2 left</source>
+        <translation>Gruppe wartet %1, noch %2</translation>
+    </message>
+    <message>
+        <source>sending</source>
+        <translation>sendet</translation>
+    </message>
+    <message>
+        <source>sending failed</source>
+        <translation>Senden gescheitert</translation>
+    </message>
+    <message>
+        <source>notification sent</source>
+        <translation>gesendet</translation>
+    </message>
+    <message>
+        <source>stays quiet, already sent</source>
+        <translation>sendet nichts, schon gesendet</translation>
+    </message>
+    <message>
+        <source>stays quiet</source>
+        <translation>sendet nichts</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>unterdrückt</translation>
+    </message>
+    <message>
+        <source>not sent</source>
+        <translation>nicht gesendet</translation>
+    </message>
+    <message>
+        <source>waits for its group</source>
+        <translation>wartet auf die Gruppe</translation>
     </message>
 </context>
 <context>
@@ -1050,6 +1105,30 @@
         <source>%1 targets</source>
         <translation>%1 Targets</translation>
     </message>
+    <message>
+        <source>Rename the cluster…</source>
+        <translation>Cluster umbenennen…</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>New name</source>
+        <translation>Neuer Name</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The new name is %1.</source>
+        <translation>Der neue Name ist %1.</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -1100,6 +1179,10 @@
     <message>
         <source>Its zone: %1</source>
         <translation>Seine Zone: %1</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
     </message>
 </context>
 <context>
@@ -6237,10 +6320,6 @@
         <translation>eine Maschine</translation>
     </message>
     <message>
-        <source>two machines</source>
-        <translation>zwei Maschinen</translation>
-    </message>
-    <message>
         <source>packages and systemd</source>
         <translation>Pakete und systemd</translation>
     </message>
@@ -8632,6 +8711,26 @@
         <source>clock %1</source>
         <translation>Uhr %1</translation>
     </message>
+    <message>
+        <source>not configured</source>
+        <translation>nicht konfiguriert</translation>
+    </message>
+    <message>
+        <source>Delete pod</source>
+        <translation>Pod löschen</translation>
+    </message>
+    <message>
+        <source>Kubernetes stops the pod, and creates a new one from its StatefulSet.</source>
+        <translation>Kubernetes stoppt den Pod und erzeugt aus seinem StatefulSet einen neuen.</translation>
+    </message>
+    <message>
+        <source>deleted the pod {target}</source>
+        <translation>den Pod {target} gelöscht</translation>
+    </message>
+    <message>
+        <source>2 or more machines</source>
+        <translation>ab 2 Maschinen</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -9626,6 +9725,10 @@
         <source>failed probe</source>
         <translation>gescheiterte Probe</translation>
     </message>
+    <message>
+        <source>outage</source>
+        <translation>Ausfall</translation>
+    </message>
 </context>
 <context>
     <name>ProjectorContent</name>
@@ -9668,10 +9771,6 @@
     <message>
         <source>sent %1 notifications</source>
         <translation>hat %1 Benachrichtigungen gesendet</translation>
-    </message>
-    <message>
-        <source>%1 of %2 targets up</source>
-        <translation>%1 von %2 Targets erreichbar</translation>
     </message>
     <message>
         <source>1 alert pending</source>
@@ -9825,6 +9924,29 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Save anyway</source>
         <translation>Trotzdem speichern</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteWriteHistory</name>
+    <message>
+        <source>keeps only %1</source>
+        <translation>behält nur %1</translation>
+    </message>
+    <message>
+        <source>%1 keeps its samples</source>
+        <translation>%1 behält die Werte</translation>
+    </message>
+    <message>
+        <source>%1 drops its samples</source>
+        <translation>%1 verwirft die Werte</translation>
+    </message>
+    <message>
+        <source>%1 refuses its samples</source>
+        <translation>%1 lehnt die Werte ab</translation>
+    </message>
+    <message>
+        <source>samples wait for %1</source>
+        <translation>Werte warten auf %1</translation>
     </message>
 </context>
 <context>
@@ -10306,18 +10428,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>SequenceView</name>
-    <message>
-        <source>%1 apart</source>
-        <translation>Abstand %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>waits for position 0: 3 s</comment>
-        <translation>%1: %2</translation>
-    </message>
-</context>
-<context>
     <name>Shapes</name>
     <message>
         <source>The 0 is its position in the cluster. The Alertmanager at position 0 sends at once.</source>
@@ -10565,6 +10675,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>earlier steps</source>
         <translation>frühere Schritte</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -10665,8 +10779,16 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>wartet, bis er an der Reihe ist</translation>
     </message>
     <message>
-        <source>%1 left out</source>
-        <translation>%1 ausgelassen</translation>
+        <source>name unknown</source>
+        <translation>Name unbekannt</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>Position %1</translation>
+    </message>
+    <message>
+        <source>a receiver</source>
+        <translation>ein Empfänger</translation>
     </message>
 </context>
 <context>
@@ -10832,6 +10954,33 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ActionHistory</name>
+    <message>
+        <source>restarted after a kill</source>
+        <translation>nach Kill neu gestartet</translation>
+    </message>
+    <message>
+        <source>restarted</source>
+        <translation>neu gestartet</translation>
+    </message>
+    <message>
+        <source>disk wiped</source>
+        <translation>Platte gelöscht</translation>
+    </message>
+    <message>
+        <source>reloaded</source>
+        <translation>neu geladen</translation>
+    </message>
+    <message>
+        <source>reload failed</source>
+        <translation>Neuladen gescheitert</translation>
+    </message>
+    <message>
+        <source>evicted</source>
+        <translation>geräumt</translation>
     </message>
 </context>
 <context>
@@ -11917,6 +12066,18 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Makes the node load its files again, like SIGHUP (Ctrl+Enter)</source>
         <translation>Lässt den Knoten seine Dateien neu laden, wie SIGHUP (Strg+Enter)</translation>
     </message>
+    <message>
+        <source>Not applied yet.</source>
+        <translation>Noch nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>Applies the manifests, like kubectl apply (Ctrl+Enter)</source>
+        <translation>Wendet die Manifeste an, wie kubectl apply (Strg+Enter)</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -12399,7 +12560,7 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::EvidenceView</name>
+    <name>halab::app::EvidencePane</name>
     <message>
         <source>Pods</source>
         <translation>Pods</translation>
@@ -12407,6 +12568,14 @@ ausgefallen für %2</translation>
     <message>
         <source>Samples</source>
         <translation>Messwerte</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Log von %1</translation>
     </message>
 </context>
 <context>
@@ -13094,14 +13263,6 @@ ausgefallen für %2</translation>
         <translation>L&amp;abels</translation>
     </message>
     <message>
-        <source>Every Alertmanager</source>
-        <translation>Alle Alertmanager</translation>
-    </message>
-    <message>
-        <source>Only some…</source>
-        <translation>Nur manche…</translation>
-    </message>
-    <message>
         <source>when I resolve it</source>
         <translation>wenn ich ihn beende</translation>
     </message>
@@ -13214,16 +13375,24 @@ ausgefallen für %2</translation>
         <translation>Schreib ein Label je Zeile, als name=&quot;value&quot;. Oder füge das JSON einer Webhook-Benachrichtigung, einer API-Antwort oder von amtool ein.</translation>
     </message>
     <message>
-        <source>Send to</source>
-        <translation>Senden an</translation>
-    </message>
-    <message>
         <source>First notification</source>
         <translation>Benachrichtigung</translation>
     </message>
     <message>
         <source>Fire alert</source>
         <translation>Alarm auslösen</translation>
+    </message>
+    <message>
+        <source>Prometheus</source>
+        <translation>Prometheus</translation>
+    </message>
+    <message>
+        <source>Alertmanagers…</source>
+        <translation>Alertmanager…</translation>
+    </message>
+    <message>
+        <source>Fire at</source>
+        <translation>Auslösen bei</translation>
     </message>
 </context>
 <context>
@@ -14020,6 +14189,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>You changed files or flags. Nothing of a link is kept when you leave.</source>
         <translation>Du hast Dateien oder Flags geändert. Von einem Link bleibt nichts erhalten, wenn du ihn verlässt.</translation>
     </message>
+    <message>
+        <source>The cluster is saved.</source>
+        <translation>Der Cluster ist gespeichert.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -14151,6 +14324,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LaneView</name>
+    <message>
+        <source>%1 later</source>
+        <translation>%1 später</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LayerBar</name>
     <message>
         <source>Fire an alert</source>
@@ -14189,10 +14373,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>%1 zeigen</translation>
     </message>
     <message>
-        <source>Send an alert to the Alertmanagers, as Prometheus does (Ctrl+Shift+F)</source>
-        <translation>Einen Alarm an die Alertmanager senden, wie Prometheus es tut (Strg+Umschalt+F)</translation>
-    </message>
-    <message>
         <source>Show the picture as a table (Ctrl+L)</source>
         <translation>Das Bild als Tabelle zeigen (Strg+L)</translation>
     </message>
@@ -14203,6 +14383,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
+        <translation>Die Prometheus-Server einen Alarm senden lassen (Strg+Umschalt+F)</translation>
     </message>
 </context>
 <context>
@@ -14517,10 +14701,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Dateien ö&amp;ffnen…</translation>
     </message>
     <message>
-        <source>&amp;Save as a lab folder…</source>
-        <translation>Als &amp;Lab-Ordner speichern…</translation>
-    </message>
-    <message>
         <source>&amp;Export for real servers…</source>
         <translation>Für echte Server &amp;exportieren…</translation>
     </message>
@@ -14708,6 +14888,22 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Loa&amp;d progress…</source>
         <translation>For&amp;tschritt laden…</translation>
     </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>Save as a lab folder…</source>
+        <translation>Als Lab-Ordner speichern…</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -14764,6 +14960,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Observed or concluded</source>
         <translation>Beobachtet oder gefolgert</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
     </message>
 </context>
 <context>
@@ -15775,6 +15975,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>The cluster is starting…</source>
         <translation>Der Cluster startet…</translation>
     </message>
+    <message>
+        <source>Click a node or a link to cause a fault.</source>
+        <translation>Klicke auf einen Knoten oder eine Verbindung, um eine Störung auszulösen.</translation>
+    </message>
+    <message>
+        <source>Space runs to the next event.</source>
+        <translation>Die Leertaste läuft bis zum nächsten Ereignis.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::QueryPage</name>
@@ -16107,6 +16315,18 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Choose another run of the same lab</source>
         <translation>Einen anderen Lauf desselben Labs wählen</translation>
     </message>
+    <message>
+        <source>Story</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pause</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RewindController</name>
@@ -16191,6 +16411,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Cluster</source>
         <translation>Cluster</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunSummary</name>
@@ -16217,6 +16441,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Go to step %1, at %2</source>
         <translation>Zu Schritt %1, bei %2</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Warum</translation>
     </message>
 </context>
 <context>
@@ -16569,10 +16797,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Noch ist nichts passiert</translation>
     </message>
     <message>
-        <source>%1 quiet nodes</source>
-        <translation>%1 ruhige Knoten</translation>
-    </message>
-    <message>
         <source>%1 ms wide</source>
         <translation>%1 ms breit</translation>
     </message>
@@ -16597,10 +16821,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>dauerte %1 ms</translation>
     </message>
     <message>
-        <source>%1 like this: %2</source>
-        <translation>%1 dieser Art: %2</translation>
-    </message>
-    <message>
         <source>No matching events in this period</source>
         <translation>Keine passenden Ereignisse in diesem Zeitraum</translation>
     </message>
@@ -16615,6 +16835,15 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>%1 after the previous one</source>
         <translation>%1 nach dem vorigen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 apart</source>
+        <translation>Abstand %1</translation>
     </message>
 </context>
 <context>
@@ -16973,20 +17202,12 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StepStoryView</name>
     <message>
-        <source>link from %1 to %2</source>
-        <translation>Verbindung von %1 zu %2</translation>
-    </message>
-    <message>
         <source>The story of this step, with one row for each node</source>
         <translation>Der Verlauf dieses Schritts, mit einer Zeile für jeden Knoten</translation>
     </message>
     <message>
         <source>step %1</source>
         <translation>Schritt %1</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
     </message>
 </context>
 <context>
@@ -17041,16 +17262,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StoryLanes</name>
     <message>
-        <source>a receiver</source>
-        <translation>ein Empfänger</translation>
-    </message>
-    <message>
         <source>Time line</source>
         <translation>Zeitlinie</translation>
-    </message>
-    <message>
-        <source>The table below shows the same data</source>
-        <translation>Die Tabelle darunter zeigt dieselben Daten</translation>
     </message>
     <message>
         <source>%1 before the selected mark</source>
@@ -17059,10 +17272,6 @@ Zum Ansehen klicken</translation>
     <message>
         <source>%1 after the selected mark</source>
         <translation>%1 nach der gewählten Marke</translation>
-    </message>
-    <message>
-        <source>name unknown</source>
-        <translation>Name unbekannt</translation>
     </message>
 </context>
 <context>
@@ -17166,10 +17375,6 @@ Zum Ansehen klicken</translation>
     <message>
         <source>events of the nodes in this lab</source>
         <translation>Ereignisse der Knoten in diesem Lab</translation>
-    </message>
-    <message>
-        <source>The lab is paused while this page is open</source>
-        <translation>Das Lab ist angehalten, solange diese Seite offen ist</translation>
     </message>
     <message>
         <source>Your files are only read, and nothing is sent anywhere</source>
@@ -17617,6 +17822,10 @@ Zum Ansehen klicken</translation>
     <message>
         <source>failed scrape</source>
         <translation>gescheiterter Scrape</translation>
+    </message>
+    <message>
+        <source>// time left out</source>
+        <translation>// Zeit ausgelassen</translation>
     </message>
 </context>
 <context>

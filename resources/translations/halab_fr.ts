@@ -67,10 +67,6 @@
         <translation>%1, qui n&apos;avertit personne</translation>
     </message>
     <message>
-        <source>None of these Alertmanagers is running.</source>
-        <translation>Aucun de ces Alertmanagers ne tourne.</translation>
-    </message>
-    <message>
         <source>The configuration of %1 is not known yet.</source>
         <translation>La configuration de %1 n&apos;est pas encore connue.</translation>
     </message>
@@ -85,6 +81,65 @@
     <message>
         <source>after %1</source>
         <translation>après %1</translation>
+    </message>
+    <message>
+        <source>Nobody would be notified: the alert reaches no running Alertmanager.</source>
+        <translation>Personne ne serait notifié : l&apos;alerte n&apos;atteint aucun Alertmanager en marche.</translation>
+    </message>
+</context>
+<context>
+    <name>AlertHistory</name>
+    <message>
+        <source>pending for %1</source>
+        <translation>pending depuis %1</translation>
+    </message>
+    <message>
+        <source>no longer firing</source>
+        <translation>n&apos;est plus active</translation>
+    </message>
+    <message>
+        <source>waits %1, %2 left</source>
+        <translation>attend %1, reste %2</translation>
+    </message>
+    <message>
+        <source>group waits %1, %2 left</source>
+        <translation>le groupe attend %1, reste %2</translation>
+    </message>
+    <message>
+        <source>sending</source>
+        <translation>envoi en cours</translation>
+    </message>
+    <message>
+        <source>sending failed</source>
+        <translation>échec de l&apos;envoi</translation>
+    </message>
+    <message>
+        <source>notification sent</source>
+        <translation>notification envoyée</translation>
+    </message>
+    <message>
+        <source>stays quiet, already sent</source>
+        <translation>déjà envoyée, rien à faire</translation>
+    </message>
+    <message>
+        <source>stays quiet</source>
+        <translation>n&apos;envoie rien</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>sous silence</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>inhibée</translation>
+    </message>
+    <message>
+        <source>not sent</source>
+        <translation>non envoyée</translation>
+    </message>
+    <message>
+        <source>waits for its group</source>
+        <translation>attend son groupe</translation>
     </message>
 </context>
 <context>
@@ -1050,6 +1105,30 @@
         <source>%1 targets</source>
         <translation>%1 cibles</translation>
     </message>
+    <message>
+        <source>Rename the cluster…</source>
+        <translation>Renommer le cluster…</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Renommer…</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Renommer</translation>
+    </message>
+    <message>
+        <source>New name</source>
+        <translation>Nouveau nom</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>The new name is %1.</source>
+        <translation>Le nouveau nom est %1.</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -1100,6 +1179,10 @@
     <message>
         <source>Its zone: %1</source>
         <translation>Sa zone : %1</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Appliquer</translation>
     </message>
 </context>
 <context>
@@ -6237,10 +6320,6 @@
         <translation>une machine</translation>
     </message>
     <message>
-        <source>two machines</source>
-        <translation>deux machines</translation>
-    </message>
-    <message>
         <source>packages and systemd</source>
         <translation>paquets et systemd</translation>
     </message>
@@ -8632,6 +8711,26 @@
         <source>clock %1</source>
         <translation>horloge %1</translation>
     </message>
+    <message>
+        <source>not configured</source>
+        <translation>non configuré</translation>
+    </message>
+    <message>
+        <source>Delete pod</source>
+        <translation>Supprimer le pod</translation>
+    </message>
+    <message>
+        <source>Kubernetes stops the pod, and creates a new one from its StatefulSet.</source>
+        <translation>Kubernetes arrête le pod et en crée un nouveau à partir de son StatefulSet.</translation>
+    </message>
+    <message>
+        <source>deleted the pod {target}</source>
+        <translation>supprimé le pod {target}</translation>
+    </message>
+    <message>
+        <source>2 or more machines</source>
+        <translation>2 machines ou plus</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -9626,6 +9725,10 @@
         <source>failed probe</source>
         <translation>sonde en échec</translation>
     </message>
+    <message>
+        <source>outage</source>
+        <translation>panne</translation>
+    </message>
 </context>
 <context>
     <name>ProjectorContent</name>
@@ -9668,10 +9771,6 @@
     <message>
         <source>sent %1 notifications</source>
         <translation>a envoyé %1 notifications</translation>
-    </message>
-    <message>
-        <source>%1 of %2 targets up</source>
-        <translation>%1 cibles joignables sur %2</translation>
     </message>
     <message>
         <source>1 alert pending</source>
@@ -9825,6 +9924,29 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Save anyway</source>
         <translation>Enregistrer quand même</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteWriteHistory</name>
+    <message>
+        <source>keeps only %1</source>
+        <translation>ne garde que %1</translation>
+    </message>
+    <message>
+        <source>%1 keeps its samples</source>
+        <translation>%1 garde ses valeurs</translation>
+    </message>
+    <message>
+        <source>%1 drops its samples</source>
+        <translation>%1 ignore ses valeurs</translation>
+    </message>
+    <message>
+        <source>%1 refuses its samples</source>
+        <translation>%1 refuse ses valeurs</translation>
+    </message>
+    <message>
+        <source>samples wait for %1</source>
+        <translation>en attente de %1</translation>
     </message>
 </context>
 <context>
@@ -10306,18 +10428,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>SequenceView</name>
-    <message>
-        <source>%1 apart</source>
-        <translation>à %1 d&apos;intervalle</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>waits for position 0: 3 s</comment>
-        <translation>%1 : %2</translation>
-    </message>
-</context>
-<context>
     <name>Shapes</name>
     <message>
         <source>The 0 is its position in the cluster. The Alertmanager at position 0 sends at once.</source>
@@ -10565,6 +10675,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>earlier steps</source>
         <translation>étapes précédentes</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>Pourquoi ?</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -10665,8 +10779,16 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>attend son tour</translation>
     </message>
     <message>
-        <source>%1 left out</source>
-        <translation>%1 omis</translation>
+        <source>name unknown</source>
+        <translation>nom inconnu</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>position %1</translation>
+    </message>
+    <message>
+        <source>a receiver</source>
+        <translation>un destinataire</translation>
     </message>
 </context>
 <context>
@@ -10832,6 +10954,33 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ActionHistory</name>
+    <message>
+        <source>restarted after a kill</source>
+        <translation>redémarré après un kill</translation>
+    </message>
+    <message>
+        <source>restarted</source>
+        <translation>redémarré</translation>
+    </message>
+    <message>
+        <source>disk wiped</source>
+        <translation>disque effacé</translation>
+    </message>
+    <message>
+        <source>reloaded</source>
+        <translation>rechargé</translation>
+    </message>
+    <message>
+        <source>reload failed</source>
+        <translation>échec du rechargement</translation>
+    </message>
+    <message>
+        <source>evicted</source>
+        <translation>évincé</translation>
     </message>
 </context>
 <context>
@@ -11917,6 +12066,18 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Makes the node load its files again, like SIGHUP (Ctrl+Enter)</source>
         <translation>Fait recharger ses fichiers au nœud, comme SIGHUP (Ctrl+Entrée)</translation>
     </message>
+    <message>
+        <source>Not applied yet.</source>
+        <translation>Pas encore appliqué.</translation>
+    </message>
+    <message>
+        <source>Applies the manifests, like kubectl apply (Ctrl+Enter)</source>
+        <translation>Applique les manifestes, comme kubectl apply (Ctrl+Entrée)</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Appliquer</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -12399,7 +12560,7 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::EvidenceView</name>
+    <name>halab::app::EvidencePane</name>
     <message>
         <source>Pods</source>
         <translation>Pods</translation>
@@ -12407,6 +12568,14 @@ arrêté pendant %2</translation>
     <message>
         <source>Samples</source>
         <translation>Échantillons</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Graphiques</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Journal de %1</translation>
     </message>
 </context>
 <context>
@@ -13094,14 +13263,6 @@ arrêté pendant %2</translation>
         <translation>L&amp;abels</translation>
     </message>
     <message>
-        <source>Every Alertmanager</source>
-        <translation>Tous les Alertmanagers</translation>
-    </message>
-    <message>
-        <source>Only some…</source>
-        <translation>Certains…</translation>
-    </message>
-    <message>
         <source>when I resolve it</source>
         <translation>quand je la termine</translation>
     </message>
@@ -13214,16 +13375,24 @@ arrêté pendant %2</translation>
         <translation>Écrivez un label par ligne, sous la forme nom=&quot;valeur&quot;. Ou collez le JSON d&apos;une notification webhook, d&apos;une réponse d&apos;API ou d&apos;amtool.</translation>
     </message>
     <message>
-        <source>Send to</source>
-        <translation>Envoyer à</translation>
-    </message>
-    <message>
         <source>First notification</source>
         <translation>Notification</translation>
     </message>
     <message>
         <source>Fire alert</source>
         <translation>Déclencher l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>Prometheus</source>
+        <translation>Prometheus</translation>
+    </message>
+    <message>
+        <source>Alertmanagers…</source>
+        <translation>Alertmanagers…</translation>
+    </message>
+    <message>
+        <source>Fire at</source>
+        <translation>Déclencher sur</translation>
     </message>
 </context>
 <context>
@@ -14020,6 +14189,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>You changed files or flags. Nothing of a link is kept when you leave.</source>
         <translation>Vous avez modifié des fichiers ou des options. Rien d&apos;un lien n&apos;est conservé quand vous le quittez.</translation>
     </message>
+    <message>
+        <source>The cluster is saved.</source>
+        <translation>Le cluster est enregistré.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -14151,6 +14324,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LaneView</name>
+    <message>
+        <source>%1 later</source>
+        <translation>%1 plus tard</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>et %1 de plus</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LayerBar</name>
     <message>
         <source>Fire an alert</source>
@@ -14189,10 +14373,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Afficher : %1</translation>
     </message>
     <message>
-        <source>Send an alert to the Alertmanagers, as Prometheus does (Ctrl+Shift+F)</source>
-        <translation>Envoyer une alerte aux Alertmanagers, comme le fait Prometheus (Ctrl+Maj+F)</translation>
-    </message>
-    <message>
         <source>Show the picture as a table (Ctrl+L)</source>
         <translation>Afficher l&apos;image sous forme de tableau (Ctrl+L)</translation>
     </message>
@@ -14203,6 +14383,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
+        <translation>Faire envoyer une alerte par les serveurs Prometheus (Ctrl+Maj+F)</translation>
     </message>
 </context>
 <context>
@@ -14517,10 +14701,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>&amp;Ouvrir des fichiers…</translation>
     </message>
     <message>
-        <source>&amp;Save as a lab folder…</source>
-        <translation>Enregistrer comme dossier de &amp;lab…</translation>
-    </message>
-    <message>
         <source>&amp;Export for real servers…</source>
         <translation>&amp;Exporter pour de vrais serveurs…</translation>
     </message>
@@ -14708,6 +14888,22 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Loa&amp;d progress…</source>
         <translation>C&amp;harger la progression…</translation>
     </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>Enregi&amp;strer</translation>
+    </message>
+    <message>
+        <source>Save as a lab folder…</source>
+        <translation>Enregistrer comme dossier de lab…</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Rétablir</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -14764,6 +14960,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Observed or concluded</source>
         <translation>Observé ou déduit</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Temps</translation>
     </message>
 </context>
 <context>
@@ -15775,6 +15975,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>The cluster is starting…</source>
         <translation>Le cluster démarre…</translation>
     </message>
+    <message>
+        <source>Click a node or a link to cause a fault.</source>
+        <translation>Cliquez sur un nœud ou un lien pour provoquer une panne.</translation>
+    </message>
+    <message>
+        <source>Space runs to the next event.</source>
+        <translation>Espace avance jusqu&apos;au prochain événement.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::QueryPage</name>
@@ -16107,6 +16315,18 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Choose another run of the same lab</source>
         <translation>Choisir une autre exécution du même lab</translation>
     </message>
+    <message>
+        <source>Story</source>
+        <translation>Récit</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Lire</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pause</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RewindController</name>
@@ -16191,6 +16411,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Cluster</source>
         <translation>Cluster</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>Pourquoi ?</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunSummary</name>
@@ -16217,6 +16441,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Go to step %1, at %2</source>
         <translation>Aller à l&apos;étape %1, à %2</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Pourquoi</translation>
     </message>
 </context>
 <context>
@@ -16569,10 +16797,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Rien ne s&apos;est encore passé</translation>
     </message>
     <message>
-        <source>%1 quiet nodes</source>
-        <translation>%1 nœuds inactifs</translation>
-    </message>
-    <message>
         <source>%1 ms wide</source>
         <translation>%1 ms de large</translation>
     </message>
@@ -16597,10 +16821,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>a pris %1 ms</translation>
     </message>
     <message>
-        <source>%1 like this: %2</source>
-        <translation>%1 de ce type : %2</translation>
-    </message>
-    <message>
         <source>No matching events in this period</source>
         <translation>Aucun événement correspondant sur cette période</translation>
     </message>
@@ -16615,6 +16835,15 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>%1 after the previous one</source>
         <translation>%1 après le précédent</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>%1 apart</source>
+        <translation>à %1 d&apos;écart</translation>
     </message>
 </context>
 <context>
@@ -16973,20 +17202,12 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StepStoryView</name>
     <message>
-        <source>link from %1 to %2</source>
-        <translation>liaison de %1 vers %2</translation>
-    </message>
-    <message>
         <source>The story of this step, with one row for each node</source>
         <translation>Le récit de cette étape, avec une ligne par nœud</translation>
     </message>
     <message>
         <source>step %1</source>
         <translation>étape %1</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>et %1 de plus</translation>
     </message>
 </context>
 <context>
@@ -17041,16 +17262,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StoryLanes</name>
     <message>
-        <source>a receiver</source>
-        <translation>un destinataire</translation>
-    </message>
-    <message>
         <source>Time line</source>
         <translation>Ligne de temps</translation>
-    </message>
-    <message>
-        <source>The table below shows the same data</source>
-        <translation>Le tableau ci-dessous montre les mêmes données</translation>
     </message>
     <message>
         <source>%1 before the selected mark</source>
@@ -17059,10 +17272,6 @@ Cliquez pour revoir</translation>
     <message>
         <source>%1 after the selected mark</source>
         <translation>%1 après la marque choisie</translation>
-    </message>
-    <message>
-        <source>name unknown</source>
-        <translation>nom inconnu</translation>
     </message>
 </context>
 <context>
@@ -17166,10 +17375,6 @@ Cliquez pour revoir</translation>
     <message>
         <source>events of the nodes in this lab</source>
         <translation>événements des nœuds de ce lab</translation>
-    </message>
-    <message>
-        <source>The lab is paused while this page is open</source>
-        <translation>Le lab est en pause tant que cette page est ouverte</translation>
     </message>
     <message>
         <source>Your files are only read, and nothing is sent anywhere</source>
@@ -17617,6 +17822,10 @@ Cliquez pour revoir</translation>
     <message>
         <source>failed scrape</source>
         <translation>collecte échouée</translation>
+    </message>
+    <message>
+        <source>// time left out</source>
+        <translation>// temps omis</translation>
     </message>
 </context>
 <context>

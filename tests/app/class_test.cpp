@@ -251,7 +251,7 @@ private Q_SLOTS:
         auto* menu = teacherWindow.window().findChild<QMenu*>(QStringLiteral("classExercises"));
         QVERIFY(menu && menu->actions().size() > 20);
         auto* other = menu->actions()[menu->actions().front()->isChecked() ? 1 : 0];
-        const auto title = other->text();
+        const auto title = other->text().section("  ", 1); // after the number
         other->trigger();
         menu->close();
         teacher.click(teacher.find(QStringLiteral("yes")));

@@ -110,7 +110,20 @@ private Q_SLOTS:
         QCOMPARE(std::size_t(moments.size()), report().findings.front().story.size());
         m_student->click(moments[1]);
         QVERIFY(playhead.moment() - playhead.labStart() > report().findings.front().storyStart);
-        m_lab->picture(QStringLiteral("drill-watched"));
+        // At the end of its story, the picture has only the finding's alert, no page, and the missing link.
+        m_student->click(moments.last());
+        const auto* topology = m_lab->window().runFiles().page()->panes()->topology();
+        QVERIFY(m_student->waitFor([&] { return topology->snapshot()->now == playhead.moment(); }));
+        m_lab->pictures(QStringLiteral("drill-watched"));
+        QCOMPARE(topology->state().tokens.at("prometheus-1").size(), std::size_t{1});
+        QCOMPARE(topology->state().findCard("webhook")->phone->receivedCount, 0);
+        QCOMPARE(topology->plan().cardOf("webhook")->shownName(), "pager");
+        QCOMPARE(topology->plan().cardOf("alertmanager-2")->silencesActive, 0);
+        QVERIFY(find("findingCause") && !topology->linkLabels().empty());
+        m_student->click(moments.first());
+        const Time start = playhead.moment();
+        m_student->click(find("playRecording"));
+        QVERIFY(m_student->waitFor([&] { return playhead.moment() > start; }));
         m_student->key(Qt::Key_Escape);
         QVERIFY(isDrillPageShown() && hasAvoidableAlertLoss() && !sendsToBothAlertmanagers());
 

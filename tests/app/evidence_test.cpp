@@ -3,10 +3,17 @@
 #include "app/lab_window.h"
 #include "app/played_lab.h"
 #include "base/json.h"
+#include "gui/inspector/query/range_chart.h"
 #include "gui/views/evidence/evidence_view.h"
+#include "gui/views/story/story_page.h"
 #include "gui/views/topology/state_history.h"
+#include "gui/views/topology/state_painting.h"
+#include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/run_panes.h"
 #include "host/http/message.h"
 #include "support/registry.h"
+
+#include <QPlainTextEdit>
 
 using namespace halab;
 using namespace halab::app;
@@ -36,7 +43,8 @@ class EvidenceTest : public QObject {
                 samples.add(event);
                 pods.add(event);
             }
-            const bool showsPods = state.partsAt(snapshot.guide, snapshot.now).evidence == lab::StepEvidence::Pods;
+            const bool showsPods =
+                state.forStep(snapshot, snapshot.guide, -1).parts.evidence == lab::StepEvidence::Pods;
             played.last = showsPods ? pods.lanes(snapshot) : samples.lanes(snapshot, state.scrapes(), "app");
             for (const auto& lane : played.last.rows) {
                 played.rows << lane.cells.join(u' ') + ": " +
@@ -126,6 +134,66 @@ private Q_SLOTS:
         lab.window().resize(390, 800);
         lab.page().showPage("evidence");
         lab.picture("evidence-phone");
+    }
+
+    void chartsAreLiveAndHaveTheServersColours()
+    {
+        QSettings().setValue("details", true);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("merged-replicas");
+        QVERIFY2(student.getsSolvedUpTo("why"), student.story());
+        const auto charts = [&] { return lab.page().findChildren<RangeChart*>("liveChart"); };
+        QVERIFY(
+            student.waitFor([&] { return charts().size() == 3 && charts()[1]->answer() && charts()[2]->answer(); }));
+        QCOMPARE(charts()[1]->penOf(0, 1).color(), serverColor(0));
+        QCOMPARE(charts()[2]->penOf(0, 1).color(), serverColor(1));
+        const double end = charts()[1]->answer()->question.end;
+        QVERIFY(student.waitFor([&] { return charts()[1]->answer()->question.end > end; }));
+        lab.pictures("evidence-charts");
+    }
+
+    void whyOnThePhoneOpensTheExplanation()
+    {
+        QSettings().setValue("details", true);
+        test::LabWindow lab({1600, 1000});
+        test::Student student(lab.window());
+        lab.open("false-all-clear");
+        QVERIFY2(student.getsSolvedUpTo("restart"), student.story());
+        student.solveStep();
+        auto* view = lab.page().topology();
+        QVERIFY(student.waitFor([&] {
+            const auto* card = view->state().findCard("webhook");
+            return card && card->phone && std::ranges::any_of(card->phone->recentNotifications, [](const auto& entry) {
+                return explain::isUnwanted(entry.kind);
+            });
+        }));
+        const auto* page = lab.page().run()->whyPage();
+        const auto phone = view->cardRect("webhook").toRect();
+        for (int y = phone.top(); y < phone.bottom() && !page->isVisible(); y += 8) {
+            const QPoint point(phone.right() - 24, y);
+            if (view->whyLinkAt(point))
+                QTest::mouseClick(view, Qt::LeftButton, {}, point);
+        }
+        QVERIFY(page->isVisible());
+        lab.pictures("evidence-why");
+    }
+
+    void showsTheLogThatAStepNames()
+    {
+        QSettings().setValue("details", true);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("killed-by-a-probe");
+        QVERIFY2(student.getsSolvedUpTo("why"), student.story());
+        const auto* log = lab.page().bottomPane()->findPage("evidence")->page->findChild<QPlainTextEdit*>();
+        QVERIFY(student.waitFor([&] { return log->isVisible() && log->toPlainText().contains("will be restarted"); }));
+        student.clickNode("prometheus-1");
+        lab.pictures("evidence-pod-actions");
+        const auto restarts = [&] { return lab.page().topology()->plan().cardOf("prometheus-1")->pod->restarts; };
+        QVERIFY(restarts() > 0);
+        student.click(student.find("verb:Delete pod"));
+        QVERIFY(student.waitFor([&] { return restarts() == 0; }));
     }
 };
 

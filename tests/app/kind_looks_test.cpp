@@ -71,7 +71,13 @@ private Q_SLOTS:
         QFETCH(const QString, keyword);
         const auto& fault = *lab::faultNamed(keyword.toStdString());
         std::vector<Event> events;
-        const auto files = test::pair::labFiles(test::pair::labYaml() + "    kubernetes: {kind: kubernetes}\n");
+        auto files = test::pair::labFiles(test::pair::labYaml() +
+            "    p-0: {kind: target, machine: a}\n"
+            "    kubernetes: {kind: kubernetes, files: {/manifests/p.yaml: p.yaml}}\n");
+        files["p.yaml"] =
+            "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: p}, spec: {selector: {matchLabels: {a: p}}, "
+            "podManagementPolicy: Parallel, "
+            "template: {metadata: {labels: {a: p}}, spec: {containers: [{name: p, image: p}]}}}}";
         const auto session =
             test::pair::openSession({.labFolder = {},
                                         .runtime = "simulated",
@@ -80,7 +86,10 @@ private Q_SLOTS:
                 files);
         QVERIFY2(session, session ? "" : session.error().message.c_str());
         auto& world = (*session)->world();
-        const std::string node = fault.requiredNodeKind ? "pager" : "am-1", file = "/etc/am.yml";
+        const std::string node = fault.requiredNodeKind ? "pager"
+            : keyword == "pod.delete"                   ? "p-0"
+                                                        : "am-1",
+                          file = "/etc/am.yml";
         world.runUntil([] { return false; }, 20s);
         if (!fault.isPossibleIn(lab::NodeState::Running)) {
             const std::string setupFault = fault.isPossibleIn(lab::NodeState::Stopped) ? "stop" : "pause";

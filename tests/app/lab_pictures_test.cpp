@@ -8,6 +8,14 @@
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
+#include "gui/teach/present/presentation_windows.h"
+#include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/sentence_view.h"
+#include "gui/views/sequence/step_story_panel.h"
+#include "gui/views/topology/sentence_banner.h"
+#include "gui/views/topology/state_history.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "support/registry.h"
 
 #include <QPushButton>
@@ -38,6 +46,17 @@ class LabScreenshotsTest : public QObject {
     {
         const auto highest = std::ranges::max_element(guide.steps, {}, &lab::StepView::points);
         return highest == guide.steps.end() ? QString() : QString::fromStdString(highest->id);
+    }
+
+    /// Returns the index of the step that shows what the lab is about: the first experiment after its first prediction,
+    /// or else the step with the most points.
+    static int keyStep(const lab::GuideView& guide)
+    {
+        const auto& steps = guide.steps;
+        const auto step =
+            std::find_if_not(std::ranges::find(steps, "predict", &lab::StepView::kind), steps.end(), onlyAsksQuestions);
+        return int(
+            (step == steps.end() ? std::ranges::max_element(steps, {}, &lab::StepView::points) : step) - steps.begin());
     }
 
 private Q_SLOTS:
@@ -79,6 +98,55 @@ private Q_SLOTS:
         while (auto* next = student.find<QPushButton>(QStringLiteral("nextStep")))
             student.click(next);
         saveScreenshots(lab, name + QStringLiteral("-finished"));
+    }
+
+    void capturesKeyMoment_data() { capturesLabSteps_data(); }
+
+    /// Saves the end of the key step without any text of the lesson, as key-window-LAB and key-projector-LAB. A reader
+    /// who does not know the lab should be able to say from either what happened.
+    void capturesKeyMoment()
+    {
+        const auto name = QString::fromLatin1(QTest::currentDataTag());
+        const auto save = [&](QWidget& widget, const QRect& area, const char* view) {
+            QVERIFY(widget.grab(area).save(
+                QString("%1/key-%2-%3.png").arg(qEnvironmentVariable("HALAB_SCREENSHOTS", "."), view, name)));
+        };
+        QSettings().clear();
+        QSettings().setValue(QStringLiteral("details"), false);
+        LabWindow lab({1366, 768});
+        lab.open(name);
+        Student student(lab.window());
+        const int key = keyStep(student.snapshot()->guide);
+        lab.window().teaching().present();
+        auto& presenter = lab.window().teaching().stage()->presenter();
+        auto& projector = lab.window().teaching().stage()->projector();
+        projector.showNormal();
+        projector.resize(1440, 900);
+        const auto& moments = presenter.moments();
+        QVERIFY(student.waitFor([&] { return moments.shown() != nullptr; }));
+        const auto isPast = [&](const LessonMoment& moment) {
+            return moment.step > key || moment.kind == LessonMoment::Kind::End;
+        };
+        while (!isPast(*moments.shown())) {
+            const int index = moments.shownIndex();
+            presenter.next();
+            QVERIFY2(student.waitFor([&] { return moments.shownIndex() > index; }), student.story());
+        }
+        presenter.back();
+        projector.setPair(ProjectorContent{.overview = ProjectorContent::Overview::Topology});
+        const auto refresh = [&](QWidget& widget) { // the views update when they are shown
+            widget.hide();
+            widget.show();
+            student.rest();
+        };
+        refresh(projector);
+        const int top = projector.topologyView()->parentWidget()->y();
+        save(projector, {0, top, projector.width(), projector.findChild<SentenceView*>()->y() - top}, "projector");
+
+        Theme::instance().apply(Theme::Mode::Light);
+        refresh(*lab.page().bottomPane());
+        lab.page().findChild<SentenceBanner*>()->hide();
+        save(*lab.page().bottomPane()->parentWidget(), lab.page().bottomPane()->parentWidget()->rect(), "window");
     }
 };
 

@@ -443,6 +443,10 @@ private Q_SLOTS:
         view.findChild<QToolButton*>(QStringLiteral("pictureFit"))->click();
         for (const auto& node : view.plan().nodes)
             QVERIFY2(isInView(node.name.c_str()), node.name.c_str());
+        QRectF drawing;
+        for (const auto& node : view.plan().nodes)
+            drawing |= view.cardRect(node.name.c_str());
+        QVERIFY(drawing.width() >= 0.85 * view.width());
     }
 
     void pinchGestureZooms()

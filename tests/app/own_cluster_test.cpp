@@ -313,7 +313,8 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
         bool isWritten = false;
         lab.window().controller().fetchLabFiles(&lab.window(), [&](const OwnClusters::Files& files) {
-            OwnClusters::saveTo(saved, files, &lab.window(), [&] { lab.page().cluster()->markSaved(); });
+            OwnClusters::saveTo(
+                saved, files, &lab.window(), [&](const QString& saved) { lab.page().cluster()->markSaved(saved); });
             isWritten = true;
         });
         QVERIFY(student.waitFor([&] { return isWritten; }));

@@ -53,9 +53,8 @@ private Q_SLOTS:
             const int finished = std::exchange(step, snapshot.guide.currentStep);
             if (finished < 0 || finished == step)
                 return;
-            view.showSnapshot(std::make_shared<const lab::Snapshot>(snapshot),
-                history.at(snapshot, snapshot.guide.steps[std::size_t(finished)].topologyOptions,
-                    history.experimentStart(snapshot.guide, snapshot.now, finished)));
+            view.showSnapshot(
+                std::make_shared<const lab::Snapshot>(snapshot), history.forStep(snapshot, snapshot.guide, finished));
             problems << findProblems(view);
         });
         QVERIFY(view.snapshot());

@@ -3,9 +3,11 @@
 // Test helper that solves an exercise in the simulated world, without a window.
 
 #include "exercise/snapshot.h"
+#include "host/vocabulary.h"
 #include "host/world.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
+#include "lab/words/story_block.h"
 
 #include <QTest>
 
@@ -16,18 +18,26 @@ namespace halab::test {
 
 /// Solves the built-in lab `name`. Calls `onSnapshot` after each simulated second and at each new step, with the events
 /// since the previous call. Calls `onFinished` while the solved lab is still running. Stops early if the test fails.
+/// If `onKeyEvent` is set, it is called right after each new step, event of the story and gossiped log entry.
 inline void playLab(const QString& name,
     const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot,
-    const std::function<void(lab::Session&)>& onFinished = {})
+    const std::function<void(lab::Session&)>& onFinished = {},
+    const std::function<void(lab::Session&)>& onKeyEvent = {})
 {
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
+    bool hasKeyEvent = false;
     const auto opened = lab::Session::open({.labFolder = (labs + name).toStdString(),
         .runtime = "simulated",
         .timing = "classroom",
         .headless = true,
         .solveCounts = true,
-        .listener = [&](const Event& event) { events.push_back(event); }});
+        .listener = [&](const Event& event) {
+            events.push_back(event);
+            hasKeyEvent = hasKeyEvent ||
+                (onKeyEvent &&
+                    (lab::storyKindOf(event) || event.kind == kind::nflogMerged || event.kind == kind::stepPassed));
+        }});
     QVERIFY2(opened.has_value(), opened ? "" : opened.error().toString().c_str());
     auto& session = **opened;
     const auto& runner = session.runner();
@@ -39,7 +49,9 @@ inline void playLab(const QString& name,
             solved = runner.currentStep();
             (void)session.solveStep();
         }
-        session.world().runUntil(isNewStep, std::chrono::seconds{1});
+        session.world().runUntil([&] { return hasKeyEvent || isNewStep(); }, std::chrono::seconds{1});
+        if (std::exchange(hasKeyEvent, false))
+            onKeyEvent(session);
         const auto snapshot = session.snapshot();
         onSnapshot(snapshot, events);
         events.clear();

@@ -293,7 +293,7 @@ private Q_SLOTS:
         std::vector<std::pair<lab::Snapshot, TopologyState>> moments;
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             history.add(events);
-            const auto state = history.at(snapshot, history.partsAt(snapshot.guide, snapshot.now));
+            const auto state = history.at(snapshot, history.forStep(snapshot, snapshot.guide, -1).parts);
             for (const auto& node : snapshot.nodes) {
                 allText += StateText::accessibleDescription(state, node) + u'\n';
                 if (const auto* card = state.findCard(node.name); card && card->phone)

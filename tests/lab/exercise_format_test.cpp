@@ -81,6 +81,8 @@ private Q_SLOTS:
         row("twice", "kind: do\n", "kind: do\n    kind: quiz\n", "lab/lab.yaml:23:5", "the key “kind” of a step appears twice");
         row("not one of", "kind: quiz", "kind: riddle", "lab/lab.yaml:40:11", "“kind” of a step is “riddle”; it must be one of: do, observe");
         row("nothing that the picture has", "seed: 7", "picture: [phone, logs]", "lab/lab.yaml:5:10", "“picture” cannot show “logs”; it can show: samples, log,");
+        row("evidence without charts", "kind: do\n", "kind: do\n    evidence: charts\n", "lab/lab.yaml:23:15", "the step has no “charts”");
+        row("the log of an unknown node", "kind: do\n", "kind: do\n    evidence: {log: x}\n", "lab/lab.yaml:23:15", "there is no node “x”");
         row("a chart without an expression", "kind: do\n", "kind: do\n    charts: [{title: A, at: hook}]\n", "lab/lab.yaml:23:14", "a chart needs the key “expr”");
         row("a chart of a receiver", "kind: do\n", "kind: do\n    charts: [{title: A, at: hook, expr: up}]\n", "lab/lab.yaml:23:14", "“hook” is neither");
         row("charts that are no list", "kind: do\n", "kind: do\n    charts: up\n", "lab/lab.yaml:23:13", "“charts” must be a list of at most 4");

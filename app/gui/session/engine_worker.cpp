@@ -177,10 +177,13 @@ void EngineWorker::publishEvents()
     Q_EMIT eventsMade(std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})), m_generation);
 }
 
-void EngineWorker::perform(const lab::LabCommand& command)
+bool EngineWorker::perform(const lab::LabCommand& command)
 {
-    if (session())
-        report(session()->perform(command, lab::Actor::Student));
+    if (!session())
+        return false;
+    const auto status = session()->perform(command, lab::Actor::Student);
+    report(status);
+    return status.has_value();
 }
 
 void EngineWorker::report(const Status& status)

@@ -33,7 +33,7 @@ public:
     void run(double speed, lab::RunUntil until);
     /// Asks something of the LessonController, and lets it do what follows from that.
     void ask(const std::function<void(lab::LessonController&)>& request);
-    void perform(const lab::LabCommand& command);
+    bool perform(const lab::LabCommand& command); ///< Returns true if the command was accepted.
     /// `number` is the window's, for cancelRequest.
     void request(quint64 number, const std::string& node, http::Request request, Duration timeout,
         std::function<void(const LabController::Answer&)> done);

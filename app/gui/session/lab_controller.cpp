@@ -247,9 +247,22 @@ void LabController::updateViews()
         m_frameTimer.stop();
 }
 
+void LabController::afterPendingCommands(QObject* context, std::function<void()> done)
+{
+    callLater(m_worker, [postToGui = makeGuiDispatcher(context), done = std::move(done)] { postToGui(done); });
+}
+
 void LabController::perform(const lab::LabCommand& command)
 {
-    callLater(m_worker, [this, command] { m_worker->perform(command); });
+    perform(command, this, [this, command] { Q_EMIT performed(command); });
+}
+
+void LabController::perform(const lab::LabCommand& command, QObject* context, std::function<void()> done)
+{
+    callLater(m_worker, [this, command, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+        if (m_worker->perform(command))
+            postToGui(done);
+    });
     stopWaitingBeforeStep();
     if (lab::changesConfiguration(command))
         Q_EMIT labModified();
@@ -572,12 +585,20 @@ void LabController::removeNode(const QString& node, QObject* context, std::funct
         });
 }
 
-void LabController::restoreNode(const QString& node)
+void LabController::restoreNode(const QString& node, QObject* context, std::function<void()> done)
 {
-    callLater(m_worker, [this, name = node.toStdString()] {
-        if (auto* session = m_worker->session())
-            m_worker->report(session->restoreNode(name, lab::Actor::Student));
-    });
+    callLater(
+        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+            auto* session = m_worker->session();
+            if (!session)
+                return;
+            if (const auto restored = session->restoreNode(name, lab::Actor::Student); !restored)
+                return m_worker->report(restored);
+            postToGui([this, done] {
+                Q_EMIT labModified();
+                done();
+            });
+        });
 }
 
 void LabController::redesign(

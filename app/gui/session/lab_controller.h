@@ -63,6 +63,10 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
     void perform(const lab::LabCommand& command) override;
+    /// Performs `command`, and calls `done` if the engine accepts it.
+    void perform(const lab::LabCommand& command, QObject* context, std::function<void()> done);
+    /// Calls `done` when the engine has answered all earlier commands.
+    void afterPendingCommands(QObject* context, std::function<void()> done);
     /// Sets the speed of lab time. Takes effect immediately, or when the current pause ends.
     void setSpeed(double factor);
     void setPaused(bool paused); ///< Pauses or resumes the lab. Resuming restores the previous speed.
@@ -120,7 +124,7 @@ public:
     void addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done);
     void removeNode(const QString& node, QObject* context, std::function<void()> done);
     /// Undoes removeNode().
-    void restoreNode(const QString& node);
+    void restoreNode(const QString& node, QObject* context, std::function<void()> done);
     /// Applies a change to the cluster's machines or zones. On success, calls `done` with the name of the added machine
     /// or zone, or the destination of a move. On failure, reports the error and does not call `done`.
     void redesign(const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done);
@@ -134,6 +138,8 @@ public:
     void settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done) override;
 
 Q_SIGNALS:
+    /// Emitted when the engine has accepted a command that was given without a callback.
+    void performed(const halab::lab::LabCommand& command);
     void redesigned(); ///< Emitted after machines or zones have changed.
     /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the
     /// history.

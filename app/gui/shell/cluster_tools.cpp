@@ -1,5 +1,7 @@
 #include "gui/shell/cluster_tools.h"
 
+#include "base/i18n.h"
+#include "cluster/nodes/faults.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/display_text.h"
@@ -68,6 +70,8 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
         if (auto* tab = tabs->button(tabs->current()))
             tab->setFocus(Qt::OtherFocusReason);
     });
+    connect(&controller, &LabController::refused, this, [this] { m_history.cancelPending(); });
+    connect(&controller, &LabController::restarting, this, [this] { m_history.clear(); });
     addShortcuts();
 }
 
@@ -105,6 +109,7 @@ void ClusterTools::begin(const ClusterStart& cluster)
 {
     setCluster(true);
     m_panel->setCluster(cluster);
+    m_savedFolder = cluster.savedFolder;
     if (cluster.initialAlertLabels.empty())
         return;
     setFirePanelVisible(true);
@@ -124,6 +129,8 @@ void ClusterTools::setCluster(bool isCluster)
     m_isCluster = isCluster;
     m_isChanged = m_isUnsaved = m_isFinished = m_isDiscardConfirmed = false;
     m_step = -1;
+    m_history.clear();
+    m_title.clear();
     m_panes.topology()->setMovable(isCluster);
     Q_EMIT kindChanged(isCluster);
     m_panes.panes()->setGuideTitle(isCluster ? tr("Build") : tr("Guide"));
@@ -134,6 +141,9 @@ void ClusterTools::setCluster(bool isCluster)
 void ClusterTools::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     m_snapshot = snapshot;
+    if (const auto before = std::exchange(m_title, snapshot->guide.title);
+        before != m_title && !(before.empty() && m_savedFolder.isEmpty()))
+        Q_EMIT renamed(sanitizeLine(m_title));
     m_panel->showSnapshot(snapshot);
     m_firePanel->showSnapshot(snapshot);
 }
@@ -164,6 +174,57 @@ void ClusterTools::fillMenu(QMenu* menu, const QString& node)
     connect(remove, &QAction::triggered, this, [this, node] { removeNode(node); });
 }
 
+void ClusterTools::markSaved(const QString& folder)
+{
+    m_isUnsaved = false;
+    m_savedFolder = folder;
+}
+
+void ClusterTools::recordEdit(const QString& message, DesignHistory::Operation undo, DesignHistory::Operation redo)
+{
+    m_history.record(std::move(undo), std::move(redo));
+    Q_EMIT undoOffered(message, [this] { stepHistory(-1); });
+}
+
+void ClusterTools::stepHistory(int direction)
+{
+    if (!m_panes.rewind()->isLive())
+        return Q_EMIT statusMessage(tr("You cannot change machines and zones in the past. Go back to live first."));
+    // An edit that the engine is still working on must enter the history first.
+    m_controller.afterPendingCommands(this, [this, direction] { m_history.requestStep(direction); });
+}
+
+DesignHistory::Operation ClusterTools::removalOf(const QString& node)
+{
+    return [this, node](const std::function<void()>& done) {
+        if (m_panes.inspector()->node() == node)
+            m_panes.selectNode({});
+        m_controller.removeNode(node, this, done);
+    };
+}
+
+DesignHistory::Operation ClusterTools::restorationOf(const QString& node)
+{
+    return [this, node](const std::function<void()>& done) { m_controller.restoreNode(node, this, done); };
+}
+
+void ClusterTools::recordFault(const lab::LabCommand& command)
+{
+    if (!m_isCluster || command.machineOrZone.empty())
+        return;
+    const auto operationFor = [&](std::string_view fault) {
+        auto step = command;
+        step.fault = fault;
+        return [this, step](const std::function<void()>& done) { m_controller.perform(step, this, done); };
+    };
+    const auto* fault = lab::faultNamed(command.fault);
+    const auto undone = std::ranges::find(lab::faults(), fault->keyword, &lab::FaultDefinition::undoKeyword);
+    if (const auto inverse = undone == lab::faults().end() ? fault->undoKeyword : undone->keyword; !inverse.empty())
+        recordEdit(QStringLiteral("%1: %2").arg(
+                       sanitizeLine(command.machineOrZone), sanitizeLine(I18n::tr(fault->label.data()))),
+            operationFor(inverse), operationFor(command.fault));
+}
+
 void ClusterTools::addNode(lab::NodeKind kind)
 {
     if (!m_panes.rewind()->isLive())
@@ -172,8 +233,7 @@ void ClusterTools::addNode(lab::NodeKind kind)
         const auto message = kind == lab::NodeKind::Receiver
             ? tr("%1 was added. A new route of the Alertmanagers sends all alerts to it, too.")
             : tr("%1 was added to the cluster and to the configuration of the others.");
-        Q_EMIT undoOffered(
-            message.arg(sanitizeLine(name)), [this, name] { m_controller.removeNode(name, this, [] {}); });
+        recordEdit(message.arg(sanitizeLine(name)), removalOf(name), restorationOf(name));
     });
 }
 
@@ -182,8 +242,12 @@ void ClusterTools::redesign(const lab::SiteEdit& change)
     if (!m_panes.rewind()->isLive())
         return Q_EMIT statusMessage(tr("You cannot change machines and zones in the past. Go back to live first."));
     m_controller.redesign(change, this, [this, change](const QString& result) {
-        Q_EMIT undoOffered(redesignText(change, result),
-            [this] { m_controller.redesign({.verb = lab::SiteEdit::undo}, this, [](const QString&) {}); });
+        const auto operationFor = [this](const lab::SiteEdit& edit) {
+            return [this, edit](const std::function<void()>& done) {
+                m_controller.redesign(edit, this, [done](const QString&) { done(); });
+            };
+        };
+        recordEdit(redesignText(change, result), operationFor({.verb = lab::SiteEdit::undo}), operationFor(change));
     });
 }
 
@@ -198,7 +262,7 @@ void ClusterTools::removeNode(const QString& node)
         const auto message = isReceiver
             ? tr("%1 was removed. Of the routes to it, only one that HA Lab has added is removed.")
             : tr("%1 was removed from the cluster and from the configuration of the others.");
-        Q_EMIT undoOffered(message.arg(sanitizeLine(node)), [this, node] { m_controller.restoreNode(node); });
+        recordEdit(message.arg(sanitizeLine(node)), restorationOf(node), removalOf(node));
     });
 }
 

@@ -4,8 +4,10 @@
 // and viewing findings. The bottom pane gets the tab "Fire an alert". This class also tracks unsaved work, for
 // exercises as well as clusters.
 
+#include "exercise/lab_command.h"
 #include "exercise/site_edit.h"
 #include "exercise/snapshot.h"
+#include "gui/operate/cluster/design_history.h"
 
 #include <QObject>
 
@@ -44,7 +46,7 @@ public:
     /// Returns true if closing the lab would lose work: unsaved changes to a cluster, or the student's changes in the
     /// current step of an exercise.
     bool hasUnsavedWork() const;
-    void markSaved() { m_isUnsaved = false; }
+    void markSaved(const QString& folder);
     /// Records that the user has agreed to discard the unsaved work.
     void confirmDiscard() { m_isDiscardConfirmed = true; }
 
@@ -54,12 +56,21 @@ public:
     /// Adds the move and remove actions to a node's context menu. Does nothing in an exercise.
     void fillMenu(QMenu* menu, const QString& node);
 
+    /// Makes a fault of a machine or zone undoable. Ignores other commands.
+    void recordFault(const lab::LabCommand& command);
+    DesignHistory& history() { return m_history; }
+    /// Returns the folder that Save writes to, or an empty string if the cluster has none yet.
+    const QString& savedFolder() const { return m_savedFolder; }
+    /// Undoes an edit if `direction` is -1, and redoes one if it is 1.
+    void stepHistory(int direction);
+
     ClusterPanel* panel() const { return m_panel; }
     FirePanel* firePanel() const { return m_firePanel; }
 
 Q_SIGNALS:
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
     void statusMessage(const QString& message);
+    void renamed(const QString& title);
     void undoOffered(const QString& message, const std::function<void()>& undo);
     void firePanelVisibilityChanged(bool on);
     /// Emitted whenever a lab is opened or restarted. `isCluster` is true for a user's own cluster, and false for an
@@ -69,6 +80,9 @@ Q_SIGNALS:
 private:
     void setCluster(bool isCluster);
     void addShortcuts();
+    void recordEdit(const QString& message, DesignHistory::Operation undo, DesignHistory::Operation redo);
+    DesignHistory::Operation removalOf(const QString& node);
+    DesignHistory::Operation restorationOf(const QString& node);
     bool hasUnappliedEdits() const;
     void addNode(lab::NodeKind kind);
     void removeNode(const QString& node);
@@ -80,6 +94,9 @@ private:
     ClusterPanel* m_panel;
     FirePanel* m_firePanel;
     lab::SnapshotPtr m_snapshot;
+    DesignHistory m_history;
+    QString m_savedFolder;
+    std::string m_title; ///< The title in the latest snapshot.
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
     /// The index of the exercise's current step, or -1. Only changes made in this step count as unsaved work, because
     /// earlier steps are replayed when the run is resumed.

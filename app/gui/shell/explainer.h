@@ -22,11 +22,11 @@ public:
     /// Explains the logs and snapshots in `paths`, which may be files or folders.
     void openLogs(const QStringList& paths);
     void chooseLogs();
+    void connectReplay(StoryPage* page); ///< Makes the replay buttons of `page` open a cluster.
     StoryPage* page(); ///< Returns the page that explains log files. Creates it on first use.
 
 private:
     void show();
-    void connectReplay(StoryPage* page);
 
     WindowPages& m_pages;
     LabOpener& m_labs;

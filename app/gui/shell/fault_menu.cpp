@@ -38,6 +38,20 @@ const std::array<LinkDegradation, 3>& linkDegradations()
     return degradations;
 }
 
+/// Returns the label of `fault` and the command that does the same on real servers, in the terms of the node `name`.
+std::pair<QString, QString> faultWording(
+    const lab::FaultDefinition& fault, const lab::Snapshot& snapshot, const std::string& name)
+{
+    const auto node = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
+    const bool isApiServer = node != snapshot.nodes.end() && node->kind == lab::NodeKind::Kubernetes;
+    const bool isPod = node != snapshot.nodes.end() && node->pod;
+    if (isApiServer && fault.keyword == "reload")
+        return {FaultText::tr("Apply"), QStringLiteral("kubectl apply")};
+    const auto equivalent = sanitizeText(fault.realWorldEquivalent);
+    return {sanitizeText(I18n::tr(fault.label.data())),
+        isPod && equivalent.startsWith(u"systemctl") ? QString() : equivalent};
+}
+
 QIcon faultMenuIcon(Symbol symbol) { return symbolIcon(symbol, Theme::instance().colors().text); }
 
 /// Returns `label` with "&" inserted before its first letter that is not in `taken`. Adds that letter to `taken`.
@@ -64,9 +78,9 @@ void addFaultActions(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabC
         if (!filter(fault) || !lab::isOffered(fault, snapshot, command))
             continue;
         const bool needsValue = !fault.parameter.key.empty();
-        const auto label = sanitizeText(I18n::tr(fault.label.data())) + (needsValue ? QStringLiteral("…") : QString());
-        const auto equivalentCommand =
-            fault.realWorldEquivalent.empty() ? QString() : u'\t' + sanitizeText(fault.realWorldEquivalent);
+        const auto [verb, equivalent] = faultWording(fault, snapshot, command.node);
+        const auto label = verb + (needsValue ? QStringLiteral("…") : QString());
+        const auto equivalentCommand = equivalent.isEmpty() ? QString() : u'\t' + equivalent;
         auto* action = menu.addAction(faultMenuIcon(faultSymbol(fault.keyword)),
             withUniqueMnemonic(sanitizeLabel(label), usedMnemonics) + equivalentCommand);
         action->setObjectName(sanitizeText(fault.label));
@@ -151,7 +165,8 @@ QMenu* makeNodeMenu(
         return nullptr;
     auto* menu = makeMenu(parent, QStringLiteral("nodeMenu"), FaultText::tr("Actions for %1").arg(node));
     const auto isBasicFault = [](const lab::FaultDefinition& fault) {
-        return fault.target == lab::FaultDefinition::Target::Node && fault.hasDedicatedEvent();
+        return fault.target == lab::FaultDefinition::Target::Node &&
+            (fault.hasDedicatedEvent() || fault.keyword == "pod.delete");
     };
     const lab::LabCommand toNode{.fault = {}, .node = name, .otherNode = {}};
     addFaultActions(*menu, snapshot, toNode, isBasicFault, perform);

@@ -1,9 +1,11 @@
 #include "gui/shell/lab_drill.h"
 
+#include "analysis/causes/deployment_drill.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/node_changes.h"
 #include "gui/operate/drill/drill_page.h"
 #include "gui/operate/watching/watch_page.h"
@@ -13,6 +15,7 @@
 #include "gui/shell/run_files.h"
 #include "gui/shell/temporary_lab_folder.h"
 #include "gui/shell/window_pages.h"
+#include "gui/views/topology/topology_view.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "host/world.h"
 
@@ -115,7 +118,8 @@ bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill
     return true;
 }
 
-void LabDrill::openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding)
+void LabDrill::openFindingRecording(
+    const QByteArray& recording, const lab::drill::DrillFinding& finding, const std::optional<deploy::RootCause>& cause)
 {
     if (m_pages.currentWidget() != m_page)
         return;
@@ -127,8 +131,17 @@ void LabDrill::openFindingRecording(const QByteArray& recording, const lab::dril
         return showMessageBox(m_pages.window(), sanitizeText(written.error().toString()));
     m_folder = std::move(*folder);
     m_runs.open(path);
-    if (auto* page = m_runs.page(); m_pages.currentWidget() == page)
-        page->showFinding(finding);
+    auto* page = m_runs.page();
+    if (m_pages.currentWidget() != page)
+        return;
+    page->showFinding(finding);
+    auto* topology = page->panes()->topology();
+    if (!cause || !topology->snapshot())
+        return;
+    page->showCause(sanitizeText(cause->explanation));
+    const auto highlights = highlightsForFinding(cause->keyword, cause->explanation, *topology->snapshot());
+    topology->setMarks(highlights.nodes);
+    topology->setMissingLinks(highlights.missingLinks);
 }
 
 } // namespace halab::app

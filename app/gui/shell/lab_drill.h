@@ -1,5 +1,6 @@
 #pragma once
 
+#include "analysis/causes/deployment_drill.h"
 #include "analysis/causes/drill_input.h"
 #include "drill/report.h"
 
@@ -38,7 +39,8 @@ private:
     /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
     /// open or the nodes differ in structure.
     bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
-    void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding);
+    void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding,
+        const std::optional<deploy::RootCause>& cause);
 
     LabController& m_controller;
     WindowPages& m_pages;

@@ -293,30 +293,33 @@ void LabOpener::beginCluster(const ClusterStart& start, const PageLocation& loca
     show(m_pages.lab(), tr("%1 — HA Lab").arg(sanitizeLine(start.title)), location);
 }
 
-void LabOpener::saveAndThen(const std::function<void()>& then)
+void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolder)
 {
     if (!isLabOpen() || !m_pages.lab()->cluster()->isCluster())
         return;
     const auto invalidFlags = m_pages.lab()->inspector()->configurationPage()->firstFlagsError();
     if (invalidFlags.isEmpty())
-        return writeCluster(then);
+        return writeCluster(then, asksForFolder);
     askConfirmation(m_pages.window(), tr("Save the cluster without these flags?"),
         invalidFlags + QStringLiteral("\n\n") +
             tr("Its flags are saved as they were before. Everything else is saved as you see it."),
-        tr("Save the rest"), [this, then] { writeCluster(then); });
+        tr("Save the rest"), [=, this] { writeCluster(then, asksForFolder); });
 }
 
-/// Asks for a folder, saves the cluster there and calls `then`. Edited files are saved as shown in the editor, even if
+/// Saves the cluster and calls `then`. Edited files are saved as shown in the editor, even if
 /// no node has loaded them.
-void LabOpener::writeCluster(const std::function<void()>& then)
+void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
 {
     m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
-    m_controller.fetchLabFiles(this, [this, then](const OwnClusters::Files& files) {
-        const auto saved = [this, then] {
-            m_pages.lab()->cluster()->markSaved();
+    m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& files) {
+        const auto saved = [this, then](const QString& folder) {
+            m_pages.lab()->cluster()->markSaved(folder);
+            Q_EMIT m_pages.lab()->cluster()->statusMessage(tr("The cluster is saved."));
             if (then)
                 then();
         };
+        if (const auto folder = m_pages.lab()->cluster()->savedFolder(); !folder.isEmpty() && !asksForFolder)
+            return OwnClusters::saveInPlace(folder, files, m_pages.window(), saved);
         OwnClusters::save(files, m_pages.window(), saved, bool(then));
     });
 }

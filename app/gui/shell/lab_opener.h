@@ -77,6 +77,7 @@ public:
     void goHome();
     /// Saves the cluster as shown, including edits that have not been applied to a node.
     void saveCluster() { saveAndThen({}); }
+    void saveClusterAs() { saveAndThen({}, true); }
     /// Returns true if a lab is running, even if another page covers it.
     bool isLabOpen() const;
     /// Returns true if closing the running lab would lose work.
@@ -102,8 +103,8 @@ private:
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     void show(QWidget* page, const QString& title, const PageLocation& location);
     /// Saves the cluster and calls `then`. If `then` is empty, shows where the cluster was saved.
-    void saveAndThen(const std::function<void()>& then);
-    void writeCluster(const std::function<void()>& then);
+    void saveAndThen(const std::function<void()>& then, bool asksForFolder = false);
+    void writeCluster(const std::function<void()>& then, bool asksForFolder);
 
     LabController& m_controller;
     WindowPages& m_pages;

@@ -6,6 +6,7 @@
 #include "gui/inspector/query/query_page.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/course/saved_runs.h"
@@ -184,9 +185,9 @@ void LabPage::connectGuide()
 
 void LabPage::connectParts()
 {
-    auto* commands = new NodeCommands(m_controller, *m_run, this);
-    connect(commands, &NodeCommands::rejected, m_message, &MessageBar::showMessage);
-    connect(commands, &NodeCommands::nodeMenuAboutToShow, m_cluster, &ClusterTools::fillMenu);
+    m_nodeCommands = new NodeCommands(m_controller, *m_run, this);
+    connect(m_nodeCommands, &NodeCommands::rejected, m_message, &MessageBar::showMessage);
+    connect(m_nodeCommands, &NodeCommands::nodeMenuAboutToShow, m_cluster, &ClusterTools::fillMenu);
     connect(m_branching, &BranchController::restarting, this, &LabPage::resetRunState);
     connect(m_branching, &BranchController::branchRejected, m_message, &MessageBar::showMessage);
     connect(m_branching, &BranchController::comparisonReady, this, [this] { showPage(QStringLiteral("runs")); });
@@ -208,6 +209,11 @@ void LabPage::connectParts()
     });
     connect(m_cluster, &ClusterTools::openFilesRequested, this, &LabPage::openFilesRequested);
     connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
+    connect(&m_controller, &LabController::performed, m_cluster, &ClusterTools::recordFault);
+    connect(
+        m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });
+    connect(
+        &m_cluster->history().stack(), &QUndoStack::canRedoChanged, m_message, &QWidget::hide); // its Undo is outdated
     connect(m_cluster, &ClusterTools::undoOffered, m_message, &MessageBar::offerUndo);
     connect(m_cluster, &ClusterTools::firePanelVisibilityChanged, m_layers->fireButton(), &QToolButton::setChecked);
     connect(m_layers->fireButton(), &QToolButton::clicked, m_cluster, &ClusterTools::setFirePanelVisible);

@@ -26,6 +26,7 @@ class MessageBar;
 class PaneNavigator;
 class StepStoryPanel;
 class Variations;
+class NodeCommands;
 struct ClusterStart;
 
 class LabPage : public QWidget {
@@ -80,6 +81,7 @@ public:
     RewindController* rewind() const { return m_run->rewind(); }
     GuidePanel* guide() const { return m_guide; }
     ClusterTools* cluster() const { return m_cluster; }
+    NodeCommands* nodeCommands() const { return m_nodeCommands; }
     LabHeader* header() const { return m_header; }
     Announcer* announcer() const { return m_announcer; } ///< Returns the object that makes screen reader announcements.
     /// Returns the controller for the runs that branch off from the current run.
@@ -140,6 +142,7 @@ private:
     LabStatus* m_status;
     Announcer* m_announcer;
     std::unique_ptr<PaneNavigator> m_keys;
+    NodeCommands* m_nodeCommands = nullptr;
 };
 
 } // namespace halab::app

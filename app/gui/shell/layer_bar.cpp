@@ -14,10 +14,10 @@ namespace halab::app {
 
 LayerBar::LayerBar(TopologyView& topology, QWidget* parent)
     : QFrame(parent)
-    , m_fire(makeButton("fireAlert", tr("Fire an alert"),
-          tr("Send an alert to the Alertmanagers, as Prometheus does (Ctrl+Shift+F)"), "toggle"))
-    , m_drill(makeButton(
-          "drill", tr("Drill…"), tr("Try each failure, and find the one that loses an alert (Ctrl+D)"), "toggle"))
+    , m_fire(makeButton(
+          "fireAlert", tr("Fire an alert"), tr("Make the Prometheus servers send an alert (Ctrl+Shift+F)"), "toggle"))
+    , m_drill(
+          makeButton("drill", tr("Drill…"), tr("Try each failure, and find the one that loses an alert (Ctrl+D)"), ""))
 {
     m_drill->setCheckable(false);
     setObjectName(QStringLiteral("canvasBar"));

@@ -88,8 +88,8 @@ void MainMenu::fillFileMenu(QMenu& menu)
         ->setVisible(hasCapability(Capability::Sockets));
     menu.addActions({(new OwnLabsMenu(m_window.controller(), labs, &m_window))->menuAction()});
     menu.addSeparator();
-    auto* save = menu.addAction(
-        tr("&Save as a lab folder…"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
+    auto* save = menu.addAction(tr("&Save"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
+    m_clusterActions << menu.addAction(tr("Save as a lab folder…"), &labs, &LabOpener::saveClusterAs);
     menu.addAction(tr("&Export for real servers…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
         &m_window.labExport(), &LabExport::show);
     menu.addAction(tr("E&xplain notifications from logs…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
@@ -142,6 +142,10 @@ void MainMenu::fillLabMenu(QMenu& menu)
     m_exerciseActions << solve << next;
     m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
+    m_clusterActions << menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this,
+        onlyInLab([](LabPage& lab) { lab.cluster()->stepHistory(-1); }));
+    m_clusterActions << menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
+        onlyInLab([](LabPage& lab) { lab.cluster()->stepHistory(1); }));
 }
 
 void MainMenu::fillViewMenu(QMenu& menu)

@@ -28,6 +28,8 @@
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_geometry.h"
 #include "gui/shell/window_pages.h"
+#include "gui/workspace/panes/run_panes.h"
+#include "gui/workspace/recordings/recording_page.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -54,6 +56,8 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_labs = new LabOpener(*m_controller, *m_pages, *list);
     m_runs = new RunFiles(*m_controller, *m_pages, *m_labs);
     m_explainer = new Explainer(*m_pages, *m_labs);
+    connect(m_runs, &RunFiles::pageCreated, this,
+        [this] { m_explainer->connectReplay(m_runs->page()->panes()->whyPage()); });
     m_drill = new LabDrill(*m_controller, *m_pages, *m_runs);
     m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
     connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);

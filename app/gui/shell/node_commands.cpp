@@ -27,12 +27,24 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
         perform({.fault = fault, .node = node.toStdString(), .otherNode = {}});
     });
     connect(&panes, &RunPanes::nodeMenuRequested, this, &NodeCommands::showMenu);
-    connect(panes.topology(), &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
-    connect(panes.topology(), &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);
-    connect(panes.topology(), &TopologyView::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
+    attach(panes.topology());
     connect(panes.topology(), &TopologyView::stopRequested, this, stop);
     connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
+}
+
+void NodeCommands::attach(TopologyView* topology)
+{
+    connect(topology, &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
+    connect(topology, &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);
+    connect(topology, &TopologyView::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
+}
+
+/// Returns the window that asked for a menu, so that the menu and its dialogs do not open behind the projector.
+QWidget* NodeCommands::menuParent() const
+{
+    const auto* source = qobject_cast<QWidget*>(sender());
+    return source && source->window() != m_page->window() ? source->window() : m_page;
 }
 
 void NodeCommands::perform(const lab::LabCommand& command)
@@ -47,7 +59,7 @@ void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
     m_panes.selectNode(node);
     const auto snapshot = m_controller.snapshot();
     auto* menu = snapshot
-        ? makeNodeMenu(*snapshot, node, m_page, [this](const lab::LabCommand& command) { perform(command); })
+        ? makeNodeMenu(*snapshot, node, menuParent(), [this](const lab::LabCommand& command) { perform(command); })
         : nullptr;
     if (!menu)
         return;
@@ -62,8 +74,8 @@ void NodeCommands::showLinkMenu(const QString& nodeA, const QString& nodeB, cons
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
         return;
-    auto* menu =
-        makeLinkMenu(*snapshot, nodeA, nodeB, m_page, [this](const lab::LabCommand& command) { perform(command); });
+    auto* menu = makeLinkMenu(
+        *snapshot, nodeA, nodeB, menuParent(), [this](const lab::LabCommand& command) { perform(command); });
     disableIfViewingPast(*menu);
     auto* title = new QAction(sanitizeLabel(QStringLiteral("%1 – %2").arg(nodeA, nodeB)), menu); // links may cross
     title->setEnabled(false);
@@ -76,7 +88,7 @@ void NodeCommands::showMachineOrZoneMenu(const QString& name, bool isZone, const
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
         return;
-    auto* menu = new QMenu(m_page);
+    auto* menu = new QMenu(menuParent());
     menu->setObjectName(QStringLiteral("placeMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(sanitizeLine(name));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/nodes/faults.h"
+#include "exercise/lab_command.h"
 
 #include <QMenu>
 
@@ -8,6 +9,7 @@ namespace halab::app {
 
 class LabController;
 class RunPanes;
+class TopologyView;
 
 /// Handles the fault commands for nodes, links, machines and zones, whether from a menu, a button or a key. Rejects the
 /// commands while the past is shown.
@@ -17,6 +19,8 @@ class NodeCommands : public QObject {
 public:
     NodeCommands(LabController& controller, RunPanes& panes, QWidget* page);
 
+    /// Opens the menus that `topology` requests.
+    void attach(TopologyView* topology);
     void perform(const lab::LabCommand& command);
     void showMenu(const QString& node, const QPoint& globalPosition);
 
@@ -28,6 +32,7 @@ Q_SIGNALS:
 private:
     void showLinkMenu(const QString& nodeA, const QString& nodeB, const QPoint& globalPosition);
     void showMachineOrZoneMenu(const QString& name, bool isZone, const QPoint& globalPosition);
+    QWidget* menuParent() const;
     void disableIfViewingPast(QMenu& menu);
 
     LabController& m_controller;

@@ -14,9 +14,13 @@
 #include "lab/loading/loader.h"
 
 #include <QCoreApplication>
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
+#include <QSettings>
 #include <QStandardPaths>
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -36,8 +40,20 @@ void recordConsent(const QString& folder, const Disk& disk)
             LabConsent(*exercise).save(Reach::Lab);
 }
 
+QString digestOf(const std::string& text)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(QByteArrayView(text), QCryptographicHash::Sha256).toHex().left(16));
+}
+
+/// Returns the settings key for the digests of the files that HA Lab last wrote to `folder`.
+QString writtenFilesKey(const QString& folder)
+{
+    return QStringLiteral("writtenFiles/") + digestOf(QDir(folder).canonicalPath().toStdString());
+}
+
 void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
-    const std::function<void()>& onSaved, bool isLeaving)
+    const OwnClusters::SavedCallback& onSaved, bool isQuiet)
 {
     const auto machine = makeMachineHost();
     const auto written =
@@ -45,12 +61,16 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
     if (!written)
         return app::showMessageBox(
             window, ClustersText::tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
+    QStringList digests;
+    for (const auto& [path, text] : files)
+        digests << digestOf(path + text);
+    QSettings().setValue(writtenFilesKey(folder), digests);
     recordConsent(folder, machine->host().disk());
     RecentClusters::rememberFolder(folder);
     deliverSavedFile(folder);
     syncStorage();
-    onSaved();
-    if (isLeaving)
+    onSaved(folder);
+    if (isQuiet)
         return;
     if (!hasCapability(Capability::Folders))
         return app::showMessageBox(window,
@@ -77,28 +97,41 @@ Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
     return path;
 }
 
-void OwnClusters::save(const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving)
+void OwnClusters::save(const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
 {
     chooseNewFolder(window,
         {.title = ClustersText::tr("Choose an empty folder for this cluster"),
             .initialPath = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                 QStringLiteral("/halab/saved/cluster")},
-        [=](const QString& folder) { saveTo(folder, files, window, onSaved, isLeaving); });
+        [=](const QString& folder) { saveTo(folder, files, window, onSaved, isQuiet); });
+}
+
+void OwnClusters::saveInPlace(const QString& folder, const Files& files, QWidget* window, const SavedCallback& onSaved)
+{
+    const auto machine = makeMachineHost();
+    const auto digests = QSettings().value(writtenFilesKey(folder)).toStringList();
+    const auto isEditedElsewhere = [&](const auto& file) {
+        const auto existing = machine->host().disk().read(folder.toStdString() + '/' + file.first);
+        return existing && *existing != file.second && !digests.contains(digestOf(file.first + *existing));
+    };
+    if (std::ranges::none_of(files, isEditedElsewhere))
+        return writeCluster(folder, files, window, onSaved, true);
+    saveTo(folder, files, window, onSaved, true);
 }
 
 void OwnClusters::saveTo(
-    const QString& folder, const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving)
+    const QString& folder, const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
 {
     const QDir dir(folder);
     if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
-        return writeCluster(folder, files, window, onSaved, isLeaving);
+        return writeCluster(folder, files, window, onSaved, isQuiet);
     if (labFolderOf(folder).isEmpty())
         return showMessageBox(window,
             ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
     askConfirmation(window, ClustersText::tr("Replace the lab in this folder?"),
         ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
             .arg(sanitizeLine(folder)),
-        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, onSaved, isLeaving); });
+        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, onSaved, isQuiet); });
 }
 
 } // namespace halab::app

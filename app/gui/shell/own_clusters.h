@@ -25,6 +25,7 @@ public:
     OwnClusters(const OwnClusters&) = delete;
     OwnClusters& operator=(const OwnClusters&) = delete;
 
+    using SavedCallback = std::function<void(const QString& folder)>;
     using Files = std::map<std::string, std::string>; ///< The file contents of a lab folder, by relative path.
 
     /// Writes a cluster that is about to run to a temporary folder and returns its path. The folder is deleted by the
@@ -32,11 +33,15 @@ public:
     Result<std::string> writeToTemporaryFolder(const Files& files);
 
     /// Asks for a folder and saves the cluster there, without overwriting unrelated files. Calls `onSaved` on success.
-    /// If `isLeaving` is true, the message that says where it was saved is omitted.
-    static void save(const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving = false);
+    /// If `isQuiet` is true, the message that says where it was saved is omitted.
+    static void save(const Files& files, QWidget* window, const SavedCallback& onSaved, bool isQuiet = false);
     static void saveTo(
-        const QString& folder, const Files& files, QWidget* window, const std::function<void()>& onSaved = [] {},
-        bool isLeaving = false);
+        const QString& folder, const Files& files, QWidget* window,
+        const SavedCallback& onSaved = [](const QString&) {}, bool isQuiet = false);
+
+    /// Saves over the cluster's own folder. Asks first if that would replace a file that was written or edited
+    /// elsewhere.
+    static void saveInPlace(const QString& folder, const Files& files, QWidget* window, const SavedCallback& onSaved);
 
 private:
     std::shared_ptr<TemporaryLabFolder> m_folder;

@@ -82,6 +82,7 @@ void RunFiles::open(const QString& path, const QString& link)
         m_page = m_pages.addOverlay<RecordingPage>();
         connect(m_page, &RecordingPage::reportRequested, this, &RunFiles::report);
         connect(m_page, &RecordingPage::branchRequested, this, &RunFiles::continueRecordingFrom);
+        Q_EMIT pageCreated();
     }
     if (const auto opened = m_page->open(path); !opened)
         return showMessageBox(m_pages.window(), sanitizeText(opened.error().toString()));

@@ -32,6 +32,7 @@ public:
     RecordingPage* page() const { return m_page; }
 
 Q_SIGNALS:
+    void pageCreated();
     /// Asks to continue a run from a share link as a live lab. `at` is where to continue, measured from the start of
     /// the run.
     void continueLinkRequested(halab::Duration at);

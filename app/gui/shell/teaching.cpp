@@ -5,6 +5,7 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/learn/course/lab_list.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/cluster_tools.h"
 #include "gui/shell/course_day.h"
@@ -12,6 +13,7 @@
 #include "gui/shell/lab_consent_dialog.h"
 #include "gui/shell/lab_opener.h"
 #include "gui/shell/lab_page.h"
+#include "gui/shell/node_commands.h"
 #include "gui/shell/window_pages.h"
 #include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_host.h"
@@ -28,6 +30,8 @@
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -139,7 +143,10 @@ void Teaching::present()
     if (!m_pages.isInLab() || !m_controller.isOpen())
         return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
     m_stage = new PresentationWindows(m_controller, *m_pages.window());
-    m_stage->projector().setHistory(&m_pages.lab()->rewind()->stateHistory());
+    const auto& events = m_pages.lab()->events()->model()->events();
+    m_stage->projector().setHistory(m_pages.lab()->rewind()->stateHistory(),
+        std::make_shared<const std::vector<Event>>(events.begin(), events.end()));
+    m_pages.lab()->nodeCommands()->attach(m_stage->projector().topologyView());
     m_stage->presenter().setVoteProvider([this](const QString& /*lab*/, const QString& question) {
         if (!m_classHost || !m_classHost->isOpen())
             return QMap<QString, int>();
@@ -148,6 +155,10 @@ void Teaching::present()
     });
     m_pages.lab()->markPresented();
     connect(&m_controller, &LabController::snapshotChanged, m_stage, [this] { m_pages.lab()->markPresented(); });
+    connect(&m_stage->presenter(), &Presenter::momentChanged, this, [this] {
+        if (const auto* moment = m_stage ? m_stage->presenter().moments().shown() : nullptr)
+            m_pages.lab()->guide()->reviewStep(moment->step);
+    });
     connect(m_stage, &PresentationWindows::stepRequested, m_pages.lab(), &LabPage::startAt);
     connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
     connect(m_stage, &PresentationWindows::ended, this, [this] {
@@ -334,15 +345,18 @@ void Teaching::chooseExercise()
     auto* menu = new QMenu(m_pages.window());
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setObjectName(QStringLiteral("classExercises"));
+    menu->setStyleSheet(QStringLiteral("QMenu { menu-scrollable: 1; }"));
     const auto currentLabId = QString::fromStdString(m_classHost->roster().task().lab);
     for (const auto& lab : exercises()) {
         if (!lab.isExercise())
             continue;
-        auto* entry = menu->addAction(sanitizeLabel(lab.title), this, [this, lab] {
-            askConfirmation(m_pages.window(), tr("Open “%1” for the whole class?").arg(lab.title),
-                tr("This exercise replaces the current one in every student's window. The results so far are kept."),
-                tr("Open exercise"), [this, lab] { beginExercise(lab); });
-        });
+        auto* entry = menu->addAction(
+            sanitizeLabel((lab.numberLabel() + QStringLiteral("  ") + lab.title).trimmed()), this, [this, lab] {
+                askConfirmation(m_pages.window(), tr("Open “%1” for the whole class?").arg(lab.title),
+                    tr("This exercise replaces the current one in every student's window. The results so far are "
+                       "kept."),
+                    tr("Open exercise"), [this, lab] { beginExercise(lab); });
+            });
         entry->setCheckable(true);
         entry->setChecked(lab.id == currentLabId);
     }

@@ -355,7 +355,8 @@ void ApiV2::take(Alert alert, const std::string& from)
         return {{"from", from}, {"alertname", std::string(alert.labels.get(model::alertNameLabel))},
             {"labels", alert.labels.toString()}, {"instance", std::string(alert.labels.get("instance"))},
             {"fingerprint", model::fingerprintText(alert.fingerprint())},
-            {"status", std::string(alert.isResolvedAt(m_parts.host.clock().now()) ? "resolved" : "firing")}};
+            {"status", std::string(alert.isResolvedAt(m_parts.host.clock().now()) ? "resolved" : "firing")},
+            {"valid_for", seconds(alert.endsAt.instant.time_since_epoch()) - seconds(m_parts.host.clock().now().time_since_epoch())}};
     });
     const auto because = trace.because(alert.received);
     m_parts.alerts.put(std::move(alert));

@@ -1,6 +1,7 @@
 #include "alertmanager/dispatch/aggregation_group.h"
 
 #include "alertmanager/alert_log.h"
+#include "alertmanager/fingerprint_list.h"
 #include "alertmanager/notify/pipeline_run.h"
 #include "base/durations.h"
 #include "host/vocabulary.h"
@@ -129,7 +130,7 @@ void AggregationGroup::flush(Time now, Duration timeLimit)
     Fields fields{{"group", m_key}, {"receiver", options.receiver},
         {"alerts", static_cast<std::int64_t>(alerts.size())},
         {"firing", static_cast<std::int64_t>(alerts.size()) - resolved},
-        {"resolved", static_cast<std::int64_t>(resolved)}};
+        {"resolved", static_cast<std::int64_t>(resolved)}, {"fingerprints", fingerprintList(alerts)}};
     if (m_parts.peer)
         fields.emplace_back("position", std::int64_t{m_parts.peer->position()});
     EventId event = 0;

@@ -146,6 +146,30 @@ Result<std::string> removeMachineOrZone(Site& site, const Nodes& nodes, const st
     return name;
 }
 
+Result<std::string> renameMachineOrZone(Site& site, Nodes& nodes, const std::string& name, const std::string& to)
+{
+    constexpr std::size_t lengthMax = 63;
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == '-'; };
+    if (site.machine(name) == nullptr && !isZone(site, name))
+        return notFoundError("machine or zone", name);
+    if (to.empty() || to.size() > lengthMax || !isLetter(to.front()) || to.back() == '-' ||
+        !std::ranges::all_of(to, isAllowed))
+        return fail(
+            ErrorKind::InvalidInput, "a name has at most 63 lower-case letters, digits and dashes, as in eu-west-1");
+    if (isNameTaken(site, nodes, to))
+        return fail(ErrorKind::InvalidInput, "the name “" + to + "” is already in use");
+    std::ranges::replace(site.zones, name, to);
+    for (MachineSpec& machine : site.machines)
+        for (std::string* field : {&machine.name, &machine.zone})
+            if (*field == name)
+                *field = to;
+    for (NodeSpec& node : nodes)
+        if (node.machine == name)
+            node.machine = to;
+    return to;
+}
+
 } // namespace
 
 Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change)
@@ -156,6 +180,8 @@ Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, cons
         return addMachine(site, nodes, change.to);
     if (change.verb == SiteEdit::addZone)
         return addZone(site, nodes);
+    if (change.verb == SiteEdit::rename)
+        return renameMachineOrZone(site, nodes, change.name, change.to);
     if (change.verb == SiteEdit::remove)
         return removeMachineOrZone(site, nodes, change.name);
     return fail(ErrorKind::InvalidInput, "“" + change.verb + "” is no change of a design");

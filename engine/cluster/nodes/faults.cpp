@@ -141,6 +141,21 @@ Status applyMaintenance(Fleet& fleet, LinkFaultController& /*linkController*/, c
         : controller->drain(command.machineOrZone, action == MaintenanceAction::Upgrade);
 }
 
+Status applyPodDeletion(Fleet& fleet, LinkFaultController& /*linkController*/, const LabCommand& command, Actor /*by*/)
+{
+    auto* controller = fleet.controller();
+    return controller != nullptr ? controller->deletePodNamed(command.node)
+                                 : fail(ErrorKind::Unsupported, command.node + " is not a pod");
+}
+
+bool targetsPod(const Snapshot& lab, const LabCommand& command)
+{
+    return std::ranges::any_of(lab.nodes, [&](const NodeView& node) {
+        return node.name == command.node && node.pod && node.pod->status != "Pending" &&
+            node.pod->status != "Terminating";
+    });
+}
+
 /// Returns true if the lab models Kubernetes and the command's machine has the given cordon state.
 template <bool isCordoned> bool hasCordonState(const Snapshot& lab, const LabCommand& command)
 {
@@ -245,6 +260,16 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .apply = applyToNode<&Fleet::restartWithNewAddress>,
         .eventKinds = {kind::nodeStopped, kind::nodeStarted},
         .pastTenseText = I18n::trNoop("restarted {target} with a new address")},
+    {.keyword = "pod.delete",
+        .target = Target::Node,
+        .icon = Icon::Restart,
+        .label = I18n::trNoop("Delete pod"),
+        .realWorldEquivalent = "kubectl delete pod",
+        .tooltip = I18n::trNoop("Kubernetes stops the pod, and creates a new one from its StatefulSet."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPodDeletion,
+        .pastTenseText = I18n::trNoop("deleted the pod {target}"),
+        .wouldHaveEffect = targetsPod},
     {.keyword = "restart.slow",
         .target = Target::Node,
         .icon = Icon::Slow,

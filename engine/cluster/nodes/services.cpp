@@ -43,9 +43,12 @@ std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& ale
     for (const auto& receiver : config->receivers) {
         for (const auto& integration : receiver.integrations) {
             const auto endpoint = integrationEndpoint(integration);
-            if (!endpoint.host.empty() &&
-                std::ranges::find(out, endpoint, &NotificationEndpoint::endpoint) == out.end())
-                out.push_back({.integration = integration.type, .endpoint = endpoint});
+            if (endpoint.host.empty())
+                continue;
+            auto entry = std::ranges::find(out, endpoint, &NotificationEndpoint::endpoint);
+            if (entry == out.end())
+                entry = out.insert(entry, {.integration = integration.type, .endpoint = endpoint});
+            entry->receivers.push_back(receiver.name);
         }
     }
     return out;

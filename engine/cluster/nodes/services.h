@@ -12,6 +12,7 @@ namespace halab::lab {
 struct NotificationEndpoint {
     std::string integration; ///< The type of the Alertmanager integration, such as "slack".
     Endpoint endpoint; ///< The host and port that the integration sends to, such as hooks.slack.com:443.
+    std::vector<std::string> receivers = {}; ///< The names of the receivers that send there.
 };
 
 /// Returns the distinct hosts and ports to which an Alertmanager configuration sends notifications, in the order of its

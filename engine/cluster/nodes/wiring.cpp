@@ -1,5 +1,6 @@
 #include "cluster/nodes/wiring.h"
 
+#include "base/text.h"
 #include "base/url.h"
 #include "base/yaml.h"
 #include "host/vocabulary.h"
@@ -90,21 +91,37 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
         if (const auto* address = write.find("url"))
             if (const auto url = parseUrl(address->scalar))
                 add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), stores);
+    const auto firstLink = out.size();
     addLinks(node.name, stores, LinkLayer::Write, out);
     addLinks(node.name, scraped, LinkLayer::Scrape, out);
     addLinks(node.name, told, LinkLayer::Alert, out);
+    const auto* global = config.find("global");
+    if (const auto* labels = global ? global->find("external_labels") : nullptr)
+        for (auto i = firstLink; i < out.size(); ++i)
+            for (const auto& [name, value] : labels->members)
+                if (out[i].layer != LinkLayer::Scrape)
+                    out[i].externalLabels[name.scalar] = value.scalar;
 }
 
 void alertmanagerLinks(const NodeSpec& node, const std::string& config, const NodeNameResolver& names, std::vector<LinkView>& out)
 {
     Names receivers;
-    for (const auto& service : notificationEndpointsOf(config))
+    std::map<std::string, std::vector<std::string>> configuredNames; // by node
+    for (const auto& service : notificationEndpointsOf(config)) {
         add(names.resolve(node, service.endpoint), receivers);
+        for (const auto& target : names.resolve(node, service.endpoint))
+            for (const auto& name : service.receivers)
+                if (std::ranges::count(configuredNames[target], name) == 0)
+                    configuredNames[target].push_back(name);
+    }
     for (const auto& [path, text] : node.files) // url_file and its like
         if (text.starts_with("http") && config.find(path.substr(path.rfind('/') + 1)) != std::string::npos)
             if (const auto url = parseUrl(text.substr(0, text.find('\n'))))
                 add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), receivers);
+    const auto firstLink = out.size();
     addLinks(node.name, receivers, LinkLayer::Notification, out);
+    for (auto i = firstLink; i < out.size(); ++i)
+        out[i].receivers = joined(configuredNames[out[i].to]);
 }
 
 /// Of a node that passes alerts on.

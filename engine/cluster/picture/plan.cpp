@@ -1,5 +1,6 @@
 #include "cluster/picture/plan.h"
 
+#include "alertmanager/notify/truncate.h"
 #include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
@@ -343,6 +344,13 @@ DiagramPlan planDiagram(const Snapshot& snapshot)
 {
     DiagramPlan plan;
     planCards(snapshot, plan);
+    // A stand-in for a webhook has a made-up name. Finding IDs contain that name, so only its card is renamed.
+    constexpr std::size_t titleMax = 40;
+    for (auto& node : plan.nodes)
+        if (!node.standsInFor.empty() && node.name.starts_with("webhook"))
+            for (const auto& link : snapshot.links)
+                if (link.to == node.name && !link.receivers.empty())
+                    node.cardTitle = alertmanager::truncateInRunes(link.receivers, titleMax).text;
     planLinks(snapshot, plan);
     bundleLinks(plan);
     std::vector<std::string> peers;

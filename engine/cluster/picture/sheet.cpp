@@ -56,7 +56,7 @@ DiagramMetrics estimateMetrics(const DiagramPlan& plan)
     DiagramMetrics out{.em = sheetEm, .columnGap = 90, .rowGap = 16, .alertmanagerGap = 30};
     for (const auto& node : plan.nodes) {
         const auto lines = cardDetailLines(node);
-        double width = estimatedWidth(escapeLineForDisplay(node.name), nameFontSize, true);
+        double width = estimatedWidth(escapeLineForDisplay(node.shownName()), nameFontSize, true);
         for (const auto& line : lines)
             width = std::max(width, estimatedWidth(line, smallFontSize, false));
         const auto* job = plan.jobOf(node.name);
@@ -82,8 +82,8 @@ void addCard(const DiagramScene& scene, const NodeView& node, Figures& out)
     if (scene.plan.jobOf(node.name))
         return addJobCardContent(scene, node, {}, out);
     Box line{box.x + sheetPadding, box.y + sheetLineHeight / 2, box.width - 2 * sheetPadding, sheetLineHeight};
-    out.push_back(textFigure(
-        line, escapeLineForDisplay(node.name), nameFontSize, isUp ? DiagramColor::Text : DiagramColor::Muted, true));
+    out.push_back(textFigure(line, escapeLineForDisplay(node.shownName()), nameFontSize,
+        isUp ? DiagramColor::Text : DiagramColor::Muted, true));
     for (auto& text : cardDetailLines(node)) {
         line.y += sheetLineHeight;
         const bool warns = !node.hasVolume || node.mayShareMachine;

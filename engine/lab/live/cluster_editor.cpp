@@ -234,7 +234,7 @@ Result<std::string> ClusterEditor::redesign(const SiteEdit& change, Actor by)
     const bool isUndo = change.verb == SiteEdit::undo;
     if (isUndo && m_layoutUndoStack.empty())
         return fail(ErrorKind::InvalidInput, "there is no change of machines or zones to undo");
-    LayoutSnapshot before{.site = m_exercise.site};
+    LayoutSnapshot before{.site = m_exercise.site, .title = m_exercise.title};
     auto nodes = m_exercise.nodes;
     for (NodeSpec& node : nodes) {
         before.placements[node.name] = {node.machine, node.mayShareMachine};
@@ -242,9 +242,15 @@ Result<std::string> ClusterEditor::redesign(const SiteEdit& change, Actor by)
             std::tie(node.machine, node.mayShareMachine) = m_layoutUndoStack.back().placements.at(node.name);
     }
     Site site = isUndo ? m_layoutUndoStack.back().site.completedBy(nodes) : m_exercise.site;
-    auto name = isUndo ? Result<std::string>(std::string()) : lab::applySiteEdit(site, nodes, change);
+    constexpr std::size_t titleMax = 100;
+    const bool renamesCluster = change.verb == SiteEdit::rename && change.name.empty();
+    if (renamesCluster && (change.to.empty() || change.to.size() > titleMax))
+        return fail(ErrorKind::InvalidInput, "the name of a cluster has 1 to 100 bytes");
+    auto name = isUndo || renamesCluster ? Result<std::string>(change.to) : lab::applySiteEdit(site, nodes, change);
     HALAB_TRY(name);
     HALAB_TRY(checkFaultySitePartsUnchanged(m_fleet.site(), m_exercise, site, nodes));
+    if (isUndo || renamesCluster)
+        m_exercise.title = isUndo ? m_layoutUndoStack.back().title : change.to;
     if (isUndo)
         m_layoutUndoStack.pop_back();
     else

@@ -47,6 +47,7 @@ private:
     /// undone.
     struct LayoutSnapshot {
         Site site;
+        std::string title;
         /// Maps each node's name to its machine, and to whether another node of the same kind may run on that machine.
         std::map<std::string, std::pair<std::string, bool>> placements = {};
     };

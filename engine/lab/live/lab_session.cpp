@@ -148,7 +148,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
         m_nextQuestion = question;
         stopBeforeAnswer();
     });
-    m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock());
+    m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
 }
@@ -249,7 +249,10 @@ void LabSession::tick()
         m_view->keepPolling();
     judge();
     m_autopilot->tick();
-    if (m_runner->isFinished())
+    // Hidden faults are drawn as soon as finding them is no longer the puzzle.
+    const auto& steps = m_exercise.steps;
+    const auto afterLastDiagnosis = steps.rend() - std::ranges::find(steps.rbegin(), steps.rend(), "diagnose", &Step::kind);
+    if (m_runner->isFinished() || (afterLastDiagnosis > 0 && m_runner->currentStep() >= afterLastDiagnosis))
         m_wires->revealHiddenFaults();
     m_poller->tick([this](const std::string& node) { return m_fleet->isUp(node); });
     recordPicture();

@@ -293,6 +293,11 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
         if (step.challenge)
             challenge(*step.challenge, where, exercise, reading);
         charts(step, where, exercise, reading);
+        if (step.evidence == StepEvidence::Log && exercise.node(step.logNode) == nullptr)
+            reading.complain(
+                *where.find("evidence"), "there is no node “" + step.logNode + "” whose log could be the evidence");
+        if (step.evidence == StepEvidence::Charts && step.charts.empty())
+            reading.complain(*where.find("evidence"), "the evidence is “charts”, but the step has no “charts”");
         if (step.slider)
             fork(step.slider->fork, *where.find("slider"), exercise, reading);
     }

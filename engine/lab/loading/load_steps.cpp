@@ -156,6 +156,24 @@ void charts(const yaml::Node& list, std::vector<StepChart>& out, Reading& readin
     }
 }
 
+/// Reads the key `evidence` of `step`, which is either a keyword or `{log: NODE}`.
+void readEvidence(const yaml::Node& step, MapReader& fields, Step& out, Reading& reading)
+{
+    if (const auto* value = step.find("evidence"); value && !value->members.empty()) {
+        MapReader log(*fields.optional("evidence"), "the evidence", reading);
+        log.required("log");
+        log.string("log", out.logNode);
+        log.finish();
+        out.evidence = StepEvidence::Log;
+        return;
+    }
+    std::string keyword;
+    fields.choice("evidence", keyword, {"story", "samples", "pods", "charts"});
+    using enum StepEvidence;
+    if (!keyword.empty())
+        out.evidence = keyword == "samples" ? Samples : keyword == "pods" ? Pods : keyword == "charts" ? Charts : Story;
+}
+
 void step(const yaml::Node& node, Step& out, Reading& reading)
 {
     MapReader fields(node, "a step", reading);
@@ -170,10 +188,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     challenge(fields, out, reading);
     fields.string("production", out.production);
     out.picture = picture(fields, reading);
-    std::string evidence;
-    fields.choice("evidence", evidence, {"story", "samples", "pods"});
-    if (!evidence.empty())
-        out.evidence = evidence == "samples" ? StepEvidence::Samples : evidence == "pods" ? StepEvidence::Pods : StepEvidence::Story;
+    readEvidence(node, fields, out, reading);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");

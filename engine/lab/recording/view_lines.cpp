@@ -116,11 +116,13 @@ void write(json::Writer& out, Time start, const LinkView& link)
     out.beginObject().field("from", link.from).field("to", link.to).field("layer", layer->second);
     FieldWriter fields(out, start);
     fields.flag("cut", link.cut);
+    fields.flag("one_way", link.isOneWay);
     fields.flag("bad", link.degraded);
     fields.number("rate", link.messagesPerSecond);
     fields.text("fault", link.fault);
     fields.flag("strangers", link.areNotPeers);
     fields.text("job", link.job);
+    fields.text("receivers", link.receivers);
     fields.integer("addresses", link.addressCount, 1);
     fields.text("blocked", link.blockedTraffic);
     out.endObject();
@@ -138,8 +140,10 @@ LinkView readLink(const json::Value& value, FieldReader& line)
         .degraded = in.flag("bad"),
         .messagesPerSecond = std::clamp(in.number("rate"), 0.0, 1e6),
         .fault = in.text("fault"),
+        .isOneWay = in.flag("one_way"),
         .areNotPeers = in.flag("strangers")};
     out.job = in.text("job");
+    out.receivers = in.text("receivers");
     out.addressCount = std::clamp(in.smallInteger("addresses", 1), 1, LinkView::addressesMax);
     out.blockedTraffic = in.text("blocked");
     if (!in.isValid() || layer == linkLayerNames.end())

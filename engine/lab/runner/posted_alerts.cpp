@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 #include "base/rfc3339.h"
+#include "cluster/nodes/fleet.h"
+#include "prometheus/server.h"
 
 #include <algorithm>
 #include <memory>
@@ -70,7 +72,7 @@ Status PostedAlerts::resolve(std::uint64_t id)
 std::vector<FiredAlert> PostedAlerts::view() const
 {
     std::vector<FiredAlert> out;
-    for (const auto& [id, alert, begin, next] : m_repeating)
+    for (const auto& [id, alert, begin, timer, servers, roundStart] : m_repeating)
         out.push_back({.id = id,
             .labels = alert.labels,
             .nodes = alert.nodes,
@@ -83,15 +85,47 @@ void PostedAlerts::sendAndReschedule(RepeatingAlert& repeating, std::function<vo
 {
     const auto now = m_clock.now();
     const auto& alert = repeating.alert;
-    send(alert, alertRequestBody(alert, repeating.firstPostedAt, now), std::move(done));
+    const auto* first = m_fleet ? m_fleet->find(alert.nodes.front()) : nullptr;
+    auto interval = alert.resendInterval;
+    if (first && first->spec->kind == NodeKind::Prometheus) {
+        sendThroughPrometheus(repeating);
+        interval = std::chrono::seconds{2}; // a server that comes back sends the alert soon
+        done({});
+    } else {
+        send(alert, alertRequestBody(alert, repeating.firstPostedAt, now), std::move(done));
+    }
     const auto remaining = repeating.firstPostedAt + alert.duration - now;
     const bool hasEnd = alert.duration > Duration::zero();
     if (hasEnd && remaining <= Duration::zero()) {
         m_repeating.remove_if([&](const RepeatingAlert& other) { return &other == &repeating; });
         return;
     }
-    repeating.resendTimer = m_clock.after(hasEnd ? std::min(alert.resendInterval, remaining) : alert.resendInterval,
+    repeating.resendTimer = m_clock.after(hasEnd ? std::min(interval, remaining) : interval,
         [this, &repeating] { sendAndReschedule(repeating, [](const Status& /*status*/) {}); });
+}
+
+/// Sends the alert from each running server once per resend interval. As with a real rule, a server that is down when
+/// the alert ends never sends the resolution.
+void PostedAlerts::sendThroughPrometheus(RepeatingAlert& repeating) const
+{
+    const auto& alert = repeating.alert;
+    const Time begin = repeating.firstPostedAt, now = m_clock.now(), end = alertEndsAt(alert, begin, now);
+    auto& servers = repeating.sendingServers;
+    if (servers.empty() || end <= now || repeating.roundStart + alert.resendInterval <= now) {
+        servers.clear();
+        repeating.roundStart = now;
+    }
+    for (const auto& name : alert.nodes) {
+        const auto* slot = m_fleet->find(name);
+        if (!slot || slot->state != NodeState::Running) {
+            servers.erase(name);
+            continue;
+        }
+        const auto skew = slot->host->clock().now() - now;
+        if (!servers.contains(name) &&
+            prometheus::injectAlert(*slot->node, alert.labels, begin - alert.age + skew, end + skew, end <= now))
+            servers.insert(name);
+    }
 }
 
 void PostedAlerts::send(const PostedAlert& alert, const std::string& body, std::function<void(Status)> done)

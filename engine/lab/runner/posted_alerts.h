@@ -1,7 +1,7 @@
 #pragma once
 
-// Posts alerts from the lab directly to Alertmanagers: either once, or repeatedly with a final resolution, as
-// Prometheus does.
+// Sends alerts from the lab, directly to Alertmanagers or through Prometheus servers: either once, or repeatedly with a
+// final resolution, as a rule does.
 
 #include "exercise/cluster_view.h"
 #include "host/clock.h"
@@ -11,13 +11,16 @@
 #include <functional>
 #include <list>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace halab::lab {
 
+class Fleet;
+
 struct PostedAlert {
-    std::vector<std::string> nodes; ///< The Alertmanagers to post to.
+    std::vector<std::string> nodes; ///< The Alertmanagers to post to, or the Prometheus servers that send the alert.
     std::map<std::string, std::string> labels;
     Duration age{}; ///< How long the alert has been firing when it is first posted.
     /// How long the alert fires after it is first posted. 0 means that it never resolves by itself.
@@ -27,9 +30,11 @@ struct PostedAlert {
 
 class PostedAlerts {
 public:
-    PostedAlerts(Session& session, Clock& clock)
+    /// `fleet` is needed only to send alerts through Prometheus servers.
+    PostedAlerts(Session& session, Clock& clock, const Fleet* fleet = nullptr)
         : m_session(session)
         , m_clock(clock)
+        , m_fleet(fleet)
     {
     }
 
@@ -45,16 +50,20 @@ public:
         PostedAlert alert;
         Time firstPostedAt = zeroTime;
         Timer resendTimer;
+        std::set<std::string> sendingServers; ///< The Prometheus servers that have sent the alert since `roundStart`.
+        Time roundStart = zeroTime;
     };
     const std::list<RepeatingAlert>& repeating() const { return m_repeating; }
     std::vector<FiredAlert> view() const;
 
 private:
     void sendAndReschedule(RepeatingAlert& repeating, std::function<void(Status)> done);
+    void sendThroughPrometheus(RepeatingAlert& repeating) const;
     void send(const PostedAlert& alert, const std::string& body, std::function<void(Status)> done);
 
     Session& m_session;
     Clock& m_clock;
+    const Fleet* m_fleet;
     std::list<RepeatingAlert> m_repeating;
     std::uint64_t m_lastId = 0;
 };

@@ -164,6 +164,7 @@ StepView Runner::stepView(std::size_t index) const
     out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
     out.topologyOptions.evidence =
         progress.step->evidence.value_or(runner_view_detail::defaultEvidence(m_exercise, out.topologyOptions));
+    out.topologyOptions.logNode = progress.step->logNode;
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))

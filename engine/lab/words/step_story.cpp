@@ -190,7 +190,9 @@ bool StoryBuilder::closeNodeBlocks(const Event& event)
 {
     bool wasWaiting = false;
     for (auto* block : std::vector(m_openBlocks)) {
-        const bool survivesInterruption = isDowntime(block->kind) || block->kind == StoryBlock::Kind::Link;
+        const bool survivesInterruption = isDowntime(block->kind) || block->kind == StoryBlock::Kind::Link ||
+            (!block->subjectKey.empty() &&
+                event.fieldText("fingerprints").find(block->subjectKey) != std::string::npos);
         if (block->node != event.node || survivesInterruption)
             continue;
         closeBlock(block, event.at);
@@ -321,7 +323,7 @@ void StoryBuilder::onConfigReloaded(const Event& event)
     const bool succeeded = event.fieldBool("ok");
     if (succeeded && !m_readyNodes.contains(event.node))
         return;
-    if (succeeded) // groups restart, and a rule may vanish silently (see confirmFiring)
+    if (succeeded) // groups restart, and rules may vanish; confirmFiring() covers traces that list no survivors
         closeNodeBlocks(event);
     appendEvent(event);
 }

@@ -158,7 +158,7 @@ Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time s
 /// few fixed lengths, so that the axis rarely rescales as events are added.
 Duration axisLength(Duration needed)
 {
-    static constexpr std::array lengths{15s, 20s, 25s, 30s, 40s, 50s, 60s, 75s, 90s, 120s, 150s, 180s, 240s};
+    static constexpr std::array lengths{8s, 11s, 15s, 20s, 25s, 30s, 40s, 50s, 60s, 75s, 90s, 120s, 150s, 180s, 240s};
     const auto wanted = needed + needed / 6;
     const auto fits = std::ranges::lower_bound(lengths, wanted);
     return fits == lengths.end() ? Duration(std::chrono::ceil<std::chrono::minutes>(wanted)) : Duration(*fits);

@@ -62,16 +62,6 @@ const lab::StepView* currentGuideStep(const lab::GuideView& guide)
     return guide.currentStep >= 0 && step < guide.steps.size() ? &guide.steps[step] : nullptr;
 }
 
-std::vector<lab::LintFilter> stepLintFilters(const lab::StepView* step)
-{
-    std::vector<lab::LintFilter> filters;
-    if (step)
-        for (const auto& check : step->checks)
-            if (check.lintFilter)
-                filters.push_back(*check.lintFilter);
-    return filters;
-}
-
 } // namespace
 
 bool ConfigurationPage::isNodeUp() const
@@ -87,9 +77,7 @@ void ConfigurationPage::clear()
     m_folds.clear();
     m_series->clear();
     m_node = {};
-    m_lintInput.clear();
-    m_lintFindings.clear();
-    m_guideFindings.clear();
+    m_linter.clear();
     m_publishedFindings.reset();
     ++m_generation;
     m_validationTimer.stop();
@@ -119,21 +107,11 @@ void ConfigurationPage::show(const InspectionTarget& inspected)
     }
     updateFooter();
     const auto& guide = inspected.snapshot->guide;
-    m_isExercise = !guide.steps.empty() && !guide.finished;
-    const auto* step = currentGuideStep(guide);
-    m_showsFixAdvice = !step || std::ranges::all_of(step->hints, &lab::HintView::shown);
-    const auto filters = stepLintFilters(step);
-    if (const bool isSuppressed = m_isExercise && filters.empty();
-        isSuppressed != m_isLintSuppressed || filters != m_lintFilters) {
-        m_isLintSuppressed = isSuppressed;
-        m_lintFilters = filters;
-        m_lintInput.clear();
-        m_lintFindings.clear();
-    }
+    m_linter.setStep(guide, currentGuideStep(guide));
     // While linting is on, also request the other nodes' settings: cluster problems span several nodes.
     for (const auto& [other, kind] : m_nodeKinds.asKeyValueRange()) {
         const bool hasFiles = !nodeKindStyle(kind).settingsHint;
-        if (other != name && (!hasFiles || m_isLintSuppressed))
+        if (other != name && (!hasFiles || m_linter.isSuppressed()))
             continue;
         m_controller.settings(
             other, this, [this, other = other, generation = m_generation](const lab::NodeSettings& settings) {
@@ -149,91 +127,31 @@ void ConfigurationPage::show(const InspectionTarget& inspected)
     }
 }
 
-void ConfigurationPage::publishDraftFindings()
-{
-    const bool hasUnsent = std::any_of(m_nodeStates.cbegin(), m_nodeStates.cend(), [](const NodeEditState& nodeState) {
-        return nodeState.draft.hasUnsentFiles() || nodeState.draft.hasUnsentFlags();
-    });
-    const bool isWithinSizeLimit =
-        std::none_of(m_nodeStates.cbegin(), m_nodeStates.cend(), [](const NodeEditState& nodeState) {
-            return std::ranges::any_of(
-                nodeState.draft.files(), [](const auto& file) { return file.edited.size() > validatedLengthMax; });
-        });
-    auto findings =
-        hasUnsent && isWithinSizeLimit && !m_isLintSuppressed ? std::optional(m_guideFindings) : std::nullopt;
-    if (findings == m_publishedFindings)
-        return;
-    m_publishedFindings = std::move(findings);
-    Q_EMIT draftFindingsChanged(m_publishedFindings);
-}
-
 void ConfigurationPage::scheduleLint()
 {
-    publishDraftFindings();
-    if (m_isLintSuppressed)
-        return;
     QList<EditedNode> editedNodes;
+    bool canLint = !m_linter.isSuppressed(), hasUnsent = false;
     for (const auto& [name, kind] : m_nodeKinds.asKeyValueRange()) {
-        const auto& draft = m_nodeStates[name].draft;
-        if (draft.files().isEmpty())
-            continue;
+        const auto draft = m_nodeStates.value(name).draft;
         EditedNode editedNode{.name = name, .kind = kind, .flags = draft.flags(), .files = {}};
+        hasUnsent = hasUnsent || draft.hasUnsentFiles() || draft.hasUnsentFlags();
         for (const auto& file : draft.files()) {
-            if (file.edited.size() > validatedLengthMax)
-                return;
+            canLint = canLint && file.edited.size() <= validatedLengthMax;
             editedNode.files.insert(file.path, file.edited);
         }
-        editedNodes << editedNode;
+        if (!editedNode.files.isEmpty())
+            editedNodes << editedNode;
     }
-    if (m_isLinting || editedNodes == m_lintInput || m_validationTimer.isActive())
-        return; // Called again when the lint run finishes or typing pauses.
-    m_isLinting = true;
-    m_lintInput = editedNodes;
-    runAsync([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, editedNodes,
-                 filters = m_lintFilters] {
-        auto fileFindings = lintEditedNodes(folder, editedNodes, filters);
-        auto guideFindings = lintForGuide(folder, editedNodes);
-        const auto deliver = [page, editedNodes, fileFindings = std::move(fileFindings),
-                                 guideFindings = std::move(guideFindings)] {
-            if (!page)
-                return;
-            page->m_isLinting = false;
-            if (page->m_lintInput == editedNodes) {
-                page->m_lintFindings = fileFindings;
-                page->m_guideFindings = guideFindings;
-                page->showFile();
-            }
-            page->scheduleLint();
-        };
-        callLater(QCoreApplication::instance(), deliver);
-    });
+    const auto findings = hasUnsent && canLint ? std::optional(m_linter.guideFindings()) : std::nullopt;
+    if (std::exchange(m_publishedFindings, findings) != findings)
+        Q_EMIT draftFindingsChanged(findings);
+    if (canLint && !m_validationTimer.isActive())
+        m_linter.lint(m_controller.options().labFolder, editedNodes);
 }
 
 QList<EditorFinding> ConfigurationPage::allFindings(NodeEditState& nodeState, const NodeConfigDraft::File& file) const
 {
-    const auto& validationFindings = validateCached(nodeState, file);
-    auto findings = validationFindings;
-    // Warn only about lines that the student changed. The student must find the lab's mistakes unaided.
-    if (m_isLintSuppressed) {
-        const auto changed = diffLines(file.edited, file.original).changed;
-        findings.removeIf(
-            [&](const EditorFinding& finding) { return !finding.isError && !changed.contains(finding.line); });
-    }
-    if (std::ranges::any_of(validationFindings, &EditorFinding::isError))
-        return findings; // Lint findings wait until the file loads.
-    for (const auto& finding : m_lintFindings.value({QString::fromStdString(m_node.name), file.path}))
-        // Avoid a duplicate message on this line.
-        if (std::ranges::find(validationFindings, finding.line, &EditorFinding::line) == validationFindings.end()) {
-            findings << finding;
-            if (m_isExercise) {
-                findings.back().repair.reset(); // A one-click fix would teach nothing.
-                findings.back().isError = false; // Red is reserved for errors that prevent loading.
-            }
-            if (!m_showsFixAdvice)
-                findings.back().help.clear();
-        }
-    std::ranges::stable_sort(findings, {}, &EditorFinding::line);
-    return findings;
+    return m_linter.mergeFindings(QString::fromStdString(m_node.name), file, validateCached(nodeState, file));
 }
 
 void ConfigurationPage::onSettingsReceived(const lab::NodeSettings& settings)
@@ -447,7 +365,9 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
     if (nodeState.draft.hasUnsentFlags() || nodeState.needsRestart)
         return {tr("Restart %1 to apply the changed flags.").arg(name)};
     if (hasUnsent || (nodeState.needsReload && !nodeState.isLoading))
-        return {tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
+        return {m_node.kind == lab::NodeKind::Kubernetes
+                ? tr("Not applied yet.")
+                : tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
     if (nodeState.isLoading)
         return {tr("%1 is loading it…").arg(name)};
     return {nodeState.loadedAt == zeroTime ? tr("In use.")
@@ -472,6 +392,10 @@ void ConfigurationPage::updateFooter()
     setLook(m_statusLabel, "role", status.isError ? QStringLiteral("error") : QStringLiteral("muted"));
     m_statusLabel->setText(addCodeBreakHints(sanitizeText(status.text)));
     m_restartButton->setText(isNodeUp() ? tr("Restart") : tr("Start"));
+    const bool isManifest = m_node.kind == lab::NodeKind::Kubernetes;
+    m_reloadButton->setToolTip(isManifest ? tr("Applies the manifests, like kubectl apply (Ctrl+Enter)")
+                                          : tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"));
+    m_reloadButton->setText(isManifest ? tr("Apply") : tr("Reload"));
     const bool prefersRestart =
         nodeKindStyle(m_node.kind).settingsHint || nodeState.draft.hasUnsentFlags() || nodeState.needsRestart;
     setLook(m_restartButton, "kind", prefersRestart ? QStringLiteral("primary") : QString());

@@ -4,6 +4,7 @@
 // Each node's edits are retained while another node is shown.
 
 #include "gui/inspector/configuration/draft_lint.h"
+#include "gui/inspector/configuration/draft_linter.h"
 #include "gui/inspector/configuration/findings.h"
 #include "gui/inspector/configuration/line_folds.h"
 #include "gui/inspector/configuration/node_config_draft.h"
@@ -116,11 +117,8 @@ private:
     void buildFooter(QVBoxLayout* column);
     void onSettingsReceived(const lab::NodeSettings& settings);
     QString fileToShow(const NodeEditState& nodeState) const;
-    /// Lints all nodes on a worker thread if their files or flags have changed since the last run. Starts no run while
-    /// linting is suppressed, the user is typing, another run is active, or a file is too large.
+    /// Passes the drafts to the linter, unless the user is typing, and publishes its findings.
     void scheduleLint();
-    /// Emits draftFindingsChanged() if the findings differ from those last emitted.
-    void publishDraftFindings();
     /// Returns the file's validation findings and, if it has no errors, its lint findings.
     QList<EditorFinding> allFindings(NodeEditState& nodeState, const NodeConfigDraft::File& file) const;
     void goToPendingLocation();
@@ -166,24 +164,12 @@ private:
     quint64 m_generation = 0; ///< Incremented when commands are sent, so that stale settings responses can be dropped.
     /// Delays validation until typing pauses.
     QTimer m_validationTimer;
-    /// The edited node configurations that were passed to the latest lint run. Used to skip linting if nothing has
-    /// changed.
-    QList<EditedNode> m_lintInput;
-    FindingsByNodeFile m_lintFindings;
     std::optional<Location> m_pendingLocation; ///< The target of navigateTo(), until its node is shown.
-    bool m_isLinting = false;
-    std::vector<lab::LintFinding> m_guideFindings; ///< The latest lint findings, in the form that the guide uses.
-    /// The lint findings that draftFindingsChanged() last emitted.
-    std::optional<std::vector<lab::LintFinding>> m_publishedFindings;
-    /// True while the lab has steps and is not finished.
-    bool m_isExercise = true;
-    /// Whether lint findings include advice on fixing them. In a step with hints, this is true only once all hints have
-    /// been revealed.
-    bool m_showsFixAdvice = false;
-    /// Filters that select which lint findings count for the checks of the current exercise step.
-    std::vector<lab::LintFilter> m_lintFilters;
-    /// Students must find an exercise's mistakes themselves, so linting is off unless the step has a lint check.
-    bool m_isLintSuppressed = true;
+    std::optional<std::vector<lab::LintFinding>> m_publishedFindings; ///< As last emitted by draftFindingsChanged().
+    DraftLinter m_linter{[this] {
+        showFile();
+        scheduleLint();
+    }};
 
     QBoxLayout* m_buttonLayout = nullptr;
     TabStrip* m_fileTabs = nullptr;

@@ -155,8 +155,7 @@ void ConfigurationPage::buildFooter(QVBoxLayout* column)
         tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), this);
     m_restartButton = makeFooterButton(
         tr("Restart"), "configurationRestart", tr("Restarts the node with these files and flags"), this);
-    m_reloadButton = makeFooterButton(
-        tr("Reload"), "configurationReload", tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"), this);
+    m_reloadButton = makeFooterButton(tr("Reload"), "configurationReload", QString(), this);
     m_reloadButton->setProperty("kind", "primary");
     auto* revertButtons = new QHBoxLayout;
     revertButtons->addWidget(m_undoButton);

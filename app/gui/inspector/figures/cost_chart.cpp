@@ -5,6 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
+#include "gui/views/topology/state_painting.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>
@@ -20,12 +21,6 @@ CostChart::CostChart(QWidget* parent)
 {
     setObjectName(QStringLiteral("costChart"));
     setAccessibleName(tr("Chart of the samples that each server scrapes"));
-}
-
-QColor CostChart::serverColor(int server)
-{
-    const auto& lines = Theme::instance().colors().lines;
-    return lines[server % lines.size()];
 }
 
 void CostChart::show(const ScrapeCost& cost, Time labStart)

@@ -14,7 +14,6 @@ public:
     explicit CostChart(QWidget* parent = nullptr);
 
     void show(const ScrapeCost& cost, Time labStart);
-    static QColor serverColor(int server);
 
 protected:
     void draw(ChartContents& chart) override;

@@ -10,6 +10,7 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
 #include "gui/session/lab_access.h"
+#include "gui/views/topology/state_painting.h"
 #include "host/vocabulary.h"
 
 #include <QClipboard>
@@ -309,8 +310,7 @@ void FiguresPage::showCost(const InspectionTarget& inspected)
     m_costTable->show(m_cost.table());
     QList<FigureCard::LegendEntry> legend;
     for (int server = 0; server < m_cost.servers.size(); ++server)
-        legend << FigureCard::LegendEntry{
-            LegendLabel::Swatch::Square, CostChart::serverColor(server), m_cost.servers[server]};
+        legend << FigureCard::LegendEntry{LegendLabel::Swatch::Square, serverColor(server), m_cost.servers[server]};
     m_costCard->setLegend(legend);
     m_costCard->setSummary(m_cost.summary(), {});
 }

@@ -85,7 +85,9 @@ void LogPage::show(const InspectionTarget& inspected)
     if (!widthChanged)
         m_followsTail = scrollPosition >= bar->maximum() - 2;
     const auto nodeLines = m_lines.value(inspected.node);
-    const auto isInRange = [&](const Event& line) { return !inspected.past || line.at <= inspected.past->at(); };
+    const auto isInRange = [&](const Event& line) {
+        return line.at <= (inspected.past ? inspected.past->at() : inspected.snapshot->now);
+    };
     const auto newest = std::find_if(nodeLines.rbegin(), nodeLines.rend(), isInRange);
     const EventId last = newest == nodeLines.rend() ? 0 : newest->id;
     const bool canAppend = m_lastShownId != 0 && last >= m_lastShownId;

@@ -88,9 +88,10 @@ void NodeActionBar::assignAction(ActionSlot& slot, const lab::FaultDefinition* f
     slot.button->setObjectName(QStringLiteral("verb:") + sanitizeText(fault->label));
 }
 
-void NodeActionBar::showNode(const QString& node, lab::NodeState state)
+void NodeActionBar::showNode(const QString& node, lab::NodeState state, bool isPod)
 {
-    if (node == m_node && state == m_state)
+    const auto* restart = lab::faultNamed(isPod ? "pod.delete" : "restart");
+    if (std::exchange(m_slots.last().primary, restart) == restart && node == m_node && state == m_state)
         return;
     m_node = node;
     m_state = state;

@@ -18,14 +18,15 @@ namespace halab::app {
 Symbol faultSymbol(std::string_view fault);
 
 /// The buttons Stop, Kill, Pause and Restart, and "…" for the full menu. They keep their positions in every node state,
-/// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause.
+/// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause. A pod has Delete pod
+/// instead of Restart.
 class NodeActionBar : public QWidget {
     Q_OBJECT
 
 public:
     explicit NodeActionBar(QWidget* parent = nullptr);
 
-    void showNode(const QString& node, lab::NodeState state);
+    void showNode(const QString& node, lab::NodeState state, bool isPod = false);
     /// Disables the buttons, with an explanatory tooltip, while a past moment is shown.
     void setPast(bool isPast);
     /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.

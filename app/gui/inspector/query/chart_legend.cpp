@@ -30,7 +30,7 @@ public:
             painter->fillRect(option.rect, colors.accentSoft);
         QRect row = option.rect.adjusted(6, 0, -6, 0);
         const int middle = row.center().y();
-        auto pen = RangeChart::penOf(index.row(), 2.4);
+        auto pen = index.data(ChartLegendModel::penRole).value<QPen>();
         if (!shown)
             pen.setColor(colors.hairline);
         painter->setPen(pen);
@@ -98,6 +98,8 @@ int ChartLegendModel::rowCount(const QModelIndex& parent) const { return parent.
 
 QVariant ChartLegendModel::data(const QModelIndex& index, int role) const
 {
+    if (role == penRole && index.isValid())
+        return m_chart.penOf(index.row(), 2.4);
     if (!index.isValid() || index.row() >= m_names.size())
         return {};
     const auto& series = m_chart.answer()->series[index.row()];

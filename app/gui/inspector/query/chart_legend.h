@@ -24,6 +24,7 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
     static constexpr int shownRole = Qt::UserRole, valueRole = Qt::UserRole + 1;
+    static constexpr int penRole = Qt::UserRole + 10;
 
 private:
     RangeChart& m_chart;

@@ -44,6 +44,12 @@ QList<ChartTick> LabChart::labelTicks(const QList<double>& ticks, const std::fun
     return out;
 }
 
+void LabChart::setTextScale(qreal scale)
+{
+    if (std::exchange(m_textScale, scale) != scale)
+        invalidate();
+}
+
 void LabChart::invalidate()
 {
     m_isStale = true;
@@ -57,7 +63,7 @@ void LabChart::ensureUpToDate()
         return;
     const auto& colors = Theme::instance().colors();
     ChartContents chart;
-    chart.font = Theme::font(0.86);
+    chart.font = Theme::font(0.86 * m_textScale);
     chart.text = colors.muted;
     chart.gridColor = colors.hairline;
     chart.barOutline = colors.panel;

@@ -24,6 +24,9 @@ public:
     /// Replaces the platform's default renderer.
     void setRenderer(std::unique_ptr<ChartRenderer> renderer);
 
+    /// Multiplies the size of the axis labels, for the projector.
+    void setTextScale(qreal scale);
+
     QSize minimumSizeHint() const override;
     QSize sizeHint() const override;
 
@@ -56,6 +59,7 @@ private:
     std::unique_ptr<ChartRenderer> m_renderer;
     ChartAxis m_xAxis, m_yAxis; ///< The axes as of the chart's last rebuild.
     QPixmap m_cachedPixmap; ///< The chart without the overlay.
+    qreal m_textScale = 1;
     bool m_isStale = false;
 };
 

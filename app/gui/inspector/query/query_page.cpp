@@ -95,6 +95,7 @@ QueryPage::QueryPage(LabAccess& controller, QWidget* parent)
             found->answers[found->view]->errorType == u"unreachable")
             showAnswer();
     });
+    connect(&controller, &LabAccess::snapshotChanged, this, &QueryPage::advanceLiveChart);
     connect(&Theme::instance(), &Theme::changed, this, &QueryPage::applyTheme);
     applyTheme();
     showState();
@@ -123,6 +124,7 @@ void QueryPage::setNode(const QString& node)
         first.range = before.range;
     }
     m_node = node;
+    m_isChartLive = false;
     m_history.leave();
     showState();
     learnLanguage();
@@ -185,6 +187,18 @@ void QueryPage::draw(const QString& expression, const RangeFields& range)
     kept.range = range;
     showState();
     ask(expression);
+    m_isChartLive = range.end.isEmpty();
+}
+
+/// Extends a chart from draw() to the present, once a second. Waits while the user reads values off it.
+void QueryPage::advanceLiveChart()
+{
+    constexpr int intervalMs = 1000;
+    if (!m_isChartLive || !m_chart->isVisible() || m_chartPage->underMouse() || m_chart->reading() || isRunning() ||
+        !state().since.hasExpired(intervalMs) || m_controller.isPaused() || m_chart->hasHiddenSeries())
+        return;
+    if (auto question = m_chart->answer()->question; setTimes(question, state().range))
+        send(question);
 }
 
 void QueryPage::evaluate()
@@ -192,6 +206,7 @@ void QueryPage::evaluate()
     if (m_node.isEmpty())
         return;
     keepFields();
+    m_isChartLive = false;
     m_editor->closePopup();
     m_editor->check();
     auto& kept = state();

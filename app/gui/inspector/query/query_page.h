@@ -90,6 +90,7 @@ private:
 
     NodeState& state() { return m_states[m_node]; }
     void keepFields();
+    void advanceLiveChart();
     void evaluate();
     Result<void> setTimes(QueryQuestion& question, const RangeFields& fields) const;
     void cancel();
@@ -118,6 +119,7 @@ private:
     ExpressionHistory m_history;
     SeriesNames* m_names = nullptr;
     QTimer m_runningTick;
+    bool m_isChartLive = false;
     quint64 m_generation = 0; ///< of the labs
 
     ExpressionEditor* m_editor = nullptr;

@@ -7,6 +7,7 @@
 #include "gui/inspector/query/chart_legend.h"
 #include "gui/inspector/query/query_page.h"
 #include "gui/inspector/query/range_chart.h"
+#include "gui/inspector/query/series_colors.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/named_field.h"
 #include "gui/kit/widgets/display_text.h"
@@ -127,7 +128,7 @@ void QueryPage::showAnswer()
     }
     if (m_chart->answer() != answer) {
         m_chart->setStacked(kept.stacked);
-        m_chart->show(answer, labStart());
+        m_chart->show(answer, labStart(), serverColorsOf(*answer, m_node, m_controller.snapshot()));
         m_legend->seriesChanged();
     }
     showPage(m_chartPage);

@@ -22,18 +22,19 @@ RangeChart::RangeChart(QWidget* parent)
     TouchGestures::disableDragScrolling(*this); // they choose a range
 }
 
-QPen RangeChart::penOf(int series, qreal width)
+QPen RangeChart::penOf(int series, qreal width) const
 {
     const auto& lines = Theme::instance().colors().lines;
-    QPen pen(lines[series % lines.size()], width);
+    QPen pen(m_colors.value(series, lines[series % lines.size()]), width);
     const qsizetype round = series / lines.size();
     pen.setStyle(round == 0 ? Qt::SolidLine : round == 1 ? Qt::DashLine : round == 2 ? Qt::DotLine : Qt::DashDotLine);
     pen.setJoinStyle(Qt::RoundJoin);
     return pen;
 }
 
-void RangeChart::show(const QueryAnswerPtr& answer, Time labStart)
+void RangeChart::show(const QueryAnswerPtr& answer, Time labStart, const QList<QColor>& colors)
 {
+    m_colors = colors;
     m_answer = answer && answer->error.isEmpty() && answer->question.isRange ? answer : nullptr;
     m_labStart = labStart;
     m_shown = QList<bool>(seriesCount(), true);

@@ -20,15 +20,17 @@ public:
 
     explicit RangeChart(QWidget* parent = nullptr);
 
-    void show(const QueryAnswerPtr& answer, Time labStart);
+    /// `colors` has one colour for each series, or is empty for the default colours.
+    void show(const QueryAnswerPtr& answer, Time labStart, const QList<QColor>& colors = {});
     const QueryAnswerPtr& answer() const { return m_answer; }
     int seriesCount() const; ///< of the drawn ones
+    bool hasHiddenSeries() const { return m_shown.contains(false); }
     void setStacked(bool stacked);
     void setSeriesShown(int series, bool shown);
     bool isSeriesShown(int series) const { return series >= 0 && series < m_shown.size() && m_shown[series]; }
 
     /// The line of a series; colours begin again dashed, then dotted.
-    static QPen penOf(int series, qreal width);
+    QPen penOf(int series, qreal width) const;
 
     /// What is being read off; the time is that of the nearest point.
     struct Reading {
@@ -76,6 +78,7 @@ private:
     QueryAnswerPtr m_answer;
     Time m_labStart{};
     QList<bool> m_shown;
+    QList<QColor> m_colors;
     bool m_stacked = false;
     std::optional<Reading> m_reading;
     std::optional<QPointF> m_dragFrom;

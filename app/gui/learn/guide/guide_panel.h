@@ -50,6 +50,8 @@ public:
     void showSliderOutcome(int step, const QString& text);
     /// Shows or hides the note that lab time is paused until the student continues.
     void setPausedNoteVisible(bool visible);
+    /// Shows the zero-based `step` if it is finished or current.
+    void reviewStep(int step);
 
 Q_SIGNALS:
     void hintRequested(int index);
@@ -97,7 +99,6 @@ private:
     void updateStepVisibility();
     void updateNextStepButton();
     void focusAfterAdvance();
-    void reviewStep(int step);
     void advanceShownStep();
     int shownStep() const;
     int reachedStep() const;

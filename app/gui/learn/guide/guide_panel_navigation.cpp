@@ -93,6 +93,8 @@ void GuidePanel::focusAfterAdvance()
 
 void GuidePanel::reviewStep(int step)
 {
+    if (step < 0 || step >= int(m_cards.size()) || (step != m_currentStep && !m_cards[step]->isDone()))
+        return;
     m_reviewedStep = step == m_currentStep || step == m_heldStep ? -1 : step;
     // When the student reviews an earlier step, keep m_heldStep, so that they can return to that unread step.
     if (step > m_heldStep)

@@ -123,8 +123,7 @@ std::vector<AlertLabels> parseAlertPayload(const std::string& payload)
     return out;
 }
 
-std::vector<RuleAlert> predictRuleAlerts(
-    const std::string& node, const std::map<std::string, std::string>& files, const lab::Snapshot& snapshot)
+deploy::PrometheusSetup readServerFiles(const std::map<std::string, std::string>& files)
 {
     deploy::PrometheusSetup setup, rules;
     for (const auto& [path, text] : files) {
@@ -135,25 +134,39 @@ std::vector<RuleAlert> predictRuleAlerts(
         if (document.root->find("scrape_configs") || document.root->find("alerting"))
             setup = deploy::readPrometheusSetup(document);
     }
+    setup.alerts = std::move(rules.alerts);
+    return setup;
+}
+
+std::optional<AlertLabels> labelsSentBy(const deploy::PrometheusSetup& setup, AlertLabels labels)
+{
+    for (const auto& [name, value] : setup.externalLabels)
+        if (value.known)
+            labels.emplace(name, value.value);
+    auto sent = model::Labels::from({labels.begin(), labels.end()});
+    if (!relabel(sent, setup.alertRelabelling))
+        return std::nullopt;
+    labels.clear();
+    for (const auto& [name, value] : sent)
+        labels.emplace(name, value);
+    return labels;
+}
+
+std::vector<RuleAlert> predictRuleAlerts(
+    const std::string& node, const deploy::PrometheusSetup& setup, const lab::Snapshot& snapshot)
+{
     std::vector<RuleAlert> out;
-    for (const auto& rule : rules.alerts) {
+    for (const auto& rule : setup.alerts) {
         auto labels = guessTargetLabels(node, rule.expression.value, snapshot);
         const auto inheritedLabels = labels;
         for (const auto& [name, value] : rule.labels)
             labels[name] = expandLabelTemplates(value, inheritedLabels);
         labels[model::alertNameLabel] = rule.name.value;
-        for (const auto& [name, value] : setup.externalLabels)
-            if (value.known)
-                labels.emplace(name, value.value);
-        auto sent = model::Labels::from({labels.begin(), labels.end()});
-        if (!relabel(sent, setup.alertRelabelling))
-            continue; // dropped by alert relabelling
         const auto file = QString::fromStdString(rule.location.file);
         auto& alert = out.emplace_back();
         alert.name = sanitizeLine(rule.name.value);
         alert.file = sanitizeLine(file.section(u'/', -1));
-        for (const auto& [name, value] : sent)
-            alert.labels.emplace(name, value);
+        alert.labels = std::move(labels);
     }
     return out;
 }

@@ -34,10 +34,15 @@ struct RuleAlert {
     AlertLabels labels;
 };
 
-/// Guesses the labels of one alert for each alerting rule of `node`, without evaluating the rule. Omits alerts that
-/// alert relabelling drops. `files` maps the node's file paths to their contents. `snapshot` supplies the targets,
-/// whose labels the alerts inherit.
+/// Reads the configuration and the alerting rules from a Prometheus server's `files`, which map paths to contents.
+deploy::PrometheusSetup readServerFiles(const std::map<std::string, std::string>& files);
+
+/// Applies the server's external labels and alert relabelling. Returns std::nullopt if relabelling drops the alert.
+std::optional<AlertLabels> labelsSentBy(const deploy::PrometheusSetup& setup, AlertLabels labels);
+
+/// Guesses the labels of one alert for each alerting rule of `node`, without evaluating the rule. `snapshot` supplies
+/// the targets, whose labels the alerts inherit.
 std::vector<RuleAlert> predictRuleAlerts(
-    const std::string& node, const std::map<std::string, std::string>& files, const lab::Snapshot& snapshot);
+    const std::string& node, const deploy::PrometheusSetup& setup, const lab::Snapshot& snapshot);
 
 } // namespace halab::app

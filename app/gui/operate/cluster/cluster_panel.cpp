@@ -401,7 +401,7 @@ void ClusterPanel::showSeverityCounts()
     }
 }
 
-/// Shows notes above the findings on how the lab's copy of the cluster differs from the original deployment.
+/// Shows notes below the findings on how the lab's copy of the cluster differs from the original deployment.
 void ClusterPanel::addNotes()
 {
     QStringList notes;
@@ -411,8 +411,6 @@ void ClusterPanel::addNotes()
         notes << sanitizeText(note);
     m_notes->setText(addBreakHints(notes.join(QStringLiteral("\n\n"))));
     m_notes->setVisible(!notes.isEmpty());
-    m_column->removeWidget(m_notes);
-    m_column->insertWidget(0, m_notes);
 }
 
 void ClusterPanel::highlightFinding(const FindingCard* card)
@@ -424,7 +422,7 @@ void ClusterPanel::highlightFinding(const FindingCard* card)
     }
     if (card == nullptr || !m_snapshot || card->isRepaired())
         return Q_EMIT marksRequested({}, {});
-    const auto highlights = highlightsForFinding(card->finding(), *m_snapshot);
+    const auto highlights = highlightsForFinding(card->finding().rule, card->finding().message, *m_snapshot);
     Q_EMIT marksRequested(highlights.nodes, highlights.missingLinks);
 }
 

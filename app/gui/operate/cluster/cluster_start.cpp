@@ -65,6 +65,7 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
     ClusterStart out;
     out.isCopy = isGeneratedCluster(folder.toStdString()) || links::isFromLink({.labFolder = folder.toStdString()});
     out.title = out.isCopy ? title : QFileInfo(folder).fileName();
+    out.savedFolder = out.isCopy ? QString() : folder;
     const auto machine = makeMachineHost();
     if (const auto text = machine->host().disk().read(folder.toStdString() + "/lab.yaml"))
         out.lab.notes = lab::parseHeaderNotes(*text);

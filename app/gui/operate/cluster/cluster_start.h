@@ -28,6 +28,7 @@ struct ClusterStart {
     std::map<std::string, std::string> initialAlertLabels = {};
     /// True if HA Lab generated this cluster's folder as a copy: from files, running servers or a shared link.
     bool isCopy = false;
+    QString savedFolder = {}; ///< The user's lab folder from which the cluster was opened, if any.
 };
 
 ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts);

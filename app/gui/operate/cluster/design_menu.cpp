@@ -3,6 +3,7 @@
 #include "gui/kit/widgets/display_text.h"
 
 #include <QCoreApplication>
+#include <QInputDialog>
 #include <QMenu>
 
 #include <algorithm>
@@ -35,6 +36,31 @@ SiteEdit makeMoveChange(const std::string& name, const std::string& to)
     return {.verb = SiteEdit::move, .name = name, .to = to};
 }
 
+/// Adds an entry that asks for the new name of the machine or zone `name`, or of the cluster if `name` is empty.
+void addRenameEntry(
+    QMenu& menu, const std::string& name, const std::string& currentText, const RedesignHandler& redesign)
+{
+    QWidget* owner = &menu;
+    while (qobject_cast<QMenu*>(owner) != nullptr)
+        owner = owner->parentWidget();
+    auto* entry = menu.addAction(name.empty() ? DesignText::tr("Rename the cluster…") : DesignText::tr("Rename…"));
+    entry->setObjectName(QString::fromStdString("rename:" + name));
+    QObject::connect(entry, &QAction::triggered, entry, [=] {
+        auto* dialog = new QInputDialog(owner);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setWindowTitle(DesignText::tr("Rename"));
+        dialog->setLabelText(DesignText::tr("New name"));
+        dialog->setOkButtonText(DesignText::tr("Rename"));
+        dialog->setCancelButtonText(DesignText::tr("Cancel"));
+        dialog->setTextValue(sanitizeLine(currentText));
+        QObject::connect(dialog, &QInputDialog::textValueSelected, dialog, [=](const QString& text) {
+            if (const auto newName = text.simplified().toStdString(); newName != currentText)
+                redesign({.verb = SiteEdit::rename, .name = name, .to = newName});
+        });
+        dialog->open();
+    });
+}
+
 void addMachineMenu(
     QMenu& menu, const lab::Snapshot& snapshot, const lab::MachineView& machine, const RedesignHandler& redesign)
 {
@@ -47,6 +73,7 @@ void addMachineMenu(
     if (!machine.zone.empty())
         connectRedesignAction(submenu->addAction(sanitizeLabel(DesignText::tr("Take out of its zone"))),
             makeMoveChange(machine.name, {}), redesign);
+    addRenameEntry(*submenu, machine.name, machine.name, redesign);
     const bool isEmpty =
         std::ranges::find(snapshot.nodes, machine.name, &lab::NodeView::machine) == snapshot.nodes.end();
     auto* removal = submenu->addAction(sanitizeLabel(
@@ -106,11 +133,13 @@ void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const RedesignHa
 {
     connectRedesignAction(DesignText::addMachineEntry(menu), {.verb = SiteEdit::addMachine}, redesign);
     connectRedesignAction(DesignText::addZoneEntry(menu), {.verb = SiteEdit::addZone}, redesign);
+    addRenameEntry(menu, {}, snapshot.guide.title, redesign);
     menu.addSeparator();
     for (const auto& zone : snapshot.site.zones) {
         auto* submenu = menu.addMenu(sanitizeLabel(sanitizeLine(zone.name)));
         connectRedesignAction(
             DesignText::addMachineEntry(*submenu), {.verb = SiteEdit::addMachine, .to = zone.name}, redesign);
+        addRenameEntry(*submenu, zone.name, zone.name, redesign);
         connectRedesignAction(
             submenu->addAction(sanitizeLabel(DesignText::tr("Remove the zone, and keep its machines"))),
             {.verb = SiteEdit::remove, .name = zone.name}, redesign);
@@ -126,6 +155,8 @@ QString redesignText(const lab::SiteEdit& change, const QString& result)
     if (change.verb == SiteEdit::move)
         return resultName.isEmpty() ? DesignText::tr("%1 stands by itself now.").arg(name)
                                     : DesignText::tr("%1 was moved to %2.").arg(name, resultName);
+    if (change.verb == SiteEdit::rename)
+        return DesignText::tr("The new name is %1.").arg(resultName);
     if (change.verb == SiteEdit::remove)
         return DesignText::tr("%1 was removed.").arg(name);
     return DesignText::tr("%1 was added. Drag a node onto it, or use the node's menu.").arg(resultName);

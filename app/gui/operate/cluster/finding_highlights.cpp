@@ -1,17 +1,19 @@
 #include "gui/operate/cluster/finding_highlights.h"
 
+#include "base/i18n.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
 
 namespace halab::app {
 
-FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding, const lab::Snapshot& snapshot)
+FindingHighlights highlightsForFinding(const std::string& rule, const std::string& text, const lab::Snapshot& snapshot)
 {
     constexpr double highlightStrength = 0.7;
     FindingHighlights out;
     std::vector<const lab::NodeView*> mentionedNodes;
-    const auto message = QString::fromStdString(finding.message);
+    const auto message = QString::fromStdString(text);
     for (const auto& node : snapshot.nodes) {
         const auto name = QString::fromStdString(node.name);
         const QRegularExpression word(
@@ -21,8 +23,7 @@ FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding
         mentionedNodes.push_back(&node);
         out.nodes[name] = {.text = {}, .strength = highlightStrength};
     }
-    const bool isAboutAlerts = finding.rule == "alertmanager-not-told",
-               isAboutGossip = finding.rule == "cluster-not-connected";
+    const bool isAboutAlerts = rule == "alertmanager-not-told", isAboutGossip = rule == "cluster-not-connected";
     if (!isAboutAlerts && !isAboutGossip)
         return out;
     const auto sourceKind = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
@@ -34,7 +35,11 @@ FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding
             });
             if (source != target && source->kind == sourceKind && target->kind == lab::NodeKind::Alertmanager &&
                 !linkExists)
-                out.missingLinks.push_back({.from = source->name, .to = target->name, .layer = layer, .cut = true});
+                out.missingLinks.push_back({.from = source->name,
+                    .to = target->name,
+                    .layer = layer,
+                    .cut = true,
+                    .fault = I18n::tr("not configured")});
         }
     }
     return out;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Determines which nodes and links to highlight in the topology view for a lint finding.
+// Determines which nodes and links to highlight in the topology view for a finding of `check` or the drill.
 
 #include "check/finding.h"
 #include "exercise/snapshot.h"
@@ -15,6 +15,6 @@ struct FindingHighlights {
     std::vector<lab::LinkView> missingLinks; ///< alert or gossip links that should exist but don't
 };
 
-FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding, const lab::Snapshot& snapshot);
+FindingHighlights highlightsForFinding(const std::string& rule, const std::string& text, const lab::Snapshot& snapshot);
 
 } // namespace halab::app

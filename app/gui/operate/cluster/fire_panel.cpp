@@ -36,6 +36,7 @@ bool isLabAlertmanager(const lab::NodeView& node) { return node.kind == lab::Nod
 void FirePanel::clear()
 {
     m_snapshot.reset();
+    m_servers.clear();
     m_rules.clear();
     m_pastedAlerts.clear();
     qDeleteAll(m_nodeCheckBoxes);
@@ -69,6 +70,12 @@ void FirePanel::showSnapshot(const lab::SnapshotPtr& snapshot)
         m_isFirePending = false;
         fire();
     }
+    // The real Prometheus, whose time cannot be controlled, has no way to accept an alert.
+    const bool hasPrometheus = m_controller.canControlTime() &&
+        std::ranges::count(snapshot->nodes, lab::NodeKind::Prometheus, &lab::NodeView::kind) > 0;
+    m_sendToTabs->button(QStringLiteral("all"))->setEnabled(hasPrometheus);
+    if (!hasPrometheus)
+        m_sendToTabs->setCurrent(QStringLiteral("some"));
     updateFiredCards();
     if (isVisible() && !m_forecastTimer.isActive())
         m_forecastTimer.start();
@@ -97,13 +104,15 @@ void FirePanel::fetchRules()
                 std::map<std::string, std::string> files;
                 for (const auto& file : settings.files)
                     files[file.path] = file.text;
-                for (auto& rule : predictRuleAlerts(name, files, *m_snapshot)) {
+                m_servers[name] = readServerFiles(files);
+                for (auto& rule : predictRuleAlerts(name, m_servers[name], *m_snapshot)) {
                     const bool isKnown = std::ranges::any_of(m_rules,
                         [&](const RuleAlert& known) { return known.name == rule.name && known.labels == rule.labels; });
                     if (!isKnown) // replicas have the same rules
                         m_rules.push_back(std::move(rule));
                 }
                 updatePresets();
+                updateForecast();
             });
         if (isLabAlertmanager(node) && !std::exchange(hasRequestedPeerTimeout, true))
             m_controller.settings(QString::fromStdString(name), this, [this](const lab::NodeSettings& settings) {
@@ -204,11 +213,21 @@ std::vector<std::string> FirePanel::selectedAlertmanagers() const
     return out;
 }
 
+std::vector<std::string> FirePanel::selectedNodes() const
+{
+    std::vector<std::string> servers;
+    if (m_snapshot && m_sendToTabs->current() == u"all")
+        for (const auto& node : m_snapshot->nodes)
+            if (node.kind == lab::NodeKind::Prometheus)
+                servers.push_back(node.name);
+    return servers.empty() ? selectedAlertmanagers() : servers;
+}
+
 void FirePanel::updateForecast()
 {
     importPayload(m_labelsEdit->toPlainText()); // the user may have pasted JSON into the editor
     const auto labels = readLabels(m_labelsEdit->toPlainText().toStdString());
-    const auto nodes = selectedAlertmanagers();
+    const auto nodes = selectedNodes();
     m_fireButton->setEnabled(labels.has_value() && !nodes.empty() && m_snapshot != nullptr);
     m_forecastCard->setVisible(labels.has_value() && m_snapshot != nullptr);
     if (!labels)
@@ -217,7 +236,7 @@ void FirePanel::updateForecast()
         showStatus({}, StatusKind::None);
     if (!m_snapshot)
         return;
-    const auto prediction = forecastAlert(*labels, nodes, *m_snapshot, m_peerTimeout);
+    const auto prediction = forecastAlert(*labels, nodes, *m_snapshot, m_peerTimeout, m_servers);
     QStringList groups, receivers, firstNotifications;
     for (const auto& message : prediction.notifications) {
         groups << message.group;
@@ -262,7 +281,7 @@ void FirePanel::fire()
     const auto duration = std::chrono::seconds{m_durationBox->currentData().toInt()};
     const auto name = alertName(*labels);
     const lab::PostedAlert alert{
-        .nodes = selectedAlertmanagers(), .labels = *labels, .age = {}, .duration = duration, .resendInterval = {}};
+        .nodes = selectedNodes(), .labels = *labels, .age = {}, .duration = duration, .resendInterval = {}};
     showStatus(tr("%1 is firing.").arg(name), StatusKind::Note);
     m_controller.fireAlert(alert, this, [this, name](const QString& error) {
         if (!error.isEmpty())
@@ -276,7 +295,8 @@ QString FirePanel::notificationCountText(const lab::FiredAlert& alert)
 {
     auto& groups = m_groupKeysByAlert[alert.id];
     if (groups.empty())
-        for (const auto& message : forecastAlert(alert.labels, alert.nodes, *m_snapshot, m_peerTimeout).notifications)
+        for (const auto& message :
+            forecastAlert(alert.labels, alert.nodes, *m_snapshot, m_peerTimeout, m_servers).notifications)
             groups.push_back(message.groupKey);
     const int count = m_sentCounts.count(groups, alert.since, m_snapshot->now);
     return count == 0 ? tr("no notification yet")

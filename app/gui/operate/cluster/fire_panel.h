@@ -70,12 +70,15 @@ private:
     QString notificationCountText(const lab::FiredAlert& alert);
     void addFiredCard(const lab::FiredAlert& alert);
     std::vector<std::string> selectedAlertmanagers() const;
+    /// Returns the nodes that get the alert first: the Prometheus servers if possible, or else the Alertmanagers.
+    std::vector<std::string> selectedNodes() const;
     void applyTheme();
 
     LabController& m_controller;
     lab::SnapshotPtr m_snapshot;
     std::vector<RuleAlert> m_rules;
     std::vector<AlertLabels> m_pastedAlerts;
+    std::map<std::string, deploy::PrometheusSetup> m_servers;
     Duration m_peerTimeout = alertmanager::defaultPeerTimeout;
     /// Identify the displayed Alertmanagers and fired alerts, so that their widgets are only rebuilt on a change.
     QString m_nodesKey, m_firedKey;

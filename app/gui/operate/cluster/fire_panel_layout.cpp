@@ -98,9 +98,8 @@ void FirePanel::makeForm(QVBoxLayout* column)
     addField(tr("L&abels"), m_labelsEdit);
     m_sendToTabs = new TabStrip(this, TabStrip::Look::Segments);
     m_sendToTabs->setObjectName(QStringLiteral("toldTo"));
-    m_sendToTabs->setTabs(
-        {{QStringLiteral("all"), tr("Every Alertmanager")}, {QStringLiteral("some"), tr("Only some…")}});
-    addField(tr("Send to"), m_sendToTabs);
+    m_sendToTabs->setTabs({{QStringLiteral("all"), tr("Prometheus")}, {QStringLiteral("some"), tr("Alertmanagers…")}});
+    addField(tr("Fire at"), m_sendToTabs);
     m_nodeBox = new QWidget(this);
     m_nodeColumn = new QVBoxLayout(m_nodeBox);
     m_nodeColumn->setContentsMargins(4, 0, 0, 0);

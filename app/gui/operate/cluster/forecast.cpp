@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/lab_time.h"
+#include "gui/operate/cluster/alert_texts.h"
 
 #include <QCoreApplication>
 
@@ -103,23 +104,40 @@ QString receiverText(const alertmanager::Config& config, const std::string& name
 
 } // namespace
 
-AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& alertmanagers,
-    const lab::Snapshot& snapshot, Duration peerTimeout)
+AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& nodes,
+    const lab::Snapshot& snapshot, Duration peerTimeout, const std::map<std::string, deploy::PrometheusSetup>& servers)
 {
+    // Follow the alert from the running Prometheus servers and load balancers.
+    auto alertmanagers = nodes;
+    auto sentLabels = labels;
+    for (const auto kind : {lab::NodeKind::Prometheus, lab::NodeKind::Balancer})
+        for (const auto& link : snapshot.links) {
+            const auto source = std::ranges::find(snapshot.nodes, link.from, &lab::NodeView::name);
+            if (link.layer != lab::LinkLayer::Alert || link.cut || std::ranges::count(alertmanagers, link.from) == 0 ||
+                source == snapshot.nodes.end() || source->kind != kind || source->state != lab::NodeState::Running)
+                continue;
+            const auto server = servers.find(link.from);
+            if (const auto sent = server == servers.end() ? sentLabels : labelsSentBy(server->second, labels)) {
+                alertmanagers.push_back(link.to);
+                sentLabels = *sent;
+            }
+        }
+
     // Of the running members that receive the alert, the one with the lowest position sends the notification.
     const lab::NodeView* sender = nullptr;
     for (const auto& node : snapshot.nodes) {
         const bool isUp = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
-        if (isUp && std::ranges::find(alertmanagers, node.name) != alertmanagers.end() &&
+        if (isUp && node.kind == lab::NodeKind::Alertmanager &&
+            std::ranges::find(alertmanagers, node.name) != alertmanagers.end() &&
             (sender == nullptr || node.position < sender->position))
             sender = &node;
     }
     if (sender == nullptr)
-        return {.error = ForecastText::tr("None of these Alertmanagers is running.")};
+        return {.error = ForecastText::tr("Nobody would be notified: the alert reaches no running Alertmanager.")};
     const auto config = runningConfig(cachedApiResponse(snapshot, sender->name, "/api/v2/status"), sender->name);
     if (!config)
         return {.error = ForecastText::tr("The configuration of %1 is not known yet.").arg(sanitizeLine(sender->name))};
-    const auto alert = model::Labels::from({labels.begin(), labels.end()});
+    const auto alert = model::Labels::from({sentLabels.begin(), sentLabels.end()});
     const auto alerts = cachedApiResponse(snapshot, sender->name, "/api/v2/alerts");
     const auto tree = alertmanager::Route::build(config->route);
     AlertForecast out;

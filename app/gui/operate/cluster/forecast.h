@@ -3,6 +3,7 @@
 // Predicts what would happen to an alert if it fired now, from an Alertmanager's running configuration, silences and
 // alerts. It uses the real routing tree and matchers. Mute and active time intervals are not considered.
 
+#include "deploy/prometheus_setup.h"
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
 
@@ -27,9 +28,10 @@ struct AlertForecast {
 };
 
 /// Predicts how an alert with `labels` would be routed and when it would be notified, if it were sent to
-/// `alertmanagers`. `peerTimeout` is how long an Alertmanager waits per position in the cluster
-/// (--cluster.peer-timeout).
-AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& alertmanagers,
-    const lab::Snapshot& snapshot, Duration peerTimeout);
+/// `nodes`. `peerTimeout` is how long an Alertmanager waits per position in the cluster
+/// (--cluster.peer-timeout). `servers` holds the configurations of the Prometheus servers among `nodes`.
+AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& nodes,
+    const lab::Snapshot& snapshot, Duration peerTimeout,
+    const std::map<std::string, deploy::PrometheusSetup>& servers = {});
 
 } // namespace halab::app

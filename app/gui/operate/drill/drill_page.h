@@ -55,7 +55,8 @@ Q_SIGNALS:
     void themeToggleRequested();
     void copyLinkRequested();
     /// Emitted when the recording for "Watch it" is ready.
-    void recordingReady(const QByteArray& file, const halab::lab::drill::DrillFinding& finding);
+    void recordingReady(const QByteArray& file, const halab::lab::drill::DrillFinding& finding,
+        const std::optional<halab::deploy::RootCause>& cause);
 
 protected:
     bool focusNextPrevChild(bool next) override;

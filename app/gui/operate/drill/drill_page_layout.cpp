@@ -185,7 +185,10 @@ void DrillPage::connectSignals()
     connect(m_runner, &AsyncDrillRunner::recorded, this, [this](const QByteArray& file) {
         const auto finding = m_findingBeingRecorded.value_or(lab::drill::DrillFinding());
         resetRecordingState();
-        Q_EMIT recordingReady(file, finding);
+        const auto& findings = m_lastUpdate.result.report.findings;
+        const auto* cause = m_lastUpdate.result.causeOf(
+            std::size_t(std::ranges::find(findings, finding.id, &lab::drill::DrillFinding::id) - findings.begin()));
+        Q_EMIT recordingReady(file, finding, cause ? std::optional(*cause) : std::nullopt);
     });
     connect(m_runner, &AsyncDrillRunner::recordingFailed, this, [this](const QString& error) {
         resetRecordingState();

@@ -21,6 +21,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace halab::app {
@@ -63,6 +64,12 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
     }
     m_deployment = std::move(*deployment);
     m_settingsForm->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
+    std::set<std::string> machines;
+    for (const auto& server : m_deployment.servers)
+        machines.insert(server.placement.machine);
+    machines.erase(std::string());
+    m_settingsForm->suggestTarget(
+        machines.size() > 1 ? QStringLiteral("compose-two-machines") : QStringLiteral("compose"));
     m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
                             .arg(sanitizeLine(title)));
     m_openFolderButton->hide();

@@ -98,6 +98,7 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     m_errorLabel->hide();
     column->addWidget(m_errorLabel);
 
+    connect(m_targets, &PairList::selectedByUser, this, [this] { m_isTargetChosen = true; });
     connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onInputChanged);
     connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onInputChanged);
     for (auto* field : {m_notificationUrlField, m_heartbeatUrlField})
@@ -107,18 +108,28 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
 
 void ExportSettingsForm::setMachineCount(int count)
 {
-    constexpr int firstExampleHost = 11, fieldsPerRow = 2;
+    constexpr int firstExampleHost = 11;
     while (m_machineFields.size() < count) {
         const int number = int(m_machineFields.size());
         auto* field = makeField("", tr("Address of machine %1").arg(number + 1),
             QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
         field->setObjectName(QStringLiteral("exportMachine%1").arg(number + 1));
-        m_machineGrid->addWidget(field, number / fieldsPerRow, number % fieldsPerRow);
+        auto* label = new QLabel(QStringLiteral("machine-%1").arg(number + 1), m_machinesBox);
+        connect(field, &QObject::destroyed, label, &QObject::deleteLater);
+        m_machineGrid->addWidget(label, number, 0);
+        m_machineGrid->addWidget(field, number, 1);
         connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
         m_machineFields << field;
     }
     while (m_machineFields.size() > count)
         delete m_machineFields.takeLast();
+}
+
+void ExportSettingsForm::suggestTarget(const QString& name)
+{
+    if (!m_isTargetChosen)
+        m_targets->setCurrent(name);
+    m_machinesBox->setVisible(target().needsMachineAddresses);
 }
 
 const deploy::ExportTarget& ExportSettingsForm::target() const

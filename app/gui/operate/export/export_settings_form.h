@@ -26,6 +26,8 @@ public:
     /// Sets the number of input fields for machine addresses. The fields are shown only if the selected export platform
     /// needs such addresses.
     void setMachineCount(int count);
+    /// Selects the target `name`, unless the user has already chosen one.
+    void suggestTarget(const QString& name);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
     /// falls back to the field's example address.
     deploy::ExportOptions answers() const;
@@ -44,6 +46,7 @@ private:
     QList<QLineEdit*> activeFields() const;
 
     PairList* m_targets = nullptr;
+    bool m_isTargetChosen = false;
     TabStrip* m_timings = nullptr;
     QWidget* m_machinesBox = nullptr;
     QGridLayout* m_machineGrid = nullptr;

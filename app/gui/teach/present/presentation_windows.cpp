@@ -94,13 +94,15 @@ void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
     m_notes->setProjectorContent(pair);
 }
 
-/// Makes a new question visible on the projector. Closes the overview or node comparison that the teacher may have
-/// selected there.
+/// Makes a new question or step visible on the projector. Closes the overview or node comparison that the teacher may
+/// have selected there.
 void PresentationWindows::revealNewQuestion()
 {
     const auto* shown = m_presenter->moments().shown();
     const auto question = shown ? shown->question.id : QString();
     if (std::exchange(m_shownQuestionId, question) != question && !question.isEmpty() && m_projector->pair())
+        setPair(std::nullopt);
+    if (const int step = shown ? shown->step : -1; std::exchange(m_shownStep, step) != step && m_projector->pair())
         setPair(std::nullopt);
 }
 

@@ -55,6 +55,7 @@ private:
     std::unique_ptr<ProjectorView> m_projector;
     std::unique_ptr<NotesView> m_notes;
     QString m_shownQuestionId;
+    int m_shownStep = -1;
     /// The theme to restore after the presentation. It is the user's latest choice, made before or during the
     /// presentation.
     Theme::Mode m_userTheme;

@@ -117,7 +117,7 @@ QStringList nodeStateLines(const lab::NodeView& node)
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "sent 1 notification"),
             QT_TRANSLATE_NOOP("ProjectorContent", "sent %1 notifications"), node.notificationsSent);
     } else if (node.kind == lab::NodeKind::Prometheus) {
-        lines << PairText::tr("%1 of %2 targets up").arg(node.targetsUp).arg(node.targetsTotal);
+
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert pending"),
             QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts pending"), node.alertsPending);
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert firing"),

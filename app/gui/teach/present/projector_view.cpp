@@ -13,6 +13,7 @@
 #include "gui/views/sequence/step_story_view.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/evidence_pane.h"
 
 #include <QKeyEvent>
 #include <QLabel>
@@ -39,6 +40,7 @@ constexpr int cursorHideDelayMs = 2000;
 
 ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QWidget* parent)
     : QWidget(parent)
+    , m_controller(controller)
     , m_presenter(presenter)
     , m_content(new QWidget(this))
     , m_header(new QWidget(m_content))
@@ -56,7 +58,6 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     setObjectName(QStringLiteral("projector"));
     setWindowTitle(tr("HA Lab: projector"));
     setFocusPolicy(Qt::StrongFocus);
-    setMouseTracking(true);
     m_stack->setMinimumSize(1, 1);
     for (auto* page : std::initializer_list<QWidget*>{m_topologyView, m_pairView, m_question, m_story}) {
         page->setMinimumSize(1, 1);
@@ -67,17 +68,18 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     m_waitingLabel->setObjectName(QStringLiteral("waiting"));
     m_waitingLabel->setAlignment(Qt::AlignCenter);
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_content->setAttribute(Qt::WA_TransparentForMouseEvents); // a click anywhere advances the lesson
+    m_story->setAttribute(Qt::WA_TransparentForMouseEvents); // a click on it advances the lesson
+    connectTopology();
     m_story->setFrameShape(QFrame::NoFrame);
     m_story->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_story->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(&controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& events) {
-        for (const auto& event : *events)
-            m_storyReader.onEvent(event);
-    });
+    connect(&controller, &LabController::eventsArrived, this, &ProjectorView::addEvents);
     m_hideCursorTimer.setSingleShot(true);
     m_hideCursorTimer.setInterval(cursorHideDelayMs);
-    connect(&m_hideCursorTimer, &QTimer::timeout, this, [this] { setCursor(Qt::BlankCursor); });
+    connect(&m_hideCursorTimer, &QTimer::timeout, this, [this] {
+        setCursor(Qt::BlankCursor);
+        m_topologyView->unsetCursor();
+    });
     connect(&presenter, &Presenter::momentChanged, this, &ProjectorView::showMoment);
     connect(&presenter, &Presenter::snapshotChanged, this, &ProjectorView::showSnapshot);
     connect(&presenter, &Presenter::messagesChanged, this,
@@ -88,10 +90,44 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     showCursorBriefly();
 }
 
-void ProjectorView::setHistory(const StateHistory* history)
+void ProjectorView::connectTopology()
 {
-    m_history = history;
+    connect(m_topologyView, &TopologyView::clusterSelected, &m_presenter, &Presenter::next);
+    connect(
+        m_topologyView, &TopologyView::whyRequested, &m_presenter, &Presenter::comparisonToggleRequested); // the story
+    connect(m_topologyView, &TopologyView::nodePressed, this, [this](const QString& node) {
+        Q_EMIT m_topologyView->nodeMenuRequested(
+            node, m_topologyView->mapToGlobal(m_topologyView->cardRect(node).center().toPoint()));
+    });
+    // A fault happens in the present, so its menu must not open over an earlier moment.
+    const auto showPresent = [this] { m_presenter.goTo(int(m_presenter.moments().all().size()) - 1); };
+    connect(m_topologyView, &TopologyView::nodeMenuRequested, this, showPresent);
+    connect(m_topologyView, &TopologyView::linkMenuRequested, this, showPresent);
+    connect(m_topologyView, &TopologyView::frameMenuRequested, this, showPresent);
+    for (auto* widget : findChildren<QWidget*>() + QWidgetList{this}) {
+        widget->setMouseTracking(true);
+        widget->installEventFilter(this);
+    }
+}
+
+void ProjectorView::setHistory(const StateHistory& history, const lab::EventBatch& events)
+{
+    m_history = &history;
+    m_evidence = new EvidencePane(m_controller, history, m_content);
+    m_evidence->setAttribute(Qt::WA_TransparentForMouseEvents);
+    connect(m_evidence, &EvidencePane::titleChanged, this, &ProjectorView::updateLayout);
+    for (const auto signal : {&LabController::opened, &LabController::restarting})
+        connect(&m_controller, signal, m_evidence, &EvidencePane::clear);
+    addEvents(events);
     showSnapshot();
+}
+
+void ProjectorView::addEvents(const lab::EventBatch& events)
+{
+    for (const auto& event : *events)
+        m_storyReader.onEvent(event);
+    if (m_evidence)
+        m_evidence->addEvents(events);
 }
 
 void ProjectorView::setPair(const std::optional<ProjectorContent>& pair)
@@ -120,8 +156,17 @@ void ProjectorView::showSnapshot()
         m_topologyView->clear();
         return m_clock->clear();
     }
-    m_topologyView->showSnapshot(snapshot,
-        m_history ? m_history->at(*snapshot, m_history->partsAt(snapshot->guide, snapshot->now)) : TopologyState());
+    const auto* moment = m_presenter.moments().shown();
+    auto state =
+        m_history ? m_history->forStep(*snapshot, snapshot->guide, moment ? moment->step : -1) : TopologyState();
+    for (auto& [name, card] : state.cards)
+        if (state.parts.evidence == lab::StepEvidence::Samples) // it shows the same, and the cards get a larger font
+            card.strip.reset();
+    m_topologyView->showSnapshot(snapshot, std::move(state));
+    if (m_evidence)
+        m_evidence->showSnapshot(snapshot, m_topologyView->state());
+    if (!moment && snapshot->guide.isCluster)
+        m_sentence->setTexts(tr("Click a node or a link to cause a fault."), tr("Space runs to the next event."));
     m_topologyView->showMessages(m_presenter.messages());
     if (m_pair && m_pair->overview == ProjectorContent::Overview::None)
         m_pairView->showComparison(*m_pair, snapshot);
@@ -168,7 +213,8 @@ void ProjectorView::updateLayout()
 {
     const qreal scale = std::min(width() / referenceWidth, height() / referenceHeight);
     const qreal textScale = scale * m_presenter.textScale();
-    constexpr qreal margin = 70, headerHeight = 60, sentenceHeight = 168, stepsHeight = 66;
+    constexpr qreal margin = 70, headerHeight = 60, sentenceHeight = 168, stepsHeight = 66, evidenceHeight = 190,
+                    evidenceFontSize = 23;
     auto* page = pageToShow();
     // The question view already displays the question text.
     const auto* moment = m_presenter.moments().shown();
@@ -190,8 +236,15 @@ void ProjectorView::updateLayout()
     const int padding = int(14 * scale);
     m_bottomPanelTop = height() - stepsPixels - sentencePixels;
     const int inset = page == m_topologyView ? int(margin * scale / 3) : left;
+    const bool hasEvidence = page == m_topologyView && m_evidence && !m_evidence->title().isEmpty();
+    const int evidencePixels = hasEvidence ? int(evidenceHeight * scale) : 0;
     m_stack->setGeometry(inset, headerPixels, width() - 2 * inset,
-        m_bottomPanelTop - headerPixels - (page == m_topologyView ? 0 : padding));
+        m_bottomPanelTop - headerPixels - (page == m_topologyView ? evidencePixels : padding));
+    if (m_evidence) {
+        m_evidence->setVisible(hasEvidence);
+        m_evidence->setGeometry(inset, m_bottomPanelTop - evidencePixels, width() - 2 * inset, evidencePixels);
+        m_evidence->setTextScale(evidenceFontSize * textScale / Theme::letter());
+    }
     m_stack->setCurrentWidget(page);
     m_story->setTextScale(backRowFontSize * textScale / Theme::letter());
     m_topologyView->setScale(backRowFontSize * textScale / Theme::letter());
@@ -240,7 +293,12 @@ void ProjectorView::mousePressEvent(QMouseEvent* event)
         m_presenter.back();
 }
 
-void ProjectorView::mouseMoveEvent(QMouseEvent* /*event*/) { showCursorBriefly(); }
+bool ProjectorView::eventFilter(QObject* /*watched*/, QEvent* event)
+{
+    if (event->type() == QEvent::MouseMove)
+        showCursorBriefly();
+    return false;
+}
 
 void ProjectorView::showCursorBriefly()
 {

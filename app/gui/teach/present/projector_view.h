@@ -1,8 +1,9 @@
 #pragma once
 
-// The full-screen window that the class sees: the topology view or a question, one sentence, and the row of steps. The
-// mouse cursor is hidden while idle. Essential text is 1/30 of the window's height, so that it is legible from eight
-// metres away.
+// The full-screen window that the class sees: the lesson's topology view and evidence or a question, one sentence, and
+// the row of steps. Nodes and links have their menus; a click anywhere else advances the lesson. The mouse cursor is
+// hidden while idle. Essential text is 1/30 of the window's height, so that it is legible from eight metres away. Cards
+// may be smaller in order to show their state.
 
 #include "gui/teach/present/projector_content.h"
 #include "lab/words/step_story.h"
@@ -28,6 +29,8 @@ class StepRow;
 class StepStoryView;
 class TopologyView;
 
+class EvidencePane;
+
 class ProjectorView : public QWidget {
     Q_OBJECT
 
@@ -36,7 +39,8 @@ public:
 
     /// Sets the source of the nodes' internal state. The main window owns `history`, which covers the run from its
     /// start and must outlive this view.
-    void setHistory(const StateHistory* history);
+    /// `events` are those of the run so far.
+    void setHistory(const StateHistory& history, const lab::EventBatch& events);
     /// Overrides what the projector shows. `pair` selects two nodes side by side, the topology view or the step's
     /// timeline. Pass std::nullopt to return to the presentation's normal content.
     void setPair(const std::optional<ProjectorContent>& pair);
@@ -50,7 +54,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
-    void mouseMoveEvent(QMouseEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
@@ -60,8 +64,12 @@ private:
     void showSnapshot();
     void showStory(const lab::Snapshot& snapshot);
     void showCursorBriefly();
+    void addEvents(const lab::EventBatch& events);
+    void connectTopology();
 
+    LabController& m_controller;
     Presenter& m_presenter;
+    EvidencePane* m_evidence = nullptr;
     const StateHistory* m_history = nullptr;
     lab::StoryBuilder m_storyReader;
     QWidget* m_content;

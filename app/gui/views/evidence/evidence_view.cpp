@@ -29,7 +29,7 @@ void EvidenceView::showSnapshot(const lab::SnapshotPtr& snapshot, const Topology
 {
     m_snapshot = snapshot;
     m_target = state.sampleTarget;
-    setEvidence(state.parts.evidence);
+    m_evidence = state.parts.evidence;
     if (isVisible() && !m_refreshTimer.isActive())
         m_refreshTimer.start();
 }
@@ -39,16 +39,7 @@ void EvidenceView::clear()
     m_samples = {};
     m_pods = {};
     m_snapshot.reset();
-    setEvidence(lab::StepEvidence::Story);
     setLanes({});
-}
-
-void EvidenceView::setEvidence(lab::StepEvidence evidence)
-{
-    if (std::exchange(m_evidence, evidence) == evidence)
-        return;
-    setAccessibleName(evidence == lab::StepEvidence::Pods ? tr("Pods") : tr("Samples"));
-    Q_EMIT titleChanged(evidence == lab::StepEvidence::Story ? QString() : accessibleName());
 }
 
 void EvidenceView::showEvent(QShowEvent* /*event*/) { refresh(); }

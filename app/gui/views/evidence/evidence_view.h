@@ -25,16 +25,10 @@ public:
     void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state);
     void clear();
 
-Q_SIGNALS:
-    /// Emitted with the page's new title when the exercise selects different content for it, such as samples or pods.
-    /// `title` is empty if the step uses the event timeline instead of this page.
-    void titleChanged(const QString& title);
-
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void setEvidence(lab::StepEvidence evidence);
     void refresh();
 
     const ScrapeHistory& m_scrapes;

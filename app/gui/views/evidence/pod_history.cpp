@@ -49,8 +49,8 @@ LaneItem podBand(ContainerPhase phase, bool isReady)
 void PodHistory::add(const Event& event)
 {
     constexpr std::size_t eventsMax = 4096;
-    constexpr std::array<std::string_view, 4> podKinds{
-        kind::podReady, kind::podUnready, kind::probeFailed, kind::statefulSetStatus};
+    constexpr std::array<std::string_view, 5> podKinds{
+        kind::machineCordoned, kind::podReady, kind::podUnready, kind::probeFailed, kind::statefulSetStatus};
     if (containerPhaseAfter(event) || std::ranges::count(podKinds, event.kind) > 0)
         m_events.push_back(event);
     if (m_events.size() > eventsMax)
@@ -108,7 +108,7 @@ Lane PodHistory::statefulSetLane(const std::string& name, Time now) const
     }
     for (auto& band : lane.items) {
         const auto length = tr("%1 s").arg(qRound(seconds(band.to - band.from)));
-        band.labels = QStringList{tr("outage: %1").arg(length), length};
+        band.labels = QStringList{tr("outage: %1").arg(length), tr("outage"), length};
     }
     return lane;
 }
@@ -129,6 +129,9 @@ Lanes PodHistory::lanes(const lab::Snapshot& snapshot) const
         if (!lane.items.empty())
             lastChange = std::max(lastChange, lane.items.back().from);
     }
+    for (const auto& event : m_events)
+        if (event.kind == kind::machineCordoned && event.at <= snapshot.now)
+            out.dividers.emplace_back(event.at, QStringLiteral("drain ") + sanitizeLine(event.fieldText("machine")));
     for (const auto& name : statefulSets)
         out.rows.push_back(statefulSetLane(name, snapshot.now));
     // Keep the minute before the latest change in view while the student reads, for up to five minutes.

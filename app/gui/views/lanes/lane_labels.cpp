@@ -60,9 +60,15 @@ private:
             out.push_back(inBand(box.left() + m_sizes.padding));
             for (const auto& other : m_occupied)
                 out.push_back(inBand(other.right() + m_sizes.padding));
-            std::erase_if(out,
-                [&](const QRectF& label) { return label.left() < box.left() || label.right() + gap > box.right(); });
+            std::erase_if(out, [&](const QRectF& label) {
+                return label.left() < box.left() + m_sizes.padding || label.right() + gap > box.right();
+            });
             std::ranges::sort(out, {}, &QRectF::left);
+            if (!out.empty() && placed.item().style == LaneItem::Style::Outlined) // samples may sit on its ends
+                out.insert(out.begin(), inBand(box.center().x() - width / 2));
+            if (box.width() < 2 * m_sizes.markWidth)
+                return out; // a label outside would seem to belong to its neighbour
+
         } else {
             out.push_back(inBand(box.right() + gap));
         }
@@ -75,12 +81,12 @@ private:
     }
 
     /// Returns true if `placed` may put its label into `box`. A mark's label may lie on a bar with an icon, which shows
-    /// a lasting state. The other bars are waits, whose own label matters more.
+    /// a lasting state. The other bars are waits, whose own label gives way only to a decisive mark.
     bool isFree(const QRectF& box, const PlacedLaneItem& placed) const
     {
         const auto blocks = [&](const PlacedLaneItem* bar) {
-            const bool isBackground =
-                placed.shape == LaneItem::Shape::Mark && bar->item().icon != RunMark::Icon() && bar->box.contains(box);
+            const bool isBackground = placed.shape == LaneItem::Shape::Mark &&
+                (bar->item().icon != RunMark::Icon() || placed.item().isDecisive) && bar->box.contains(box);
             return bar != &placed && bar->box.intersects(box) && !isBackground;
         };
         return m_area.contains(box) && std::ranges::none_of(m_bars, blocks) &&

@@ -41,7 +41,8 @@ LaneItem makeSequenceItem(const SequenceItem& source, Time now)
                                                     : LaneItem::Style::Normal,
         .labels = source.kind == Wait ? waitLabels(source, now) : QStringList(source.text),
         .sentAt = source.from,
-        .isDecisive = source.kind == Decision || !isZero(source.previousArrival)};
+        .isDecisive = source.kind == Decision || (source.isLost && source.colorName != u"scrape") ||
+            !isZero(source.previousArrival)};
     if (!isZero(source.previousArrival))
         item.labels.prepend(source.text + QStringLiteral(", ") +
             SequenceView::tr("%1 apart").arg(distanceText(source.to - source.previousArrival)));

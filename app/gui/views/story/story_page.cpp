@@ -242,7 +242,7 @@ void StoryPage::showStoryOf(const QString& group, const QString& receiver, const
     // Each integration of a receiver has its own story. Pick the one that contains the notification.
     const auto distance = [&](const NotificationStory& story) {
         auto out = Duration::max();
-        if (sanitizeLine(story.target.receiver) != receiver)
+        if (!receiver.isEmpty() && sanitizeLine(story.target.receiver) != receiver)
             return out;
         for (const auto& message : story.notifications)
             if (message.group == key)

@@ -47,9 +47,8 @@ public:
     void chooseFiles(bool append = false);
     /// Analyzes the trace events of a lab that started at `labStart`. The page then shows lab time.
     void readEvents(const std::vector<Event>& events, Time labStart);
-    /// Removes the title, the status bar and the navigation, for use as a page of the bottom pane. Returns the
-    /// remaining controls, which the caller must place.
-    QWidget* embedInPane();
+    /// Removes the top bar and the status bar, so that the page fits into the pane of a run.
+    void embedInPane();
     /// Shows the notification history of the alert group `group` at `receiver`. If `received` (RFC 3339) is given, also
     /// selects the notification received at that time. Does nothing if there is no such history.
     void showStoryOf(const QString& group, const QString& receiver, const QString& received = {});

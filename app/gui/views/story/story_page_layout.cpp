@@ -113,7 +113,7 @@ StoryPage::StoryPage(QWidget* parent)
     applyTheme();
 }
 
-QWidget* StoryPage::embedInPane()
+void StoryPage::embedInPane()
 {
     m_isEmbedded = true;
     m_title->parentWidget()->hide();
@@ -124,13 +124,7 @@ QWidget* StoryPage::embedInPane()
     m_answer->parentWidget()->layout()->setContentsMargins(14, 8, 14, 8);
     m_scroll->widget()->layout()->setContentsMargins(10, 4, 10, 10);
     m_addFile->parentWidget()->layout()->itemAt(0)->layout()->addWidget(m_copyButton);
-    for (auto* label : m_selectors->findChildren<QLabel*>())
-        label->hide();
-    auto* tools = new QWidget(this);
-    auto* row = new QHBoxLayout(tools);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_selectors);
-    return tools;
+    static_cast<QBoxLayout*>(m_scroll->widget()->layout())->insertWidget(0, m_selectors);
 }
 
 QFrame* StoryPage::makeTopBar()

@@ -166,7 +166,11 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     const auto isActive = [&](const RecordChange* silence) {
         return silence->starts <= moment && moment < silence->ends;
     };
-    const auto active = std::ranges::find_if(changes, isActive);
+    // Prefer the node's own silence, because its peers' cards show theirs.
+    auto active = std::ranges::find_if(
+        changes, [&](const RecordChange* silence) { return isActive(silence) && silence->record.isLocal; });
+    if (active == changes.end())
+        active = std::ranges::find_if(changes, isActive);
     const RecordChange& shown = active == changes.end() ? *changes.front() : **active;
     auto record = withNewFlagAt(shown.record, moment);
     if (active == changes.end())

@@ -36,7 +36,7 @@ qreal widestNameWidth(const std::vector<lab::NodeView>& nodes, const QFont& font
     qreal longest = 0;
     for (const auto& node : nodes)
         if (withTargets || node.kind != lab::NodeKind::Target)
-            longest = std::max(longest, metrics.horizontalAdvance(sanitizeLine(node.name)));
+            longest = std::max(longest, metrics.horizontalAdvance(sanitizeLine(node.shownName())));
     return longest;
 }
 
@@ -112,8 +112,8 @@ lab::picture::DiagramMetrics::Card measureCard(
         const QFontMetricsF name(style.targetFont());
         const qreal height =
             std::clamp(heightPerTarget, style.targetSize.height() * heightScaleMin, style.targetSize.height());
-        return {
-            .size = {std::max(style.targetSize.width(), name.horizontalAdvance(sanitizeLine(node.name)) + 2), height},
+        return {.size = {std::max(style.targetSize.width(), name.horizontalAdvance(sanitizeLine(node.shownName())) + 2),
+                    height},
             .anchorSize = std::min(circleDiameter * style.em(), height - name.height() - 2)};
     }
     if (!job && style.kind == NodeCardStyle::Kind::Icon)

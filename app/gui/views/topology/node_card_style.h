@@ -34,6 +34,8 @@ struct NodeCardStyle {
     qreal columnGap = 0, rowGap = 0; ///< Minimum spacing between columns, and between the cards of a column.
     bool showsIcon = false; ///< The cards are wide enough for the node's icon beside the name.
 
+    int tokenSlots = 0; ///< How many tokens fit on a card, in place of its pill.
+
     QFont font(qreal scale, QFont::Weight weight = QFont::Normal) const;
     QFont nameFont() const;
     QFont roleFont() const;
@@ -44,6 +46,7 @@ struct NodeCardStyle {
     qreal em() const; ///< Returns the scaled font height in pixels, the unit for all spacing.
     qreal padding() const { return em() * 0.9; }
     qreal pillHeight() const;
+    qreal tokenHeight() const { return em() * 2.6; } ///< Includes the gap to the next token.
     /// Returns the side length of the icon for Kind::Icon.
     qreal iconSize() const { return em() * 3.4; }
 

@@ -25,7 +25,8 @@ void PhoneHistory::add(const Event& event)
                            .isResolved = classified->saysResolved,
                            .title = alertTitle(event),
                            .sender = classified->sender,
-                           .at = classified->at},
+                           .at = classified->at,
+                           .group = event.fieldText("group")},
         .receivedCount = std::max(classified->number, entries.empty() ? 0 : entries.back().receivedCount)});
     if (entries.size() > notificationsMax)
         entries.pop_front();

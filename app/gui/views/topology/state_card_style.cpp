@@ -53,7 +53,7 @@ public:
 
     qreal cardWidth(const lab::NodeView& node, const NodeCardState& card) const
     {
-        const qreal name = paddedTextWidth(m_style.nameFont(), sanitizeLine(node.name));
+        const qreal name = paddedTextWidth(m_style.nameFont(), sanitizeLine(node.shownName()));
         if (card.phone)
             return std::max(name, phoneContentWidth()) + 2 * (m_metrics.phoneBorderWidth + m_metrics.spacing);
         return std::max(node.kind == lab::NodeKind::Target ? name + 2 * m_style.em() : 0, contentWidth(card)) +
@@ -103,7 +103,8 @@ private:
                 m.iconWidth +
                     paddedTextWidth(m.boldFont,
                         firstClause(
-                            StateText::notificationKind({.kind = PhoneNotification::Kind::FalseResolved}, m_state)))});
+                            StateText::notificationKind({.kind = PhoneNotification::Kind::FalseResolved}, m_state)) +
+                            StateText::tr("Why?"))});
         return std::max(textWidth + 2 * m.spacing,
             paddedTextWidth(m.countFont, StateText::firingCount(sampleCount, m_state.parts.heartbeat)));
     }
@@ -157,21 +158,27 @@ void distributeSpareWidth(
 }
 
 std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
-    const QSizeF& available, StateStyleCandidate candidate)
+    const QSizeF& available, StateStyleCandidate candidate, int tokenSlots)
 {
     auto style = smallestCardStyle(plan.nodes, candidate.kind, candidate.fontScale);
     style.columnGap = candidate.gap;
+    style.tokenSlots = tokenSlots;
     style.rowGap = rowGapEm * style.em();
     StateCardStyle out{.cards = style, .measures = measureTopology(plan, style, available)};
     out.measures.alertmanagerGap = std::max(out.measures.alertmanagerGap, gossipGapEm * style.em());
     const CardWidthCalculator widths(plan, state, style);
+    const auto plainCards = out.measures.cards;
     for (int notificationCount = phoneNotificationsMax; notificationCount >= phoneNotificationsMin;
          --notificationCount) {
         for (const auto& node : plan.nodes) {
             const auto* card = plan.jobOf(node.name) ? nullptr : state.findCard(node.name);
-            if (auto& measured = out.measures.cards[node.name]; card)
+            auto& measured = out.measures.cards[node.name] = plainCards.at(node.name);
+            if (card)
                 measured = {.size = {std::max(measured.size.width, widths.cardWidth(node, *card)),
                                 stateCardHeight(node, *card, style, notificationCount)}};
+            if (state.tokens.contains(node.name)) // tokens extend into the padding
+                measured.size.height += tokenSlots * style.tokenHeight() - style.pillHeight() -
+                    style.padding() * (style.kind == fullCard ? 0.9 : 0);
         }
         if (const auto spare = spareWidth(plan, out.measures, available)) {
             distributeSpareWidth(plan, state, *spare, out);
@@ -215,13 +222,19 @@ qreal StateCardMetrics::heightOf(const NodeCardState& state) const
 std::optional<StateCardStyle> chooseStateCardStyle(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available)
 {
-    const auto hasState = [&](const lab::NodeView& node) { return state.findCard(node.name) != nullptr; };
+    const auto hasState = [&](const lab::NodeView& node) {
+        return state.findCard(node.name) != nullptr || state.tokens.contains(node.name);
+    };
     if (std::ranges::none_of(plan.nodes, hasState) || !plan.bundles.empty())
         return std::nullopt;
-    for (const auto& candidate : stateStyleCandidates)
-        if (candidate.fontScale * Theme::letter() >= stateFontPixelsMin)
-            if (auto style = tryStateCardStyle(plan, state, available, candidate))
-                return style;
+    // Long links matter more than a second token, and a second token more than a large font.
+    for (const bool hasLongLinks : {true, false})
+        for (int tokenSlots = state.tokenSlotsWanted(); tokenSlots > 0; --tokenSlots)
+            for (const auto& candidate : stateStyleCandidates)
+                if ((candidate.gap >= comfortableLinkLength) == hasLongLinks &&
+                    candidate.fontScale * Theme::letter() >= stateFontPixelsMin)
+                    if (auto style = tryStateCardStyle(plan, state, available, candidate, tokenSlots))
+                        return style;
     return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include "gui/views/topology/state_history.h"
 
 #include "gui/kit/theme/node_kind_styles.h"
+#include "gui/views/topology/state_texts.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -44,20 +45,61 @@ void StateHistory::add(const std::vector<Event>& events)
         m_scrapes.add(event);
         m_gossip.add(event);
         m_phones.add(event);
+        m_alerts.add(event);
+        m_actions.add(event);
+        m_writes.add(event);
         if (event.kind == kind::stepStarted)
             m_stepStarts.emplace(event.fieldText("step"), event.at);
     }
 }
 
-lab::TopologyDisplayOptions StateHistory::partsAt(const lab::GuideView& guide, Time moment) const
+const lab::StepView* StateHistory::stepAt(const lab::GuideView& guide, Time moment) const
 {
-    lab::TopologyDisplayOptions out;
+    const lab::StepView* out = nullptr;
     for (const auto& step : guide.steps) {
         const auto start = m_stepStarts.find(step.id);
         if (&step == &guide.steps.front() || (start != m_stepStarts.end() && start->second <= moment))
-            out = step.topologyOptions;
+            out = &step;
     }
     return out;
+}
+
+TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const
+{
+    const auto* shown =
+        step >= 0 && step < int(guide.steps.size()) ? &guide.steps[std::size_t(step)] : stepAt(guide, snapshot.now);
+    if (!shown)
+        return at(snapshot, {});
+    // The picture is live, so a phone cannot count for a step that later steps have already followed.
+    auto out = at(snapshot, shown->topologyOptions,
+        experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1));
+    out.charts = shown->charts;
+    if (const auto first = m_stepStarts.find(guide.steps.front().id); first != m_stepStarts.end())
+        out.actions = m_actions.summaries(std::max(out.stepStart, first->second), snapshot.now);
+    return out;
+}
+
+void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) const
+{
+    // The real programs report too little to follow a single alert.
+    const bool knowsAlerts =
+        m_alerts.isComplete() && (snapshot.runtime == "simulated" || snapshot.runtime == "loopback");
+    // A step that hides the samples may ask which replica the store has elected.
+    const bool showsWrites =
+        out.parts.evidence == lab::StepEvidence::Samples || out.parts.evidence == lab::StepEvidence::Charts;
+    for (const auto& node : snapshot.nodes) {
+        auto tokens = knowsAlerts ? m_alerts.tokens(node.name, snapshot.now, out.stepStart) : std::vector<CardToken>();
+        if (const auto write = m_writes.token(node.name, snapshot.now, snapshot.startedAt);
+            write && showsWrites && !isProcessDown(node))
+            tokens.push_back(*write);
+        const auto bringsTokens = [&](const lab::LinkView& link) {
+            return (link.from == node.name || link.to == node.name) && node.kind != lab::NodeKind::Balancer &&
+                ((link.layer == lab::LinkLayer::Alert && knowsAlerts) ||
+                    (link.layer == lab::LinkLayer::Write && showsWrites));
+        };
+        if (!tokens.empty() || std::ranges::any_of(snapshot.links, bringsTokens)) // so that the card keeps its size
+            out.tokens[node.name] = std::move(tokens);
+    }
 }
 
 bool onlyAsksQuestions(const lab::StepView& step)
@@ -82,7 +124,9 @@ Time StateHistory::experimentStart(const lab::GuideView& guide, Time moment, int
 TopologyState StateHistory::at(
     const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts, Time countFrom) const
 {
-    TopologyState out{.parts = parts, .labStartTime = snapshot.startedAt};
+    TopologyState out{.parts = parts, .labStartTime = snapshot.startedAt, .stepStart = countFrom};
+    if (parts != lab::TopologyDisplayOptions())
+        addTokens(snapshot, out);
     if (parts.samples || parts.evidence == lab::StepEvidence::Samples)
         addSamples(snapshot, out);
     for (const auto& node : snapshot.nodes) {

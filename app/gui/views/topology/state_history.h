@@ -5,8 +5,11 @@
 // because the event table discards old scrapes.
 
 #include "exercise/snapshot.h"
+#include "gui/views/topology/action_history.h"
+#include "gui/views/topology/alert_history.h"
 #include "gui/views/topology/gossip_history.h"
 #include "gui/views/topology/phone_history.h"
+#include "gui/views/topology/remote_write_history.h"
 #include "gui/views/topology/scrape_history.h"
 #include "gui/views/topology/topology_state.h"
 
@@ -27,9 +30,6 @@ public:
     const ScrapeHistory& scrapes() const { return m_scrapes; }
     void clear() { *this = {}; }
 
-    /// Returns which kinds of node state to display, as specified by the step that is active at `moment`. Uses the
-    /// first step before the exercise starts, and the last step after it ends.
-    lab::TopologyDisplayOptions partsAt(const lab::GuideView& guide, Time moment) const;
     /// Returns when the latest experiment up to `moment` began: the start of the latest step that does more than ask
     /// questions. Ignores the steps after the zero-based `lastStep`, unless that is negative.
     Time experimentStart(const lab::GuideView& guide, Time moment, int lastStep) const;
@@ -38,12 +38,22 @@ public:
     TopologyState at(
         const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts, Time countFrom = zeroTime) const;
 
+    /// Returns the state at the snapshot's time as the zero-based `step` of `guide` displays it. If `step` is negative,
+    /// uses the step that is active at that time.
+    TopologyState forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const;
+
 private:
+    /// Returns the step that is active at `moment`, or nullptr if the guide has no steps.
+    const lab::StepView* stepAt(const lab::GuideView& guide, Time moment) const;
+    void addTokens(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;
 
     ScrapeHistory m_scrapes;
     GossipHistory m_gossip;
     PhoneHistory m_phones;
+    AlertHistory m_alerts;
+    ActionHistory m_actions;
+    RemoteWriteHistory m_writes;
     std::map<std::string, Time> m_stepStarts; ///< The start time of each exercise step, by step ID.
 };
 

@@ -63,13 +63,40 @@ NotificationStyle notificationStyleOf(PhoneNotification::Kind kind)
 
 } // namespace
 
+QColor serverColor(int serverIndex)
+{
+    constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8}; // chart line colours that cannot be mistaken for an alert
+    const auto& colors = Theme::instance().colors();
+    return colors.lines.value(hues.at(std::size_t(std::max(serverIndex, 0)) % hues.size()), colors.scrape);
+}
+
+std::vector<QRectF> layOutPhone(
+    const QRectF& box, const lab::NodeView& node, const PhoneState& phone, const NodeCardStyle& style)
+{
+    const StateCardMetrics m(style);
+    const qreal side = m.phoneBorderWidth + m.spacing;
+    qreal top = box.top() + m.phoneBorderWidth + m.phoneHeaderHeight;
+    if (node.state != lab::NodeState::Running || !node.receiverFault.empty())
+        top += m.lineHeight + m.spacing;
+    if (!isZero(phone.silentSince))
+        top += m.recordHeight + 2 * m.spacing;
+    std::vector<QRectF> out;
+    bool hasDivider = false;
+    for (const auto& notification : phone.recentNotifications) {
+        top += notification.isFromEarlierStep && !std::exchange(hasDivider, true) ? m.lineHeight : 0;
+        if (top + m.notificationHeight + m.lineHeight > box.bottom() - side + 1)
+            break;
+        top =
+            out.emplace_back(box.left() + side, top, box.width() - 2 * side, m.notificationHeight).bottom() + m.spacing;
+    }
+    return out;
+}
+
 void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex, bool isHollow)
 {
-    // indexes of chart line colours that cannot be mistaken for an alert
-    constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8};
     const auto& colors = Theme::instance().colors();
-    const auto variant = std::size_t(std::max(serverIndex, 0)) % hues.size();
-    const auto color = colors.lines.value(hues.at(variant), colors.scrape);
+    const auto variant = std::max(serverIndex, 0) % 4;
+    const auto color = serverColor(serverIndex);
     painter.setPen(QPen(color, 1.2));
     painter.setBrush(isHollow ? colors.panel : color);
     const qreal half = size / 2;
@@ -133,6 +160,40 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.log, true);
     if (card.silences && !isProcessDown(node))
         paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.silences, false);
+}
+
+void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& tokens)
+{
+    const auto& m = m_metrics;
+    const auto& theme = Theme::instance();
+    const auto count = std::min(tokens.size(), std::size_t(m_style.tokenSlots));
+    QRectF row(box.left() - m.spacing, box.top(), box.width() + 2 * m.spacing, m_style.tokenHeight() - 2);
+    for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight())) {
+        const auto& token = tokens[i];
+        const auto color = token.isFromEarlierStep ? theme.colors().muted : theme.meaning(token.colorName);
+        const auto background = token.isFromEarlierStep ? theme.colors().canvas : theme.soft(color);
+        const auto textColor = theme.readable(color, background);
+        m_painter.setPen(token.isFromEarlierStep ? QPen(theme.colors().hairline) : QPen(Qt::NoPen));
+        m_painter.setBrush(background);
+        m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
+        QRectF title = row.adjusted(m.spacing, row.height() / 2 - m.lineHeight, -m.spacing / 2, 0),
+               status = withTopInset(title, m.lineHeight);
+        if (token.waitFraction >= 0)
+            m_painter.fillRect(QRectF(title.left(), row.bottom() - 1, title.width() * token.waitFraction, 2), color);
+        if (token.hasLogEntry) {
+            drawGlyph(m_painter, {status.left() + m_style.em() * 0.4, status.top() + m.lineHeight / 2},
+                m_style.em() * 0.85, Glyph::LogEntry);
+            status.adjust(m_style.em(), 0, 0, 0);
+        }
+        if (i + 1 == count && tokens.size() > count) {
+            const auto others = QStringLiteral(" +%1").arg(tokens.size() - count);
+            drawTextLine(status, others, m.boldFont, textColor, Qt::AlignRight);
+            status.adjust(0, 0, -QFontMetricsF(m.boldFont).horizontalAdvance(others), 0);
+        }
+        const auto fitted = fittedText(token.title, m.boldFont, title.width());
+        drawTextLine(title, fitted.text, fitted.font, textColor);
+        drawTextLine(status, token.status, m.plainFont, textColor);
+    }
 }
 
 void StatePainter::paintBand(const QRectF& box, const lab::NodeView& node)
@@ -242,7 +303,8 @@ void StatePainter::paintRecords(const QRectF& box, const StoredRecords& records,
     if (records.otherCount > 0)
         drawTextLine(box, QStringLiteral("+%1").arg(records.otherCount), m.boldFont, colors.muted, Qt::AlignRight);
     const auto& record = *records.newest;
-    const bool isActive = record.state == StoredRecord::State::Active;
+    // A silence stays in force, but an old log entry must not pass for that of the step's alert.
+    const bool isActive = record.state == StoredRecord::State::Active && (!isLog || record.at > m_state.stepStart);
     const auto background = isActive ? theme.soft(colors.gossip) : colors.canvas;
     m_painter.setPen(record.isNew ? QPen(colors.gossip, 1.8) : QPen(colors.hairline, 1));
     m_painter.setBrush(background);
@@ -279,7 +341,8 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     const qreal side = m.phoneBorderWidth + m.spacing;
     QRectF rest = box.adjusted(side, m.phoneBorderWidth + 2 * m.spacing, -side, -m.phoneBorderWidth - m.spacing);
     const auto muted = theme.readable(colors.muted, screen);
-    drawTextLine(rest, sanitizeLine(node.name), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
+    drawTextLine(
+        rest, sanitizeLine(node.shownName()), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
         StateText::firingCount(phone.firingCount, m_state.parts.heartbeat), m.countFont,
         isOn && phone.firingCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
@@ -299,15 +362,15 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
         paintNoHeartbeat(takeRow(m.recordHeight + m.spacing), phone.silentSince);
     int hiddenCount = phone.receivedCount;
     bool hasDivider = false;
-    for (const auto& notification : phone.recentNotifications) {
-        const bool needsDivider = notification.isFromEarlierStep && !std::exchange(hasDivider, true);
-        if (rest.height() + 1 < m.notificationHeight + m.lineHeight + (needsDivider ? m.lineHeight : 0))
-            break;
-        if (needsDivider)
+    auto next = phone.recentNotifications.begin();
+    for (const auto& row : layOutPhone(box, node, phone, m_style)) {
+        const auto& notification = *next++;
+        rest.setTop(row.bottom() + m.spacing);
+        if (notification.isFromEarlierStep && !std::exchange(hasDivider, true))
             drawTextLine(
-                takeRow(m.lineHeight - m.spacing), StateText::earlierSteps(), m.boldFont, muted, Qt::AlignHCenter);
+                row.translated(0, -m.lineHeight), StateText::earlierSteps(), m.boldFont, muted, Qt::AlignHCenter);
         m_painter.setOpacity(notification.isFromEarlierStep ? 0.55 : 1);
-        paintNotification(takeRow(m.notificationHeight), notification);
+        paintNotification(row, notification);
         m_painter.setOpacity(1);
         hiddenCount -= notification.kind == PhoneNotification::Kind::Failed ? 0 : 1;
     }
@@ -358,10 +421,12 @@ void StatePainter::paintNotification(const QRectF& box, const PhoneNotification&
         m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateCornerRadius, stateCornerRadius);
     m_painter.drawRoundedRect(box, stateCornerRadius, stateCornerRadius);
     const QRectF textBox = box.adjusted(m.spacing, m.spacing * 0.75, -m.spacing + 1, 0);
+    const auto link = explain::isUnwanted(notification.kind) ? u' ' + StateText::tr("Why?") : QString();
     drawName(textBox, StateText::notificationTitle(notification), m.boldFont, colors.text);
+    drawTextLine(withTopInset(textBox, m.lineHeight), link, m.boldFont, colors.accentText, Qt::AlignRight);
     paintNotificationIcon({textBox.left() + m.iconWidth * 0.4, textBox.top() + m.lineHeight * 1.5}, notification);
-    drawTextLine(textBox.adjusted(m.iconWidth, m.lineHeight, 0, 0), StateText::notificationKind(notification, m_state),
-        m.boldFont, theme.readable(style.color, style.background));
+    drawTextLine(textBox.adjusted(m.iconWidth, m.lineHeight, -QFontMetricsF(m.boldFont).horizontalAdvance(link), 0),
+        StateText::notificationKind(notification, m_state), m.boldFont, theme.readable(style.color, style.background));
     drawTextLine(withTopInset(textBox, 2 * m.lineHeight), StateText::notificationSender(notification), m.plainFont,
         theme.readable(colors.muted, style.background));
 }

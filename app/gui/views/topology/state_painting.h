@@ -12,6 +12,12 @@ namespace halab::app {
 /// the shape and colour. The four variants repeat from the fifth server on.
 void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex, bool isHollow = false);
 
+QColor serverColor(int serverIndex);
+
+/// Returns the boxes of the notifications that fit on a phone, in the order of PhoneState::recentNotifications.
+std::vector<QRectF> layOutPhone(
+    const QRectF& box, const lab::NodeView& node, const PhoneState& phone, const NodeCardStyle& style);
+
 class StatePainter {
 public:
     StatePainter(QPainter& painter, const NodeCardStyle& style, const TopologyState& state);
@@ -23,6 +29,9 @@ public:
     /// Paints a one-line summary of the node's state, for a projector or a narrow view. Depending on the node, it shows
     /// a chart of scraped samples, icons for the latest notifications, or the newest notification log entry or silence.
     void paintBand(const QRectF& box, const lab::NodeView& node);
+
+    /// Paints as many `tokens` as the style has slots for, and the number of the others.
+    void paintTokens(const QRectF& box, const std::vector<CardToken>& tokens);
 
     static qreal bandHeight(const NodeCardStyle& style) { return style.em() * 1.45; }
     static qreal phoneRadius(const NodeCardStyle& style) { return style.em() * 1.5; }

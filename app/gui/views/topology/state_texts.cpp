@@ -165,10 +165,15 @@ QString StateText::since(Time at, Time start) { return tr("since %1").arg(labTim
 
 QString StateText::accessibleDescription(const TopologyState& state, const lab::NodeView& node)
 {
+    QStringList out;
+    if (const auto action = state.actions.find(node.name); action != state.actions.end())
+        out << action->second;
+    if (const auto tokens = state.tokens.find(node.name); tokens != state.tokens.end())
+        for (const auto& token : tokens->second)
+            out << QStringLiteral("%1: %2").arg(token.title, token.status);
     const auto* card = state.findCard(node.name);
     if (!card)
-        return {};
-    QStringList out;
+        return out.join(QStringLiteral(". "));
     if (card->strip) {
         const auto& samples = card->strip->samples;
         const auto up = std::ranges::count(samples, true, &SampleStrip::Sample::isUp);

@@ -69,7 +69,10 @@ Status writeTopologyImage(TopologyView& view, const QString& path)
         return fail(
             ErrorKind::InvalidInput, TopologyExportText::tr("The name must end with .svg or .png.").toStdString());
     const auto size = view.scene().layout.size;
+    const auto selected = view.selectedNode();
+    view.setSelectedNode({}); // a selection would dim the links of all other nodes
     const auto bytes = renderPng({size.width, size.height}, [&](QPainter& painter) { view.paintEntireScene(painter); });
+    view.setSelectedNode(selected);
     HALAB_TRY(bytes);
     return writeReportFile(path.toStdString(), *bytes);
 }

@@ -1,8 +1,11 @@
 // Mouse, touch and keyboard handling of TopologyView.
 
+#include "base/rfc3339.h"
+#include "base/time.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/state_painting.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/views/topology/topology_viewport.h"
 
@@ -130,13 +133,29 @@ std::vector<lab::LinkView> TopologyView::linksAt(const QPointF& position) const
     });
 }
 
+const PhoneNotification* TopologyView::whyLinkAt(const QPointF& position) const
+{
+    const auto* node = plan().cardOf(cardAt(position));
+    const auto* card = node && m_showsState ? m_state.findCard(node->name) : nullptr;
+    if (!card || !card->phone)
+        return nullptr;
+    auto notification = card->phone->recentNotifications.begin();
+    for (const auto& box : layOutPhone(boxOf(*node), *node, *card->phone, m_cardStyle)) {
+        if (explain::isUnwanted(notification->kind) &&
+            box.adjusted(0.6 * box.width(), 0, 0, 0).contains(mapToScene(position)))
+            return &*notification;
+        ++notification;
+    }
+    return nullptr;
+}
+
 QString TopologyView::heldMessageTextAt(const QPointF& position) const
 {
-    const auto found = std::ranges::find_if(m_placedMessages, [&](const PlacedMessage& candidate) {
+    const auto found = std::ranges::find_if(m_messages.visibleMessages(), [&](const PlacedMessage& candidate) {
         return candidate.glyph.isHeld && !candidate.glyph.label.isEmpty() &&
             candidate.area.contains(mapToScene(position));
     });
-    if (found == m_placedMessages.end())
+    if (found == m_messages.visibleMessages().end())
         return {};
     const auto& message = found->glyph;
     const auto text = message.layer == lab::LinkLayer::Gossip ? tr("On its way by gossip from %2 to %3: %1")
@@ -201,8 +220,14 @@ bool TopologyView::event(QEvent* event)
 
 void TopologyView::mousePressEvent(QMouseEvent* event)
 {
-    if (event->button() != Qt::LeftButton || !m_snapshot)
+    if (!m_snapshot)
         return;
+    if (const auto at = event->position();
+        event->button() != Qt::LeftButton) // the parent gets a click on the background
+        return event->setAccepted(!nodeAt(at).isEmpty() || !linksAt(at).empty() || frameAt(at, false));
+    if (const auto* notification = whyLinkAt(event->position()))
+        return Q_EMIT whyRequested(
+            QString::fromStdString(notification->group), QString::fromStdString(formatRfc3339Milli(notification->at)));
     const auto name = nodeAt(event->position());
     m_press = MousePress{.startPosition = event->position(), .currentPosition = event->position(), .node = name};
     if (!name.isEmpty())

@@ -119,6 +119,10 @@ void TopologyLegend::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(QRectF(labelX, middle - em, end - labelX, 2 * em), Qt::AlignLeft | Qt::AlignVCenter, label);
         x = end + em * 1.3;
     }
+    const auto hasStrip = [](const auto& entry) { return entry.second.strip.has_value(); };
+    if (const auto text = tr("// time left out"); std::ranges::any_of(m_topologyView.state().cards, hasStrip) &&
+        x + metrics.horizontalAdvance(text) < m_replayButton->x())
+        painter.drawText(QRectF(x, middle - em, m_replayButton->x() - x, 2 * em), Qt::AlignVCenter, text);
 }
 
 } // namespace halab::app

@@ -21,6 +21,11 @@ int TopologyState::serverIndexOf(const std::string& server) const
     return found == servers.end() ? -1 : int(found - servers.begin());
 }
 
+int TopologyState::tokenSlotsWanted() const
+{
+    return std::ranges::any_of(tokens, [](const auto& entry) { return entry.second.size() > 1; }) ? 2 : 1;
+}
+
 bool TopologyState::hasSameParts(const TopologyState& other) const
 {
     const auto partsOf = [](const auto& entry) {
@@ -28,13 +33,16 @@ bool TopologyState::hasSameParts(const TopologyState& other) const
         return std::make_tuple(entry.first, card.strip.has_value(), card.scrapeCounts.size(), card.log.has_value(),
             card.silences.has_value(), card.phone.has_value());
     };
-    return parts == other.parts && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
+    return parts == other.parts &&
+        std::ranges::equal(tokens, other.tokens, [](const auto& a, const auto& b) { return a.first == b.first; }) &&
+        tokenSlotsWanted() == other.tokenSlotsWanted() && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
 }
 
 std::string alertTitle(const Event& event)
 {
     constexpr std::size_t titleMax = 200;
-    auto name = event.fieldText("alertname"), instance = event.fieldText("instances");
+    auto name = event.fieldText("alertname"),
+         instance = event.fieldText(event.field("instance") ? "instance" : "instances");
     if (name.empty()) {
         auto labels = explain::parseGroupKey(event.fieldText("group")).values;
         name = labels["alertname"];

@@ -7,6 +7,8 @@
 #include "exercise/step_display.h"
 #include "explain/notification_classifier.h"
 
+#include <QString>
+
 #include <map>
 #include <optional>
 #include <string>
@@ -80,6 +82,7 @@ struct PhoneNotification {
     /// For a failed notification: the number of consecutive failed send attempts that this entry represents.
     int attempts = 1;
     bool isFromEarlierStep = false;
+    std::string group = {}; ///< The key of the alert group.
 
     bool operator==(const PhoneNotification&) const = default;
 };
@@ -95,6 +98,18 @@ struct PhoneState {
     int firingCount = 0, resolvedCount = 0; ///< Notifications received during the current step, by their status.
 
     bool operator==(const PhoneState&) const = default;
+};
+
+/// Something that a node holds, such as an alert, with what the node is doing about it.
+struct CardToken {
+    QString title; ///< For example "AppDown · app-2".
+    QString status; ///< For example "waits 3 s, 1.8 left".
+    QString colorName = {}; ///< The name of a semantic theme colour.
+    double waitFraction = -1; ///< The elapsed part of a countdown, from 0 to 1, or -1 if there is none.
+    bool hasLogEntry = false; ///< True if the node's notification log covers this alert.
+    bool isResolved = false, isFromEarlierStep = false;
+
+    bool operator==(const CardToken&) const = default;
 };
 
 /// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
@@ -126,6 +141,14 @@ struct TopologyState {
     std::map<std::string, NodeCardState> cards = {};
     std::vector<LostGossip> lostGossip = {};
     std::string sampleTarget = {}; ///< The target whose scrapes are shown.
+    /// The tokens of each node that can have any, most recent first. On a card they replace the status badge.
+    std::map<std::string, std::vector<CardToken>> tokens = {};
+    std::map<std::string, QString> actions = {}; ///< What was done to each node in this step, such as "restarted".
+    Time stepStart = zeroTime; ///< State up to this time belongs to earlier steps.
+    std::vector<lab::StepChart> charts = {}; ///< The charts that the step offers.
+
+    /// Returns for how many tokens the cards should have room: 1 or 2.
+    int tokenSlotsWanted() const;
 
     /// Returns the state that the card of `node` displays, or nullptr if that card displays no state.
     const NodeCardState* findCard(const std::string& node) const;

@@ -14,6 +14,7 @@ struct TopologyStyle {
     /// `showsState` is true if each card shows its node's full state. `showsBands` is true if each card shows only a
     /// one-line summary (a band). Both may be false.
     bool showsState = false, showsBands = false;
+    qreal scale = 1; ///< Less than 1 if a projector must shrink the diagram to show the full state.
 };
 
 /// Returns the most detailed card style with which the diagram fits into `available`. `isPreview` means that the nodes

@@ -28,8 +28,9 @@ bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
 {
     const auto visibleFields = [](const lab::NodeView& node) {
         constexpr int progressSteps = 200;
-        return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * progressSteps),
-            node.position, node.peerWaitSeconds, node.members, node.membersExpected, node.isGuest);
+        return std::make_tuple(node.stateText, node.cardTitle, node.badge, node.badgeKind,
+            int(node.waitFraction * progressSteps), node.position, node.peerWaitSeconds, node.members,
+            node.membersExpected, node.isGuest);
     };
     return visibleFields(a) == visibleFields(b) && a.state != lab::NodeState::Settling; // the settling ring is animated
 }
@@ -58,6 +59,7 @@ TopologyView::TopologyView(QWidget* parent)
     setAccessibleName(tr("Picture of the cluster"));
     // not in the initializer list: creating its widgets calls event(), which reads the pointer
     m_viewport = new TopologyViewport(*this);
+    connect(m_viewport, &TopologyViewport::fitted, this, &TopologyView::layOut);
     connect(m_viewport, &TopologyViewport::transformChanged, this, [this] {
         m_dirtyRegion = rect();
         update();
@@ -80,12 +82,15 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
 
 void TopologyView::invalidateChanges(const TopologyState& before)
 {
-    if (before.lostGossip != m_state.lostGossip)
+    if (before.lostGossip != m_state.lostGossip || before.actions != m_state.actions)
         return invalidate();
     if (!m_showsState && !m_showsBands)
         return;
     for (const auto& [name, card] : m_state.cards)
-        if (card != *before.findCard(name))
+        if (card != *before.findCard(name) || before.stepStart != m_state.stepStart)
+            invalidateCard(name);
+    for (const auto& [name, tokens] : m_state.tokens)
+        if (tokens != before.tokens.at(name))
             invalidateCard(name);
 }
 
@@ -115,7 +120,7 @@ void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
 QString TopologyView::descriptionOf(const lab::NodeView& view) const
 {
     const auto machine = view.machine.empty() ? std::string() : lab::picture::titleOf({.name = view.machine});
-    QStringList parts{sanitizeLine(view.stateText), sanitizeLine(view.badge),
+    QStringList parts{sanitizeLine(view.cardTitle), sanitizeLine(view.stateText), sanitizeLine(view.badge),
         StateText::accessibleDescription(m_state, view), sanitizeLine(machine),
         sanitizeLine(lab::picture::nodeTagsText(view))};
     parts.removeAll(QString());
@@ -145,8 +150,7 @@ void TopologyView::clear()
 {
     m_snapshot.reset();
     m_scene = {};
-    m_glyphs.clear();
-    m_placedMessages.clear();
+    m_messages.setMessages({});
     m_selectedNode.clear();
     m_hoveredCard.clear();
     m_selectedLink.reset();
@@ -277,7 +281,7 @@ void TopologyView::invalidate()
     m_routeCache.clear();
     m_areLabelsStale = true;
     m_dirtyRegion = rect();
-    placeMessages();
+    m_messages.placeMessages();
     updateAccessibility();
     update();
     Q_EMIT contentChanged();
@@ -320,13 +324,20 @@ void TopologyView::layOut()
 void TopologyView::layOutIn(const QRectF& layoutArea)
 {
     const auto style = chooseTopologyStyle(plan(), m_state, layoutArea.size() / m_scale, m_isPreview, m_isProjector);
+    const qreal scale = m_scale * style.scale;
     m_cardStyle = style.cards;
     m_showsState = style.showsState;
     m_showsBands = style.showsBands;
     m_scene.em = style.measures.em;
-    m_scene.layout =
-        lab::picture::layOut(plan(), style.measures, {layoutArea.width() / m_scale, layoutArea.height() / m_scale});
-    m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, m_scale);
+    const auto layOutAt = [&](qreal drawnScale) {
+        m_scene.layout = lab::picture::layOut(
+            plan(), style.measures, {layoutArea.width() / drawnScale, layoutArea.height() / scale});
+        m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, scale);
+    };
+    layOutAt(scale);
+    if (!m_viewport->isZoomedByUser() &&
+        m_viewport->scale() < scale) // a diagram that shrinks to fit keeps the full width
+        layOutAt(m_viewport->scale());
 }
 
 std::string TopologyView::cardName(const QString& node) const

@@ -15,6 +15,8 @@
 #include "gui/session/message_animator.h"
 #include "gui/session/node_mark.h"
 #include "gui/views/topology/link_label_placer.h"
+#include "gui/views/topology/link_labels.h"
+#include "gui/views/topology/message_layer.h"
 #include "gui/views/topology/node_card_style.h"
 #include "gui/views/topology/topology_state.h"
 
@@ -87,6 +89,8 @@ public:
     /// Returns the rectangle of a machine's or zone's title, in widget coordinates. `frame` is an index into
     /// plan().frames.
     QRectF frameTitleRect(std::size_t frame) const;
+    /// Returns the notification whose "Why?" link is at `position`, or nullptr.
+    const PhoneNotification* whyLinkAt(const QPointF& position) const;
     qreal scale() const; ///< Returns the factor by which the diagram is scaled on screen, including the user's zoom.
     const std::optional<lab::LinkView>& selectedLink() const { return m_selectedLink; }
     /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
@@ -99,18 +103,22 @@ public:
     void activateFrame(const lab::picture::DiagramFrame& frame, const QPoint& at);
     void activateLink(const std::vector<lab::LinkView>& links, const QPoint& at);
     static QString linkText(const lab::LinkView& link);
+
+    /// Returns the name of the card that contains `node`, or an empty string.
+    std::string cardName(const QString& node) const;
+    /// Returns `link` as the diagram draws it. Each node name is replaced by the name of the card that shows the node.
+    lab::LinkView lineOf(lab::LinkView link) const;
+    /// Returns the polyline along which `line` is drawn. The result is cached.
+    const lab::picture::Polyline& routeOf(const lab::LinkView& line) const;
+    QRectF boxOf(const lab::NodeView& card) const; ///< Returns a card's box in scene coordinates.
+    const NodeMarks& marks() const { return m_marks; }
+    const std::string& hoveredCard() const { return m_hoveredCard; }
+    bool isPreview() const { return m_isPreview; }
     /// Paints all static content in scene coordinates.
     void paintEntireScene(QPainter& painter);
 
-    /// The marker and text of a faulty link.
-    struct LinkLabel {
-        lab::LinkView link;
-        LinkLabelPlacer::Placement placement;
-        QStringList lines;
-        bool hasLoss = false; ///< True if gossip was lost on the link. The label's second line then says what was lost.
-    };
     /// Returns the labels of the links between nodes as last painted, in scene coordinates.
-    const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels; }
+    const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels.labels(); }
 
     QSize sizeHint() const override { return {760, 520}; }
     QSize minimumSizeHint() const override { return m_isPreview ? QSize(240, 200) : QSize(420, 280); }
@@ -126,6 +134,8 @@ Q_SIGNALS:
     /// Emitted when a node is dropped on a zone or on a different machine.
     void nodeDropped(const QString& node, const QString& machineOrZone);
     void stopRequested(const QString& node);
+    /// Emitted on a click on "Why?" beside an unwanted notification. `received` is its time in RFC 3339.
+    void whyRequested(const QString& group, const QString& received);
     void laidOut(); ///< Emitted after a new layout, caused by a change of nodes, displayed state or size.
 
 protected:
@@ -142,16 +152,6 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
-    /// A message in flight, at its current position.
-    struct PlacedMessage {
-        MovingGlyph glyph;
-        QPointF at;
-        QRectF labelBox; ///< The bounds of the message's label. A null rectangle if the message has no label.
-        QRectF area; ///< Bounds of the icon and the label.
-
-        bool looksLike(const PlacedMessage& other) const;
-    };
-
     /// The state of a left button press until its release.
     struct MousePress {
         QPointF startPosition, currentPosition;
@@ -188,18 +188,6 @@ private:
     void invalidateCard(const std::string& card);
     void invalidateChanges(const lab::picture::DiagramPlan& before);
     void invalidateChanges(const TopologyState& before);
-    /// Returns the state details that the node's card displays, or nullptr if the card displays no such details.
-    const NodeCardState* shownStateOf(const std::string& node) const
-    {
-        return m_showsState ? m_state.findCard(node) : nullptr;
-    }
-    /// Returns the name of the card that contains `node`, or an empty string.
-    std::string cardName(const QString& node) const;
-    /// Returns `link` as the diagram draws it. Each node name is replaced by the name of the card that shows the node.
-    lab::LinkView lineOf(lab::LinkView link) const;
-    /// Returns the polyline along which `line` is drawn. The result is cached.
-    const lab::picture::Polyline& routeOf(const lab::LinkView& line) const;
-    QRectF boxOf(const lab::NodeView& card) const;
 
     void prepareStaticLayer();
     void repaintDirtyRegion();
@@ -207,29 +195,6 @@ private:
     void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
     void paintDraggedNode(QPainter& painter) const;
-    std::vector<QPointF> linePoints() const;
-    void placeLabels();
-    void paintGossipLabel(QPainter& painter) const;
-    void placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText);
-    void paintFaultLabel(QPainter& painter, const LinkLabel& label) const;
-    void paintCardBackground(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
-    qreal settlingProgress(const lab::NodeView& view) const;
-    void paintNode(QPainter& painter, const lab::NodeView& view) const;
-    void paintCard(QPainter& painter, const lab::NodeView& view) const;
-    /// Paints the one-line state summary, if enabled. Returns the part of `card` above the summary.
-    QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
-    void paintPhone(QPainter& painter, const lab::NodeView& view) const;
-    void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;
-    void paintTarget(QPainter& painter, const lab::NodeView& view) const;
-    void paintJob(QPainter& painter, const lab::NodeView& view) const;
-    void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
-    void paintIconCard(QPainter& painter, const lab::NodeView& view) const;
-    void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
-    void placeMessages();
-    bool carriesDisplayedState(const MovingGlyph& message) const;
-    bool isLostAtCut(const MovingGlyph& message) const;
-    PlacedMessage placeMessage(const MovingGlyph& message, std::vector<QRectF>& occupied) const;
-    void paintMessage(QPainter& painter, const PlacedMessage& message) const;
     void updateAccessibility();
 
     lab::SnapshotPtr m_snapshot;
@@ -256,12 +221,10 @@ private:
     QPixmap m_staticLayer;
     QRegion m_dirtyRegion; ///< The part of m_staticLayer that must be repainted, in widget coordinates.
     std::optional<lab::picture::Figures> m_figures; ///< Cached frames and lines; std::nullopt if they must be rebuilt.
-    std::vector<LinkLabel> m_linkLabels;
+    LinkLabels m_linkLabels{*this};
     bool m_areLabelsStale = true;
     mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Polyline> m_routeCache;
-    std::vector<MovingGlyph> m_glyphs;
-    /// The animated messages that are currently visible, with their positions. A subset of m_glyphs.
-    std::vector<PlacedMessage> m_placedMessages;
+    MessageLayer m_messages{*this};
 };
 
 } // namespace halab::app

@@ -134,6 +134,7 @@ void TopologyViewport::zoomToFit()
     m_userZoom.reset();
     m_isFitted = true;
     updateZoomAndControls();
+    Q_EMIT fitted();
 }
 
 void TopologyViewport::scrollBy(const QPointF& pixels)

@@ -41,6 +41,7 @@ public:
 
     void zoomBy(qreal factor, const QPointF& around);
     void zoomToFit();
+    bool isZoomedByUser() const { return m_userZoom.has_value(); }
     void scrollBy(const QPointF& pixels);
     /// Scrolls just enough to make `area`, in widget coordinates, visible.
     void ensureVisible(const QRectF& area);
@@ -48,6 +49,7 @@ public:
     bool handleEvent(QEvent& event);
 
 Q_SIGNALS:
+    void fitted();
     void transformChanged();
 
 private:

@@ -15,12 +15,11 @@ InstantReplay::InstantReplay(Playhead& playhead)
     });
 }
 
-void InstantReplay::start()
+void InstantReplay::start(Time from, Time to, double speed)
 {
-    if (m_playhead.end() <= m_playhead.begin())
-        return;
-    m_to = m_playhead.end();
-    m_from = m_position = std::max<Time>(m_to - length, m_playhead.begin());
+    m_speed = speed;
+    m_to = std::min(to, m_playhead.end());
+    m_from = m_position = std::max(from, m_playhead.begin());
     m_elapsed.start();
     m_frameTimer.start();
     m_playhead.goTo(m_position);
@@ -28,11 +27,11 @@ void InstantReplay::start()
 
 void InstantReplay::advance()
 {
-    m_position = m_from + std::chrono::milliseconds{m_elapsed.elapsed()};
+    m_position = m_from + std::chrono::milliseconds{qRound64(double(m_elapsed.elapsed()) * m_speed)};
     if (m_position < m_to)
         return m_playhead.goTo(m_position);
     m_frameTimer.stop();
-    m_playhead.goLive();
+    m_playhead.isFinished() ? m_playhead.goTo(m_to) : m_playhead.goLive();
 }
 
 } // namespace halab::app

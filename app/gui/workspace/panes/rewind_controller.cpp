@@ -6,13 +6,13 @@
 #include "gui/session/past_moment.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/timeline/time_bar.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/evidence_pane.h"
 
 #include <QWidget>
 
@@ -26,12 +26,12 @@ static_assert(ViewHistory::bytesMax + EventModel::bytesMax <= 60'000'000, "what 
 
 } // namespace
 
-RewindController::RewindController(const Panes& panes, QWidget* parent)
+RewindController::RewindController(LabAccess& lab, const Panes& panes, QWidget* parent)
     : QObject(parent)
     , m_panes(panes)
     , m_timeLine(new TimeLine(m_playhead, parent))
     , m_sequence(new SequencePage(panes.events, m_playhead, parent))
-    , m_evidence(new EvidenceView(m_stateHistory.scrapes(), parent))
+    , m_evidence(new EvidencePane(lab, m_stateHistory, parent))
 {
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(0);
@@ -46,6 +46,7 @@ RewindController::RewindController(const Panes& panes, QWidget* parent)
         m_timeLine->bar()->setHighlightedRange(
             isShown ? sequenceView->scale().from : zeroTime, isShown ? sequenceView->scale().to : zeroTime);
     });
+    connect(m_evidence, &EvidencePane::nodeSelected, this, &RewindController::nodeSelected);
     connect(sequenceView, &SequenceView::nodeSelected, this, &RewindController::nodeSelected);
     connect(sequenceView, &SequenceView::itemActivated, this, &RewindController::goToEvent);
     connect(&panes.events, &EventsPanel::eventChosen, this, &RewindController::goToEvent);
@@ -79,17 +80,19 @@ void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
     m_sequence->view()->showSnapshot(snapshot);
 }
 
-void RewindController::showTopology(const lab::SnapshotPtr& snapshot)
+void RewindController::showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past)
 {
     const auto& guide = m_latestSnapshot->guide;
-    const bool isReviewing = m_reviewedStep >= 0 && m_reviewedStep < int(guide.steps.size());
-    const auto parts = isReviewing ? guide.steps[std::size_t(m_reviewedStep)].topologyOptions
-                                   : m_stateHistory.partsAt(guide, snapshot->now);
-    // The picture is live, so a phone cannot count for a step that later steps have already followed.
-    const int countedStep = m_reviewedStep == guide.currentStep - 1 ? m_reviewedStep : -1;
     m_panes.topology.showSnapshot(snapshot,
-        m_stateHistory.at(*snapshot, parts, m_stateHistory.experimentStart(guide, snapshot->now, countedStep)));
-    m_evidence->showSnapshot(snapshot, m_panes.topology.state());
+        guide.steps.empty() ? m_stateHistory.at(*snapshot, m_defaultDisplay)
+                            : m_stateHistory.forStep(*snapshot, guide, m_reviewedStep));
+    m_evidence->showSnapshot(snapshot, m_panes.topology.state(), past);
+}
+
+void RewindController::replayLastSeconds()
+{
+    if (m_playhead.end() > m_playhead.begin())
+        m_replay.start(m_playhead.end() - InstantReplay::length, m_playhead.end(), 1);
 }
 
 void RewindController::setReviewedStep(int step)
@@ -102,7 +105,7 @@ void RewindController::setReviewedStep(int step)
 void RewindController::addEvents(const lab::EventBatch& events)
 {
     m_stateHistory.add(*events);
-    m_evidence->addEvents(*events);
+    m_evidence->addEvents(events);
     m_timeLine->addEvents(events);
     m_panes.inspector.addEvents(events);
     m_panes.events.add(events);
@@ -140,7 +143,7 @@ void RewindController::showPlayheadMoment()
     const auto moment =
         std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
     m_panes.inspector.showPast(moment);
-    showTopology(moment->snapshot());
+    showTopology(moment->snapshot(), moment);
     // During a replay, make each message arrive when its effect appears, as it does live.
     const auto lookAhead = m_replay.isRunning() ? pastMessageTravelTime : Duration{};
     m_panes.topology.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + lookAhead));

@@ -4,7 +4,9 @@
 // and the panes, which receive new state only while the playhead is live. The guide is not rewound.
 
 #include "exercise/snapshot.h"
+#include "gui/session/lab_access.h"
 #include "gui/session/message_animator.h"
+#include "gui/session/past_moment.h"
 #include "gui/session/playhead.h"
 #include "gui/session/view_history.h"
 #include "gui/views/topology/state_history.h"
@@ -18,7 +20,7 @@
 namespace halab::app {
 
 class EventsPanel;
-class EvidenceView;
+class EvidencePane;
 class InspectorPanel;
 class NodeTable;
 class SequencePage;
@@ -39,11 +41,11 @@ public:
 
     /// Creates the timeline and the sequence and evidence pages as children of `parent`, for the caller to add to a
     /// layout.
-    RewindController(const Panes& panes, QWidget* parent);
+    RewindController(LabAccess& lab, const Panes& panes, QWidget* parent);
 
     TimeLine* timeLine() const { return m_timeLine; }
     SequencePage* sequence() const { return m_sequence; }
-    EvidenceView* evidence() const { return m_evidence; }
+    EvidencePane* evidence() const { return m_evidence; }
     Playhead& playhead() { return m_playhead; }
     bool isLive() const { return m_playhead.isLive(); }
     /// Returns true if the node exists now or at the displayed moment.
@@ -63,7 +65,10 @@ public:
     /// Sets the finished step that the user is reviewing. The topology then uses that step's options for displaying
     /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
-    void replayLastSeconds() { m_replay.start(); }
+    void replayLastSeconds();
+    InstantReplay& replay() { return m_replay; }
+    /// Sets what the cards display in a run without steps.
+    void setDefaultDisplay(const lab::TopologyDisplayOptions& options) { m_defaultDisplay = options; }
 
     const StateHistory& stateHistory() const { return m_stateHistory; }
 
@@ -74,7 +79,7 @@ Q_SIGNALS:
 
 private:
     void showPlayheadMoment();
-    void showTopology(const lab::SnapshotPtr& snapshot);
+    void showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past = {});
 
     Panes m_panes;
     Playhead m_playhead;
@@ -82,10 +87,11 @@ private:
     ViewHistory m_history;
     StateHistory m_stateHistory;
     int m_reviewedStep = -1;
+    lab::TopologyDisplayOptions m_defaultDisplay;
     lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;
-    EvidenceView* m_evidence;
+    EvidencePane* m_evidence;
     /// Coalesces playhead moves, so that a drag redraws the panes at most once per event loop iteration.
     QTimer m_refreshTimer;
 };

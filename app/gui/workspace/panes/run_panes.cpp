@@ -6,7 +6,6 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/story/story_page.h"
@@ -15,6 +14,7 @@
 #include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/evidence_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/node_popover.h"
 #include "gui/workspace/panes/rewind_controller.h"
@@ -32,7 +32,7 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     , m_bottomPane(new BottomPane(page))
 {
     makeCanvas(page);
-    m_rewind = new RewindController(
+    m_rewind = new RewindController(lab,
         {.topology = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_bottomPane);
     m_bottomPane->setTimeLine(m_rewind->timeLine());
     constexpr double listHeightEm = 13;
@@ -91,7 +91,7 @@ void RunPanes::showEvidenceTab(const QString& title)
 
 void RunPanes::connectPanes()
 {
-    connect(m_rewind->evidence(), &EvidenceView::titleChanged, this, &RunPanes::showEvidenceTab);
+    connect(m_rewind->evidence(), &EvidencePane::titleChanged, this, &RunPanes::showEvidenceTab);
     connect(m_rewind, &RewindController::nodeSelected, this, &RunPanes::selectNode);
     connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::selectNode);
     connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::onNodePressed);
@@ -118,14 +118,16 @@ void RunPanes::addWhyPage()
 {
     constexpr double heightEm = 25;
     m_whyPage = new StoryPage(m_bottomPane);
+    m_whyPage->embedInPane();
     m_bottomPane->addPage({.id = QStringLiteral("why"),
         .title = tr("Why?"),
         .page = m_whyPage,
-        .tools = m_whyPage->embedInPane(),
         .visibility = BottomPane::Visibility::Hidden,
         .heightEm = heightEm});
     for (auto* cards : m_inspector->findChildren<CardPage*>())
         connect(cards, &CardPage::storyRequested, this, &RunPanes::explain);
+    connect(m_topology, &TopologyView::whyRequested, this,
+        [this](const QString& group, const QString& received) { explain(group, {}, received); });
     connect(m_whyPage, &StoryPage::backRequested, this, &RunPanes::closeNodePanel);
     connect(m_whyPage, &StoryPage::eventRequested, m_rewind, &RewindController::goToEvent);
     // The answer is not updated as the lab runs, so its tab closes when the user leaves it.

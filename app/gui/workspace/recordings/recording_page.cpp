@@ -8,7 +8,10 @@
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/views/events/events_panel.h"
+#include "gui/views/sequence/step_story_panel.h"
 #include "gui/views/timeline/time_line.h"
+#include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_header_bar.h"
@@ -74,6 +77,18 @@ RecordingPage::RecordingPage(QWidget* parent)
     column->addWidget(m_header);
     column->addWidget(m_panes->panes(), 1);
     auto* rewind = m_panes->rewind();
+    rewind->setDefaultDisplay({.phone = true});
+    m_story = new StepStoryPanel(this);
+    m_story->tools()->hide();
+    m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story}, 1);
+    m_panes->showOverview();
+    connect(m_story, &StepStoryPanel::eventRequested, rewind, &RewindController::goToEvent);
+    connect(
+        m_story, &StepStoryPanel::nodeSelected, m_panes, [this](const QString& node) { m_panes->selectNode(node); });
+    connect(m_panes->topology(), &TopologyView::contentChanged, this, [this] {
+        if (const auto& snapshot = m_panes->topology()->snapshot())
+            m_story->showSnapshot(snapshot);
+    });
     connect(rewind, &RewindController::moved, this, &RecordingPage::showMoment);
     connect(rewind->timeLine(), &TimeLine::branchRequested, this,
         [this, rewind] { Q_EMIT branchRequested(rewind->playhead().moment()); });
@@ -107,12 +122,15 @@ void RecordingPage::buildHeader()
     auto* table =
         m_header->addButton("recordingTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
     auto* theme = m_header->addButton("recordingTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    m_playButton = new QPushButton(tr("Play"), m_header);
+    m_playButton->setObjectName(QStringLiteral("playRecording"));
+    connect(m_playButton, &QPushButton::clicked, this, &RecordingPage::togglePlayback);
     auto* row = m_header->row();
     row->addWidget(back);
     row->addSpacing(4);
     row->addWidget(m_header->title(), 1);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*>{m_header->clock(), m_badge, m_compareButton, report, table, theme})
+    for (QWidget* widget : std::initializer_list<QWidget*>{
+             m_playButton, m_header->clock(), m_badge, m_compareButton, report, table, theme})
         row->addWidget(widget);
     connect(back, &QToolButton::clicked, this, &RecordingPage::backRequested);
     connect(theme, &QToolButton::clicked, this, &RecordingPage::themeToggleRequested);
@@ -143,7 +161,11 @@ void RecordingPage::populatePanes()
     const auto& lab = m_recording->lab;
     auto& rewind = *m_panes->rewind();
     m_header->title()->setText(sanitizeLine(m_guideHistory.last() ? m_guideHistory.last()->title : lab.title));
+    rewind.replay().stop();
     m_panes->clear();
+    m_story->clear();
+    m_playFrom = lab.startedAt;
+    m_playUntil = m_recording->result.at;
     m_panes->events()->setStart(lab.startedAt);
     lab::RecordedSnapshotBuilder state(lab);
     std::vector<Event> pendingEvents;
@@ -153,6 +175,7 @@ void RecordingPage::populatePanes()
         const auto batch = std::make_shared<const std::vector<Event>>(std::exchange(pendingEvents, {}));
         rewind.recordEvents(batch);
         rewind.addEvents(batch);
+        m_story->addEvents(batch);
     };
     bool isFirst = true;
     for (const auto& entry : m_recording->entries) {
@@ -186,7 +209,26 @@ void RecordingPage::populatePanes()
 void RecordingPage::showFinding(const lab::drill::DrillFinding& finding, const QString& heading)
 {
     m_summary->addStory(finding, m_recording->lab.startedAt, heading);
-    m_panes->rewind()->playhead().goTo(m_recording->lab.startedAt + finding.storyStart);
+    m_playFrom = m_recording->lab.startedAt + finding.storyStart;
+    if (!finding.story.empty())
+        m_playUntil = std::min<Time>(m_playUntil, m_playFrom + finding.story.back().at + std::chrono::seconds{5});
+    m_panes->rewind()->playhead().goTo(m_playFrom);
+}
+
+void RecordingPage::showCause(const QString& explanation) { m_summary->addCause(explanation); }
+
+/// Plays from the displayed moment, or from the start if the end is displayed. A long run is sped up.
+void RecordingPage::togglePlayback()
+{
+    constexpr double playbackSecondsMax = 40;
+    auto& replay = m_panes->rewind()->replay();
+    const Time moment = m_panes->rewind()->playhead().moment();
+    if (replay.isRunning())
+        replay.stop();
+    else
+        replay.start(moment < m_playUntil ? moment : m_playFrom, m_playUntil,
+            std::max(1.0, seconds(m_playUntil - m_playFrom) / playbackSecondsMax));
+    showMoment();
 }
 
 void RecordingPage::showMoment()
@@ -195,6 +237,7 @@ void RecordingPage::showMoment()
     if (!m_recording || isZero(playhead.moment()))
         return;
     m_header->showClock(playhead);
+    m_playButton->setText(m_panes->rewind()->replay().isRunning() ? tr("Pause") : tr("Play"));
     m_summary->showProgress(m_guideHistory.at(playhead.moment()));
 }
 
@@ -218,6 +261,12 @@ void RecordingPage::compareWith(const QString& path)
         return showMessageBox(this, sanitizeText(text.error().toString()));
     m_comparisonHtml = *text;
     showTrustedHtmlDialog(this, tr("Two runs of “%1”").arg(sanitizeLine(m_recording->lab.title)), m_comparisonHtml);
+}
+
+void RecordingPage::hideEvent(QHideEvent* /*event*/)
+{
+    if (m_panes->rewind()->replay().isRunning())
+        togglePlayback();
 }
 
 void RecordingPage::resizeEvent(QResizeEvent* event)

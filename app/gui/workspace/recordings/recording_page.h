@@ -19,6 +19,7 @@ namespace halab::app {
 class RunHeaderBar;
 class RunPanes;
 class RunSummary;
+class StepStoryPanel;
 
 class RecordingPage : public QWidget {
     Q_OBJECT
@@ -32,6 +33,7 @@ public:
     /// Lists the events behind a drill finding, and moves the playhead to where those events begin. The open recording
     /// must be the run that demonstrates `finding`. A non-empty `heading` replaces the default title.
     void showFinding(const lab::drill::DrillFinding& finding, const QString& heading = {});
+    void showCause(const QString& explanation);
     /// Shows this run's points and times beside those of another recording of the same lab.
     void compareWith(const QString& path);
     void chooseRecordingToCompare();
@@ -49,12 +51,14 @@ Q_SIGNALS:
     void branchRequested(halab::Time moment); ///< Asks to continue the recorded run live from `moment`.
 
 protected:
+    void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void buildHeader();
     void populatePanes();
     void showMoment();
+    void togglePlayback();
     void adaptHeaderToWidth();
     void applyTheme();
 
@@ -65,6 +69,9 @@ private:
     LabAccess m_nullLabAccess;
     RunHeaderBar* m_header;
     RunSummary* m_summary = nullptr;
+    StepStoryPanel* m_story = nullptr;
+    QPushButton* m_playButton = nullptr;
+    Time m_playFrom = zeroTime, m_playUntil = zeroTime; ///< The part of the run that Play shows.
     RunPanes* m_panes = nullptr;
     QLabel* m_badge = nullptr;
     QPushButton* m_compareButton = nullptr;

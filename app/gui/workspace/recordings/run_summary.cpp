@@ -131,6 +131,17 @@ void RunSummary::addStory(const lab::drill::DrillFinding& finding, Time start, c
     }
 }
 
+void RunSummary::addCause(const QString& explanation)
+{
+    auto* heading = new QLabel(tr("Why"), m_list);
+    heading->setProperty("role", "title");
+    auto* text = new WrapLabel(m_list);
+    text->setObjectName(QStringLiteral("findingCause"));
+    text->setText(addBreakHints(explanation));
+    m_column->insertWidget(m_column->count() - 1, heading);
+    m_column->insertWidget(m_column->count() - 1, text);
+}
+
 void RunSummary::showProgress(const std::shared_ptr<const lab::GuideView>& guide)
 {
     if (!guide)

@@ -1,6 +1,7 @@
 #include "alertmanager/notify/stages/retry_stage.h"
 
 #include "alertmanager/alert_log.h"
+#include "alertmanager/fingerprint_list.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
@@ -99,7 +100,8 @@ Fields RetryRun::fields() const
         {"integration", m_notification.integration->label()},
         {"to", endpointHostName(m_stage.m_host.network(), {.host = m_notification.notifier->target(), .port = 0})},
         {"status", std::string(firing > 0 ? "firing" : "resolved")}, {"firing", firing},
-        {"resolved", static_cast<std::int64_t>(resolved)}, {"attempt", std::int64_t{m_notification.attempts}}};
+        {"resolved", static_cast<std::int64_t>(resolved)}, {"attempt", std::int64_t{m_notification.attempts}},
+        {"fingerprints", fingerprintList(m_toSend)}};
 }
 
 /// The first names of its alerts, with commas between them.

@@ -214,6 +214,19 @@ Status ClusterController::checkMachineManageable(const std::string& machine) con
     return m_exercise.site.has(false, machine);
 }
 
+Status ClusterController::deletePodNamed(const std::string& name)
+{
+    const auto pod = std::ranges::find(m_pods, name, &ManagedPod::name);
+    if (pod == m_pods.end() || pod->phase != Phase::Scheduled)
+        return fail(ErrorKind::InvalidInput, name + " is not a scheduled pod");
+    if (!m_fleet.isUp(m_apiNodeName))
+        return fail(ErrorKind::InvalidInput, "this needs a running node of the kind kubernetes");
+    pod->phase = Phase::Terminating;
+    pod->blockedReason.clear();
+    terminate(*pod);
+    return {};
+}
+
 Status ClusterController::drain(const std::string& machine, bool isUpgrade)
 {
     HALAB_TRY(checkMachineManageable(machine));

@@ -36,6 +36,8 @@ public:
     /// finished, and the machine is uncordoned afterwards.
     Status drain(const std::string& machine, bool isUpgrade);
     Status uncordon(const std::string& machine);
+    /// Deletes a pod as `kubectl delete pod` does, regardless of disruption budgets.
+    Status deletePodNamed(const std::string& name);
     bool isCordoned(const std::string& machine) const;
     /// Returns true if the lab node is a Kubernetes pod that has not been scheduled onto a machine. Such a pod cannot
     /// be started.

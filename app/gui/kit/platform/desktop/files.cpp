@@ -1,6 +1,9 @@
 #include "gui/kit/platform/files.h"
 
+#include <QDialogButtonBox>
 #include <QFileDialog>
+#include <QLineEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 
 namespace halab::app {
@@ -38,6 +41,30 @@ PathListCallback forwardFirstPath(const PathCallback& onChosen)
     return [onChosen](const QStringList& paths) { onChosen(paths.front()); };
 }
 
+/// A folder dialog that also accepts the name of a folder that does not exist yet.
+class NewFolderDialog : public QFileDialog {
+public:
+    NewFolderDialog(QWidget* parent, const QString& title)
+        : QFileDialog(parent, title)
+    {
+        setAttribute(Qt::WA_DeleteOnClose);
+        setFileMode(Directory);
+        setOption(ShowDirsOnly);
+        // A native dialog has no child widgets, and offers its own way to create a folder.
+        auto* name = findChild<QLineEdit*>();
+        auto* buttons = findChild<QDialogButtonBox*>();
+        if (auto* choose = buttons ? buttons->button(QDialogButtonBox::Open) : nullptr; choose && name)
+            connect(name, &QLineEdit::textChanged, choose, [choose] { choose->setEnabled(true); });
+    }
+
+    void accept() override
+    {
+        if (const auto path = selectedFiles().value(0); !path.isEmpty() && !QFileInfo::exists(path))
+            return done(Accepted);
+        QFileDialog::accept();
+    }
+};
+
 } // namespace
 
 void chooseFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
@@ -73,7 +100,7 @@ void setDropHandler(QWidget* /*window*/, const PathListCallback& /*onDropped*/) 
 /// an empty folder. The name suggested in `options` is ignored, because it applies only to browser downloads.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    chooseFolder(parent, {.title = options.title}, onChosen);
+    openFileDialog(parent, new NewFolderDialog(parent, options.title), forwardFirstPath(onChosen));
 }
 
 void deliverSavedFile(const QString& /*path*/) { }

@@ -1,4 +1,4 @@
-// The part of TopologyView that places and paints the fault labels beside links.
+#include "gui/views/topology/link_labels.h"
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -42,11 +42,11 @@ bool connectsSameNodes(const lab::LinkView& a, const lab::LinkView& b)
 } // namespace
 
 /// Returns sample points along all visible lines.
-std::vector<QPointF> TopologyView::linePoints() const
+static std::vector<QPointF> linePoints(const lab::picture::Figures& figures)
 {
     constexpr int segmentCount = 24;
     std::vector<QPointF> points;
-    for (const auto& figure : *m_figures)
+    for (const auto& figure : figures)
         for (int i = 0; i <= segmentCount && !figure.points.empty() && figure.fill == lab::picture::DiagramColor::None;
              ++i)
             points.push_back(toQPointF(lab::picture::pointAlong(figure.points, qreal(i) / segmentCount)));
@@ -55,59 +55,59 @@ std::vector<QPointF> TopologyView::linePoints() const
 
 /// Places the labels of faulty links. A fault affects all traffic between two nodes, so each pair gets one label. A cut
 /// takes precedence over other faults.
-void TopologyView::placeLabels()
+void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
 {
     m_linkLabels.clear();
-    const auto currentFocus = focus();
+    const auto currentFocus = m_topology.focus();
     std::vector<lab::LinkView> faults;
     for (const bool isCut : {true, false})
-        for (const auto* links : {&plan().links, &std::as_const(m_missingLinks), &plan().missingLinks})
+        for (const auto* links : {&m_topology.plan().links, &missingLinks, &m_topology.plan().missingLinks})
             for (const auto& link : *links) {
                 if (!(isCut ? link.cut : link.degraded))
                     continue;
-                const auto line = lineOf(link);
+                const auto line = m_topology.lineOf(link);
                 const auto isSame = [&](const lab::LinkView& other) { return connectsSameNodes(other, line); };
-                if (linkVisibility(plan(), line, currentFocus) == lab::picture::LinkVisibility::Separate &&
+                if (linkVisibility(m_topology.plan(), line, currentFocus) == lab::picture::LinkVisibility::Separate &&
                     std::ranges::none_of(faults, isSame))
                     faults.push_back(line);
             }
     if (faults.empty())
         return;
-    const auto& layout = m_scene.layout;
+    const auto& layout = m_topology.scene().layout;
     std::vector<QRectF> occupied;
     occupied.reserve(layout.cards.size() + layout.frames.size());
     for (const auto& [name, placement] : layout.cards)
         occupied.push_back(toQRectF(placement.card.expanded(cardClearance)));
     for (const auto& frame : layout.frames)
         occupied.push_back(toQRectF(frame.title));
-    const auto lines = linePoints();
+    const auto lines = linePoints(figures);
     LinkLabelPlacer placer({0, 0, layout.size.width, layout.size.height}, std::move(occupied), lines);
     for (const auto& link : faults) {
-        const bool isHovered = m_hoveredCard == link.from || m_hoveredCard == link.to;
+        const bool isHovered = m_topology.hoveredCard() == link.from || m_topology.hoveredCard() == link.to;
         placeFaultLabel(link, placer, faults.size() <= labelledFaultsMax || isHovered);
     }
 }
 
 /// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. In a
 /// diagram with bundled links, the marker is dropped too if it has no free position. The link's tooltip always remains.
-void TopologyView::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText)
+void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText)
 {
-    const auto path = toPainterPath(routeOf(link));
+    const auto path = toPainterPath(m_topology.routeOf(link));
     if (path.isEmpty())
         return;
     const auto faultText = showsText ? sanitizeLine(link.fault) : QString();
     QStringList lines{faultText.section(QStringLiteral(", "), 0, 0), faultText.section(QStringLiteral(", "), 1)};
     lines.removeAll(QString());
-    const auto lost = std::ranges::find_if(m_state.lostGossip,
+    const auto lost = std::ranges::find_if(m_topology.state().lostGossip,
         [&](const LostGossip& gossip) { return connectsSameNodes(link, {.from = gossip.from, .to = gossip.to}); });
-    const bool hasLoss = showsText && lost != m_state.lostGossip.end();
+    const bool hasLoss = showsText && lost != m_topology.state().lostGossip.end();
     if (hasLoss)
         lines = QStringList{lines.value(0), StateText::lostGossip(*lost)};
     const QFontMetricsF metrics(faultFont(0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
     auto placerAvoidingTrunks = placer; // a marker on a trunk would appear to apply to all its links
-    for (const auto& bus : m_scene.layout.bundles)
+    for (const auto& bus : m_topology.scene().layout.bundles)
         for (const auto& trunk : bus.trunk)
             placerAvoidingTrunks.reserve({.marker = toQRectF(boundsOf(trunk).expanded(2))});
     const auto& best =
@@ -124,7 +124,7 @@ void TopologyView::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& p
             break;
         lines.removeLast();
     }
-    if (!plan().bundles.empty() && !placer.isFree(placement.marker)) // the line itself shows the fault
+    if (!m_topology.plan().bundles.empty() && !placer.isFree(placement.marker)) // the line itself shows the fault
         return;
     for (auto& earlier : m_linkLabels) // markers take precedence over text
         if (earlier.placement.textBox.intersects(placement.marker))
@@ -134,14 +134,14 @@ void TopologyView::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& p
 }
 
 /// Paints a torn link or warning icon, with text that says who caused the fault and when.
-void TopologyView::paintFaultLabel(QPainter& painter, const LinkLabel& label) const
+void LinkLabels::paintFaultLabel(QPainter& painter, const LinkLabel& label) const
 {
     const auto& theme = Theme::instance();
     const auto color = label.link.cut ? theme.colors().alert : theme.colors().pending;
     const auto& [ring, textBox] = label.placement;
     painter.setPen(Qt::NoPen);
     // the text may cross lines, so give it a background
-    if (!textBox.isNull() && (!plan().bundles.empty() || !plan().frames.empty())) {
+    if (!textBox.isNull() && (!m_topology.plan().bundles.empty() || !m_topology.plan().frames.empty())) {
         painter.setBrush(theme.colors().canvas);
         painter.drawRoundedRect(textBox.adjusted(-2, 0, 2, 0), 4, 4);
     }
@@ -162,18 +162,28 @@ void TopologyView::paintFaultLabel(QPainter& painter, const LinkLabel& label) co
 
 /// Paints the label "gossip" next to the dashed line between the first two Alertmanagers. Paints nothing if the diagram
 /// has fault labels, which may need that space, or if it has bundled links, machines or zones.
-void TopologyView::paintGossipLabel(QPainter& painter) const
+void LinkLabels::paintGossipLabel(QPainter& painter, const lab::picture::Figures& figures) const
 {
-    const auto line = std::ranges::find_if(*m_figures, [&](const lab::picture::Figure& figure) {
+    const auto line = std::ranges::find_if(figures, [&](const lab::picture::Figure& figure) {
         return figure.color == lab::picture::DiagramColor::Gossip && figure.box.width < 1 &&
-            figure.box.height >= 2.5 * m_scene.em;
+            figure.box.height >= 2.5 * m_topology.scene().em;
     });
-    if (line == m_figures->end() || !m_linkLabels.empty() || !plan().bundles.empty() || !plan().frames.empty())
+    if (line == figures.end() || !m_linkLabels.empty() || !m_topology.plan().bundles.empty() ||
+        !m_topology.plan().frames.empty())
         return;
     const auto& theme = Theme::instance();
-    painter.setFont(m_cardStyle.font(0.92));
+    painter.setFont(m_topology.cardStyle().font(0.92));
     painter.setPen(theme.readable(theme.colors().gossip, theme.colors().canvas));
-    painter.drawText(QPointF(line->box.x + m_scene.em * 0.6, line->box.bottom() - m_scene.em * 0.7), tr("gossip"));
+    painter.drawText(
+        QPointF(line->box.x + m_topology.scene().em * 0.6, line->box.bottom() - m_topology.scene().em * 0.7),
+        TopologyView::tr("gossip"));
+}
+
+void LinkLabels::paint(QPainter& painter, const lab::picture::Figures& figures) const
+{
+    paintGossipLabel(painter, figures);
+    for (const auto& label : m_linkLabels)
+        paintFaultLabel(painter, label);
 }
 
 } // namespace halab::app

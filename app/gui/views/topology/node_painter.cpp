@@ -1,5 +1,4 @@
-// The part of TopologyView that paints nodes: as cards, as icons with a name if cards don't fit, or as circles for
-// scrape targets.
+#include "gui/views/topology/node_painter.h"
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -29,6 +28,16 @@ QString positionLabelOf(const lab::NodeView& view)
     return view.kind == lab::NodeKind::Alertmanager && view.position >= 0 ? QString::number(view.position) : QString();
 }
 
+/// Returns what was done to the node in this step, and its special properties.
+QString tagsOf(const lab::NodeView& view, const TopologyState& state)
+{
+    QStringList tags{sanitizeLine(lab::picture::nodeTagsText(view))};
+    if (const auto action = state.actions.find(view.name); action != state.actions.end())
+        tags.prepend(action->second);
+    tags.removeAll(QString());
+    return tags.join(QStringLiteral(" · "));
+}
+
 /// Returns the texts for a node's card. If another view has set `mark.text`, that text replaces the text of the status
 /// badge.
 CardTexts cardTextsWithMark(const lab::NodeView& view, const NodeMark& mark)
@@ -44,10 +53,10 @@ CardTexts cardTextsWithMark(const lab::NodeView& view, const NodeMark& mark)
 
 } // namespace
 
-void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
 {
     const auto* state = shownStateOf(view.name);
-    if (plan().jobOf(view.name))
+    if (m_topology.plan().jobOf(view.name))
         paintJob(painter, view);
     else if (state && state->phone)
         paintPhone(painter, view);
@@ -61,17 +70,17 @@ void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
         paintCard(painter, view);
 }
 
-qreal TopologyView::settlingProgress(const lab::NodeView& view) const
+qreal NodePainter::settlingProgress(const lab::NodeView& view) const
 {
     // The settling time depends on gossip, so the progress ring approaches completion without reaching it.
-    const double elapsed = m_snapshot ? secondsSince(m_snapshot->now, view.stateSince) : 0;
+    const double elapsed = m_topology.snapshot() ? secondsSince(m_topology.snapshot()->now, view.stateSince) : 0;
     return 1 - std::exp(-elapsed / 3.5);
 }
 
-void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    QRectF box = boxOf(view);
+    QRectF box = m_topology.boxOf(view);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto mark = m_marks.value(name);
@@ -87,11 +96,17 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
     // A compact card has only one line, and missing peers matter more than "no alerts".
     const bool isFull = m_cardStyle.kind == NodeCardStyle::Kind::Full;
     const bool lacksPeers = !isFull && view.badge.empty() && mark.text.isEmpty() && view.members < view.membersExpected;
-    const bool hasPill = !texts.pill.isEmpty() && !m_isPreview && !lacksPeers, hasRole = isFull || !hasPill;
+    const auto tokens = m_state.tokens.find(view.name);
+    const int tokenCount = tokens == m_state.tokens.end() || !mark.text.isEmpty()
+        ? 0
+        : std::min(int(tokens->second.size()), m_cardStyle.tokenSlots);
+    const qreal pillHeight = tokenCount > 0 ? tokenCount * m_cardStyle.tokenHeight() : m_cardStyle.pillHeight();
+    const bool hasPill = tokenCount > 0 || (!texts.pill.isEmpty() && !m_topology.isPreview() && !lacksPeers),
+               hasRole = isFull || !hasPill;
     const QFontMetricsF nameMetrics(m_cardStyle.nameFont()), roleMetrics(m_cardStyle.roleFont());
     const qreal roleHeight = hasRole ? roleMetrics.height() + 2 : 0,
                 gap = m_cardStyle.em() * (m_cardStyle.kind == NodeCardStyle::Kind::Compact ? 0.15 : 0.45);
-    const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + m_cardStyle.pillHeight() : 0);
+    const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + pillHeight : 0);
     const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
     QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
     if (m_cardStyle.showsIcon) {
@@ -102,7 +117,7 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
     painter.setFont(m_cardStyle.nameFont());
     painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-        nameMetrics.elidedText(sanitizeLine(view.name), Qt::ElideMiddle, line.width()));
+        nameMetrics.elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
     if (hasRole) {
         const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
         const auto fitted = fittedText(texts.role, m_cardStyle.roleFont(), role.width());
@@ -110,15 +125,17 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
         painter.setFont(fitted.font);
         painter.drawText(role, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
     }
-    if (hasPill)
-        paintPill(
-            painter, {inside.left(), line.bottom() + roleHeight + gap, inside.width(), m_cardStyle.pillHeight()}, view);
+    const QRectF pill(inside.left(), line.bottom() + roleHeight + gap, inside.width(), pillHeight);
+    if (tokenCount > 0)
+        StatePainter(painter, m_cardStyle, m_state).paintTokens(pill, tokens->second);
+    else if (hasPill)
+        paintPill(painter, pill, view);
     paintChip(painter, box, view);
 }
 
-QRectF TopologyView::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
+QRectF NodePainter::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
 {
-    if (!m_showsBands || !m_state.findCard(view.name))
+    if (!m_topology.showsBands() || !m_state.findCard(view.name))
         return card;
     const qreal band = StatePainter::bandHeight(m_cardStyle), below = m_cardStyle.em() * 0.35;
     const QRectF bandBox(card.left() + m_cardStyle.padding(), card.bottom() - band - below,
@@ -127,19 +144,19 @@ QRectF TopologyView::paintBand(QPainter& painter, const QRectF& card, const lab:
     return card.adjusted(0, 0, 0, -band);
 }
 
-void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintPhone(QPainter& painter, const lab::NodeView& view) const
 {
-    const QRectF box = boxOf(view);
+    const QRectF box = m_topology.boxOf(view);
     paintCardBackground(painter, box, view, StatePainter::phoneRadius(m_cardStyle));
     StatePainter(painter, m_cardStyle, m_state).paintPhone(box, view);
     paintChip(painter, box, view);
 }
 
 /// Paints a projector card: the name, and the node's most important status in one or two lines.
-void TopologyView::paintLargeCard(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    QRectF box = boxOf(view);
+    QRectF box = m_topology.boxOf(view);
     const auto& colors = Theme::instance().colors();
     const auto texts = cardTextsWithMark(view, m_marks.value(name));
     paintCardBackground(painter, box, view, cardRadius);
@@ -162,7 +179,7 @@ void TopologyView::paintLargeCard(QPainter& painter, const lab::NodeView& view) 
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
     painter.setFont(m_cardStyle.nameFont());
     painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-        nameMetrics.elidedText(sanitizeLine(view.name), Qt::ElideMiddle, line.width()));
+        nameMetrics.elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
     if (hasPill)
         return paintPill(painter, rest, view);
     painter.setFont(fitted.font);
@@ -170,7 +187,7 @@ void TopologyView::paintLargeCard(QPainter& painter, const lab::NodeView& view) 
     painter.drawText(rest, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, fitted.text);
 }
 
-void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
+void NodePainter::paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
     const auto texts = cardTextsWithMark(view, m_marks.value(QString::fromStdString(view.name)));
     const auto& theme = Theme::instance();
@@ -197,21 +214,21 @@ void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::No
     painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
 }
 
-void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintJob(QPainter& painter, const lab::NodeView& view) const
 {
-    const QRectF box = boxOf(view);
+    const QRectF box = m_topology.boxOf(view);
     paintCardBackground(painter, box, view, cardRadius);
     lab::picture::Figures figures;
-    addJobCardContent(m_scene, view, m_selectedNode.toStdString(), figures);
+    addJobCardContent(m_scene, view, m_topology.selectedNode().toStdString(), figures);
     paintFigures(painter, figures, box);
     paintChip(painter, box, view);
 }
 
 /// Paints a small tag on the upper edge of a node's card. The tag lists special properties of the node, such as "no
 /// volume".
-void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
+void NodePainter::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
-    const auto text = sanitizeLine(lab::picture::nodeTagsText(view));
+    const auto text = tagsOf(view, m_state);
     if (text.isEmpty())
         return;
     const auto& colors = Theme::instance().colors();
@@ -223,24 +240,25 @@ void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::No
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);
     painter.setFont(font);
-    painter.setPen(
-        view.hasVolume && !view.mayShareMachine && view.clockSkew == Duration::zero() ? colors.muted : colors.pending);
+    const bool isNotable = !view.hasVolume || view.mayShareMachine || view.clockSkew != Duration::zero() ||
+        m_state.actions.contains(view.name);
+    painter.setPen(isNotable ? colors.pending : colors.muted);
     painter.drawText(chip, Qt::AlignCenter, text);
 }
 
-void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintTarget(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = boxOf(view), rim = toQRectF(m_scene.layout.cards.at(view.name).anchor);
+    const QRectF card = m_topology.boxOf(view), rim = toQRectF(m_scene.layout.cards.at(view.name).anchor);
     const auto& colors = Theme::instance().colors();
-    const bool isSelected = name == m_selectedNode;
+    const bool isSelected = name == m_topology.selectedNode();
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors.panel);
     painter.drawEllipse(rim);
     drawNodeShape(painter, rim.adjusted(2, 2, -2, -2), view.kind, view.state);
     if (isSelected || m_marks.value(name).strength > 0) {
         QColor halo = isSelected ? colors.accent : colors.gossip;
-        halo.setAlphaF(isSelected && hasFocus() ? 0.6F : 0.25F);
+        halo.setAlphaF(isSelected && m_topology.hasFocus() ? 0.6F : 0.25F);
         painter.setPen(QPen(halo, 4));
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(rim.adjusted(1, 1, -1, -1)); // stay inside, as the name is directly below
@@ -256,21 +274,21 @@ void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) con
     const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
     const qreal below = drawLabel(fittedName(sanitizeLine(name), m_cardStyle.targetFont(), labelWidth),
         m_cardStyle.targetFont(), isUp ? colors.text : colors.muted, rim.bottom() + 1);
-    const auto statusText = isUp ? sanitizeLine(lab::picture::nodeTagsText(view)) : cardTexts(view).role;
+    const auto statusText = isUp ? tagsOf(view, m_state) : cardTexts(view).role;
     if (const QFont small = m_cardStyle.targetStateFont();
         !statusText.isEmpty() && below + QFontMetricsF(small).height() <= card.bottom() + 6)
         drawLabel(fittedText(statusText, small, labelWidth), small, colors.muted, below - 2);
 }
 
-void TopologyView::paintCardBackground(
+void NodePainter::paintCardBackground(
     QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const
 {
     const auto name = QString::fromStdString(view.name);
     const auto& colors = Theme::instance().colors();
     const bool isDown = isProcessDown(view),
                isAlarming = view.state == lab::NodeState::Killed || view.state == lab::NodeState::Failed;
-    const bool isSelected = view.name == cardName(m_selectedNode);
-    if (isSelected && hasFocus()) {
+    const bool isSelected = view.name == m_topology.cardName(m_topology.selectedNode());
+    if (isSelected && m_topology.hasFocus()) {
         QColor halo = colors.accent;
         halo.setAlphaF(0.3F);
         painter.setPen(QPen(halo, 4));
@@ -278,17 +296,17 @@ void TopologyView::paintCardBackground(
         // an icon has its name directly below
         const qreal outset = m_cardStyle.kind == NodeCardStyle::Kind::Icon ? 1 : 3;
         painter.drawRoundedRect(box.adjusted(-outset, -outset, outset, outset), radius + outset, radius + outset);
-    } else if (!isDown && plan().bundles.empty()) { // shadows are too slow for a large cluster
+    } else if (!isDown && m_topology.plan().bundles.empty()) { // shadows are too slow for a large cluster
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));
         for (int i = 1; i <= depth; ++i)
             painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), radius + i, radius + i);
     }
-    const auto& borderColor = isSelected ? colors.accent
-        : isAlarming                     ? colors.alert
-        : view.name == m_hoveredCard     ? colors.muted
-                                         : colors.hairline;
+    const auto& borderColor = isSelected        ? colors.accent
+        : isAlarming                            ? colors.alert
+        : view.name == m_topology.hoveredCard() ? colors.muted
+                                                : colors.hairline;
     painter.setPen(QPen(borderColor, isSelected ? 2 : 1.2, isDown || view.isGuest ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(isDown ? colors.canvas : colors.panel);
     painter.drawRoundedRect(box, radius, radius);
@@ -300,10 +318,10 @@ void TopologyView::paintCardBackground(
         painter.fillPath(inside, highlightColorOf(mark));
 }
 
-void TopologyView::paintIconCard(QPainter& painter, const lab::NodeView& view) const
+void NodePainter::paintIconCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = boxOf(view), box = toQRectF(m_scene.layout.cards.at(view.name).anchor);
+    const QRectF card = m_topology.boxOf(view), box = toQRectF(m_scene.layout.cards.at(view.name).anchor);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto texts = cardTextsWithMark(view, m_marks.value(name));
@@ -319,7 +337,7 @@ void TopologyView::paintIconCard(QPainter& painter, const lab::NodeView& view) c
         painter.drawText(QRectF(card.left() - 6, top, card.width() + 12, metrics.height()), Qt::AlignCenter, text);
     };
     const qreal below = box.bottom() + 2;
-    const auto fittedLabel = fittedName(sanitizeLine(view.name), m_cardStyle.nameFont(), card.width() + 12);
+    const auto fittedLabel = fittedName(sanitizeLine(view.shownName()), m_cardStyle.nameFont(), card.width() + 12);
     drawLabel(fittedLabel.text, fittedLabel.font, isUp ? colors.text : colors.muted, below);
     const bool hasPill = isUp && !texts.pill.isEmpty();
     const auto fitted = hasPill ? fittedPill(texts, m_cardStyle.nameFont(), card.width() + 10)

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "gui/views/topology/state_painting.h"
+#include "gui/views/topology/topology_view.h"
+
+namespace halab::app {
+
+/// Paints the nodes of a TopologyView: as cards, as phones, as icons if cards don't fit, or as circles for scrape
+/// targets.
+class NodePainter {
+public:
+    explicit NodePainter(const TopologyView& topology)
+        : m_topology(topology)
+    {
+    }
+
+    void paintNode(QPainter& painter, const lab::NodeView& view) const;
+
+private:
+    /// Returns the state details that the node's card displays, or nullptr.
+    const NodeCardState* shownStateOf(const std::string& node) const
+    {
+        return m_topology.showsState() ? m_state.findCard(node) : nullptr;
+    }
+    void paintCardBackground(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
+    qreal settlingProgress(const lab::NodeView& view) const;
+    void paintCard(QPainter& painter, const lab::NodeView& view) const;
+    /// Paints the one-line state summary, if enabled. Returns the part of `card` above the summary.
+    QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
+    void paintPhone(QPainter& painter, const lab::NodeView& view) const;
+    void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;
+    void paintTarget(QPainter& painter, const lab::NodeView& view) const;
+    void paintJob(QPainter& painter, const lab::NodeView& view) const;
+    void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
+    void paintIconCard(QPainter& painter, const lab::NodeView& view) const;
+    void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
+
+    const TopologyView& m_topology;
+    const lab::picture::DiagramScene& m_scene = m_topology.scene();
+    const TopologyState& m_state = m_topology.state();
+    const NodeCardStyle& m_cardStyle = m_topology.cardStyle();
+    const NodeMarks& m_marks = m_topology.marks();
+};
+
+} // namespace halab::app

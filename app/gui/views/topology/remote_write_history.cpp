@@ -1,0 +1,56 @@
+#include "gui/views/topology/remote_write_history.h"
+
+#include "gui/kit/widgets/display_text.h"
+#include "gui/views/topology/state_texts.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+void RemoteWriteHistory::add(const Event& event)
+{
+    if (event.kind == kind::remoteWriteReceived || event.kind == kind::remoteWriteSkipped ||
+        event.kind == kind::remoteWriteRefused)
+        append(event.fieldText("from"), event, event.node);
+    else if (event.kind == kind::remoteWriteFailed || event.kind == kind::nodeStarted)
+        append(event.node, event, event.fieldText("to"));
+    else if (event.kind == kind::replicaElected)
+        append(event.node, event, event.fieldText("from"));
+}
+
+void RemoteWriteHistory::append(const std::string& node, const Event& event, const std::string& peer)
+{
+    constexpr std::size_t changesMax = 1000;
+    auto& changes = m_changes[node];
+    if (changes.empty() || changes.back().kind != event.kind || changes.back().peer != peer)
+        changes.push_back({.at = event.at, .kind = event.kind, .peer = peer});
+    if (changes.size() > changesMax)
+        changes.pop_front();
+}
+
+std::optional<CardToken> RemoteWriteHistory::token(const std::string& node, Time moment, Time labStart) const
+{
+    const auto changes = m_changes.find(node);
+    if (changes == m_changes.end() || changes->second.front().at > moment)
+        return std::nullopt;
+    const auto& change = *std::prev(std::ranges::upper_bound(changes->second, moment, {}, &Change::at));
+    const auto make = [&](const QString& title, const char* color) {
+        return CardToken{.title = title.arg(sanitizeLine(change.peer)),
+            .status = StateText::since(change.at, labStart),
+            .colorName = QLatin1String(color)};
+    };
+    if (change.kind == kind::replicaElected)
+        return make(tr("keeps only %1"), "gossip");
+    if (change.kind == kind::remoteWriteReceived)
+        return make(tr("%1 keeps its samples"), "ok");
+    if (change.kind == kind::remoteWriteSkipped)
+        return make(tr("%1 drops its samples"), "");
+    if (change.kind == kind::remoteWriteRefused)
+        return make(tr("%1 refuses its samples"), "alert");
+    if (change.kind == kind::remoteWriteFailed)
+        return make(tr("samples wait for %1"), "pending");
+    return std::nullopt;
+}
+
+} // namespace halab::app

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "gui/session/lab_access.h"
+#include "gui/session/past_moment.h"
+#include "gui/views/topology/state_history.h"
+
+#include <QStackedWidget>
+
+namespace halab::app {
+
+class EvidenceView;
+class LiveChart;
+class LogPage;
+
+/// Shows the evidence that a step names, unless that is its story: the samples, the pods, its charts or a node's log.
+/// Used below the topology view in lessons, in recordings and on the projector.
+class EvidencePane : public QStackedWidget {
+    Q_OBJECT
+
+public:
+    /// `lab` and `history` must outlive the pane.
+    EvidencePane(LabAccess& lab, const StateHistory& history, QWidget* parent);
+
+    void addEvents(const lab::EventBatch& events);
+    /// `past` is the displayed moment, or nullptr in the live view.
+    void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state, const PastMomentPtr& past = {});
+    void clear();
+    /// Multiplies the theme's font size, for the projector.
+    void setTextScale(qreal scale);
+    /// Returns the name of the evidence, or an empty string if the step's evidence is its story.
+    const QString& title() const { return m_title; }
+
+Q_SIGNALS:
+    void titleChanged(const QString& title);
+    void nodeSelected(const QString& node);
+
+private:
+    void setCharts(const std::vector<lab::StepChart>& charts);
+    void setPage(QWidget* page, const QString& title);
+
+    LabAccess& m_lab;
+    EvidenceView* m_lanes;
+    QWidget* m_chartRow;
+    LogPage* m_log;
+    std::vector<lab::StepChart> m_chartDefinitions;
+    QList<LiveChart*> m_charts;
+    QString m_title;
+    qreal m_textScale = 1;
+};
+
+} // namespace halab::app

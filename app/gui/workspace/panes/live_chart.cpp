@@ -1,0 +1,81 @@
+#include "gui/workspace/panes/live_chart.h"
+
+#include "gui/inspector/query/range_chart.h"
+#include "gui/inspector/query/series_colors.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/elided_label.h"
+
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
+    : QWidget(parent)
+    , m_lab(lab)
+    , m_definition(std::move(chart))
+    , m_title(new ElidedLabel(this))
+    , m_chart(new RangeChart(this))
+{
+    m_title->setText(sanitizeLine(m_definition.title));
+    m_chart->setObjectName(QStringLiteral("liveChart"));
+    m_chart->setAccessibleName(m_title->text());
+    m_chart->setMinimumSize(1, 1);
+    m_cooldown.setSingleShot(true);
+    m_cooldown.setInterval(std::chrono::seconds{2}); // every query becomes an entry of the run's journal
+    connect(&m_cooldown, &QTimer::timeout, this, [this] {
+        m_isQuerying = false;
+        query();
+    });
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(10, 2, 6, 2);
+    column->setSpacing(0);
+    column->addWidget(m_title);
+    column->addWidget(m_chart, 1);
+}
+
+void LiveChart::setTextScale(qreal scale)
+{
+    m_title->setFont(Theme::font(scale, QFont::DemiBold));
+    m_chart->setTextScale(scale);
+}
+
+void LiveChart::showSnapshot(const lab::SnapshotPtr& snapshot, Time stepStart)
+{
+    m_snapshot = snapshot;
+    m_stepStart = stepStart;
+    query();
+}
+
+void LiveChart::showEvent(QShowEvent* /*event*/) { query(); }
+
+void LiveChart::query()
+{
+    using namespace std::chrono_literals;
+    if (!m_snapshot || !isVisible() || m_isQuerying || m_chart->reading())
+        return;
+    const Time until = std::chrono::floor<std::chrono::seconds>(m_snapshot->now);
+    if (std::exchange(m_queriedUntil, until) == until)
+        return;
+    const Time from =
+        std::max<Time>({m_snapshot->startedAt, std::max(m_stepStart, m_snapshot->startedAt) - 30s, until - 10min});
+    const double end = seconds(until.time_since_epoch());
+    const QueryQuestion question{.expression = QString::fromStdString(m_definition.expression),
+        .isRange = true,
+        .start = end - std::max(1.0, std::floor(seconds(until - from))),
+        .end = end,
+        .step = seconds(lab::StepChart::queryStep)};
+    const auto node = QString::fromStdString(m_definition.node);
+    m_isQuerying = true;
+    m_lab.request({.node = node, .target = question.target() + '?' + question.form(), .body = {}}, this,
+        [this, node, question](const LabAccess::Answer& response) {
+            const auto answer = readAnswer(question, response.status, response.body, 0);
+            const auto title = sanitizeLine(m_definition.title);
+            m_title->setText(
+                answer->error.isEmpty() ? title : QStringLiteral("%1: %2").arg(title, sanitizeLine(answer->error)));
+            m_chart->show(answer, m_snapshot->startedAt, serverColorsOf(*answer, node, m_snapshot));
+            m_cooldown.start();
+        });
+}
+
+} // namespace halab::app

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "exercise/snapshot.h"
+#include "gui/session/lab_access.h"
+
+#include <QTimer>
+#include <QWidget>
+
+namespace halab::app {
+
+class ElidedLabel;
+class RangeChart;
+
+/// Draws one of a step's charts with its title, and keeps it up to date.
+class LiveChart : public QWidget {
+    Q_OBJECT
+
+public:
+    LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent);
+
+    /// Extends the chart to the snapshot's time. The axis starts a little before `stepStart`.
+    void showSnapshot(const lab::SnapshotPtr& snapshot, Time stepStart);
+    void setTextScale(qreal scale);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void query();
+
+    LabAccess& m_lab;
+    lab::StepChart m_definition;
+    ElidedLabel* m_title;
+    RangeChart* m_chart;
+    lab::SnapshotPtr m_snapshot;
+    Time m_stepStart = zeroTime, m_queriedUntil = zeroTime;
+    bool m_isQuerying = false;
+    QTimer m_cooldown;
+};
+
+} // namespace halab::app

@@ -1,0 +1,182 @@
+// Solves every lab in simulation, and compares cards, phones and the story with what the nodes' HTTP APIs report. It
+// compares at the end of every step, at every event of the story, and when a notification log entry arrives.
+
+#include "app/played_lab.h"
+#include "base/json.h"
+#include "gui/views/topology/state_history.h"
+#include "host/vocabulary.h"
+#include "lab/words/step_story.h"
+#include "support/registry.h"
+
+#include <QDir>
+
+using namespace halab;
+using namespace halab::app;
+using namespace std::chrono_literals;
+
+class PictureTruthTest : public QObject {
+    Q_OBJECT
+
+    /// Returns the API path that reports the state of a node of this kind, or nullptr.
+    static const char* pathOf(lab::NodeKind kind)
+    {
+        using enum lab::NodeKind;
+        return kind == Prometheus  ? "/api/v1/alerts"
+            : kind == Alertmanager ? "/api/v2/alerts"
+            : kind == Receiver     ? "/api/notifications"
+                                   : nullptr;
+    }
+
+    static QString reportedBy(lab::NodeKind kind, const json::Value& response)
+    {
+        const auto& list = kind == lab::NodeKind::Prometheus ? response["data"]["alerts"] : response;
+        QStringList out;
+        for (std::size_t i = 0; i < list.size(); ++i) {
+            const auto& entry = list.at(i);
+            out << QString::fromStdString(kind == lab::NodeKind::Receiver
+                    ? entry["status"].text()
+                    : entry["labels"]["alertname"].text() + (entry["state"].text() == "pending" ? " pending" : ""));
+        }
+        out.sort();
+        return out.join(", ");
+    }
+
+    /// The views' data for one run.
+    struct Picture {
+        StateHistory history;
+        lab::StoryBuilder story;
+        std::map<std::string, std::vector<Time>> starts;
+
+        QString shownFor(const lab::NodeView& node, lab::Snapshot snapshot, Time at) const
+        {
+            snapshot.now = at;
+            // A receiver reports only what it has received since its last start.
+            const Time start = *std::prev(std::ranges::upper_bound(starts.at(node.name), at));
+            auto state = history.at(snapshot, {.phone = true}, start);
+            QStringList out;
+            for (const auto& token : state.tokens[node.name])
+                if (!token.isResolved)
+                    out << token.title.section(" · ", 0, 0) + (token.status.startsWith("pending") ? " pending" : "");
+            if (const auto phone = state.cards[node.name].phone)
+                out = QStringList(phone->firingCount, "firing") + QStringList(phone->resolvedCount, "resolved");
+            using enum lab::StoryBlock::Kind;
+            const auto inStory = std::ranges::count_if(story.blocks(zeroTime, at), [&](const lab::StoryBlock& block) {
+                return block.node == node.name && block.from >= start &&
+                    (block.kind == Received || (block.isOpen() && (block.kind == Pending || block.kind == Firing)));
+            });
+            out.sort();
+            if (node.kind != lab::NodeKind::Alertmanager && inStory != out.size())
+                out << QString("but %1 in the story").arg(inStory);
+            return out.join(", ");
+        }
+    };
+
+private Q_SLOTS:
+    void pictureMatchesTheNodes_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const auto& name :
+            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            QTest::newRow(qPrintable(name)) << name;
+    }
+
+    void pictureMatchesTheNodes()
+    {
+        QFETCH(const QString, name);
+        struct Report {
+            lab::NodeView node;
+            lab::SnapshotPtr snapshot;
+            Time answeredAt;
+            QString text;
+        };
+        Picture picture;
+        std::vector<Report> reports;
+        std::set<Time> eventTimes;
+        const auto onSnapshot = [&](const lab::Snapshot&, const std::vector<Event>& events) {
+            picture.history.add(events);
+            for (const auto& event : events) {
+                picture.story.onEvent(event);
+                if (event.kind == kind::nodeStarted)
+                    picture.starts[event.node].push_back(event.at);
+                eventTimes.insert(event.at);
+            }
+        };
+        const auto askNodes = [&](lab::Session& session) {
+            session.world().runUntil([] { return false; }, 1us); // lets the other events of this instant happen
+            const auto snapshot = std::make_shared<const lab::Snapshot>(session.snapshot());
+            for (const auto& node : snapshot->nodes) {
+                if (node.state != lab::NodeState::Running || !pathOf(node.kind))
+                    continue;
+                http::Request request;
+                request.path = pathOf(node.kind);
+                session.request(node.name, request, 100ms,
+                    [&reports, &session, node, snapshot](const Result<http::Response>& response) {
+                        if (const auto body = json::parse(response ? response->body : ""))
+                            reports.push_back({node, snapshot, session.world().now(), reportedBy(node.kind, *body)});
+                    });
+            }
+        };
+        test::playLab(name, onSnapshot, {}, askNodes);
+        QVERIFY(!reports.empty());
+        for (const auto& report : reports) {
+            // The node answered at some moment between the request and the response.
+            QStringList shown{picture.shownFor(report.node, *report.snapshot, report.snapshot->now)};
+            eventTimes.insert(report.answeredAt);
+            for (auto at = eventTimes.upper_bound(report.snapshot->now);
+                 at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
+                shown << picture.shownFor(report.node, *report.snapshot, *at);
+            QVERIFY2(shown.contains(report.text),
+                qPrintable(QString("%1 at %2 s has [%3], but shows [%4]")
+                               .arg(report.node.name.c_str())
+                               .arg(seconds(report.answeredAt - report.snapshot->startedAt))
+                               .arg(report.text, shown.last())));
+        }
+    }
+
+    void cardsShowWhatTheLabIsAbout_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("pattern");
+        QTest::newRow("peer wait") << "lose-one-prometheus"
+                                   << "alertmanager-2: InstanceDown.*: waits 3 s, .* left";
+        QTest::newRow("deduplication") << "lose-one-prometheus"
+                                       << "alertmanager-2: InstanceDown.*: stays quiet, already sent";
+        QTest::newRow("an alert of an earlier step") << "tell-every-one"
+                                                     << "alertmanager-.: AppDown · app-1: .*faded";
+        QTest::newRow("two alerts with one name") << "one-label-too-many"
+                                                  << "alertmanager-1: AppDown · replica=";
+        QTest::newRow("election") << "elected-replica"
+                                  << "store: keeps only prometheus-";
+        QTest::newRow("wipe") << "lost-silences"
+                              << "^alertmanager-2: disk wiped$";
+        QTest::newRow("drain") << "safe-drain"
+                               << "^prometheus-0: evicted, restarted$";
+        QTest::newRow("a start is no reload") << "lost-silences" << "^alertmanager-1: restarted( after a kill)?$";
+QTest::newRow("queue") << "store-away"
+                               << "prometheus-1: samples wait for store";
+    }
+
+    void cardsShowWhatTheLabIsAbout()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, pattern);
+        StateHistory history;
+        QStringList seen;
+        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            history.add(events);
+            const auto state = history.forStep(snapshot, snapshot.guide, -1);
+            for (const auto& [node, action] : state.actions)
+                seen << QString("%1: %2").arg(node.c_str(), action);
+            for (const auto& [node, tokens] : state.tokens)
+                for (const auto& token : tokens)
+                    seen << QString("%1: %2: %3%4")
+                                .arg(node.c_str(), token.title, token.status, token.isFromEarlierStep ? " faded" : "")
+                                .replace(QChar::Nbsp, u' ');
+        });
+        seen.removeDuplicates();
+        QVERIFY2(!seen.filter(QRegularExpression(pattern)).isEmpty(), qPrintable(seen.join("; ")));
+    }
+};
+
+HALAB_TEST(PictureTruthTest, "picture_truth")
+#include "picture_truth_test.moc"
