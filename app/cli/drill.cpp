@@ -163,8 +163,7 @@ Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& f
     std::vector<std::pair<std::string, std::string>> files; // Path and content of each recording.
     for (std::size_t i = 0; i < findings.size(); ++i) {
         showDrillProgress(i, findings.size(), "recordings");
-        const auto step =
-            beginRecording(withOnlyAlert(scenario, findings[i].alertIndex), findings[i].run, findings[i].headline);
+        const auto step = beginRecording(scenario, findings[i]);
         std::optional<Result<std::string>> bytes;
         while (!bytes && !wasInterrupted())
             bytes = step();

@@ -14889,8 +14889,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>For&amp;tschritt laden…</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
+        <source>Save</source>
+        <translation>Speichern</translation>
     </message>
     <message>
         <source>Save as a lab folder…</source>

@@ -14889,8 +14889,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>C&amp;harger la progression…</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>Enregi&amp;strer</translation>
+        <source>Save</source>
+        <translation>Enregistrer</translation>
     </message>
     <message>
         <source>Save as a lab folder…</source>

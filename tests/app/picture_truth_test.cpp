@@ -151,8 +151,9 @@ private Q_SLOTS:
                               << "^alertmanager-2: disk wiped$";
         QTest::newRow("drain") << "safe-drain"
                                << "^prometheus-0: evicted, restarted$";
-        QTest::newRow("a start is no reload") << "lost-silences" << "^alertmanager-1: restarted( after a kill)?$";
-QTest::newRow("queue") << "store-away"
+        QTest::newRow("a start is no reload") << "lost-silences"
+                                              << "^alertmanager-2: (disk wiped, )?restarted$";
+        QTest::newRow("queue") << "store-away"
                                << "prometheus-1: samples wait for store";
     }
 
@@ -165,7 +166,8 @@ QTest::newRow("queue") << "store-away"
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             history.add(events);
             const auto state = history.forStep(snapshot, snapshot.guide, -1);
-            for (const auto& [node, action] : state.actions)
+            for (const auto& [node, action] :
+                history.forStep(snapshot, snapshot.guide, snapshot.guide.currentStep - 1).actions)
                 seen << QString("%1: %2").arg(node.c_str(), action);
             for (const auto& [node, tokens] : state.tokens)
                 for (const auto& token : tokens)

@@ -177,8 +177,8 @@ private Q_SLOTS:
         QVERIFY2(advancesTo(QStringLiteral("The alert is pending")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("The alert is firing")), qPrintable(text()));
         QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }));
-        QVERIFY(projector.topologyView()->showsBands() &&
-            !projector.topologyView()->state().findCard("prometheus-1")->strip->samples.empty());
+        QVERIFY(projector.topologyView()->showsState());
+        QCOMPARE(projector.topologyView()->state().tokens.at("prometheus-1").at(0).status, "firing");
         QVERIFY2(presenter.messages().back().isHeld, "it hangs in the air until the next press");
         stage->notes().show();
         saveScreenshots(*stage, QStringLiteral("present"));

@@ -243,7 +243,7 @@ private Q_SLOTS:
                 QVERIFY2(&painted == &other || !painted.bounds.adjusted(0, 1, 0, -1).intersects(other.bounds),
                     qPrintable(painted.text + QStringLiteral(" and ") + other.text));
         }
-        QVERIFY2(texts.contains(QStringLiteral("waits for position 0: 3 s")), qPrintable(texts.join(u'\n')));
+        QVERIFY2(texts.contains("waits 3 s") && texts.contains("waits 2.8 s"), qPrintable(texts.join(u'\n')));
     }
 
     void killEndsTheWaitsOfItsNode()

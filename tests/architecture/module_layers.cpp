@@ -45,7 +45,7 @@ const std::vector<ModuleLayers>& layeredModules()
         {"engine/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},
-                {"config", "template", "json", "records", "record_text", "alert_log"},
+                {"config", "template", "json", "records", "record_text", "alert_log", "fingerprint_list"},
                 {"gossip", "provider", "log_notice", "store_upkeep"},
                 {"inhibit", "silence", "nflog", "options"},
                 {"notify"},

@@ -75,6 +75,16 @@ private Q_SLOTS:
         QCOMPARE(readOutputFile("alone.svg").count("stroke-dasharray"), 0);
     }
 
+    void namesReceiversAsTheFileDoes()
+    {
+        writeTexts({{"named/alertmanager.yml",
+                       "route: {receiver: on-call}\n"
+                       "receivers: [{name: on-call, webhook_configs: [{url: 'http://192.0.2.1/'}]}]\n"}},
+            m_folder.path());
+        QCOMPARE(runDraw("@named --to=@named.svg").code, 0);
+        QVERIFY(readOutputFile("named.svg").contains(">on-call<"));
+    }
+
     void countsStaticAndFileTargetsOfJob()
     {
         const auto result = runDraw("@own --to=@own.svg");

@@ -106,7 +106,9 @@ private Q_SLOTS:
         const auto lines = run("gzip", {"-dc", file}).out;
         QVERIFY(lines.contains("pager.example") && !lines.contains("s3cr3t"));
         const auto result = runHalab("replay " + file);
-        QVERIFY2(result.code == 0 && result.out.contains("DiskFull"), (result.out + result.err).constData());
+        QVERIFY2(
+            result.code == 0 && result.out.contains("prometheus-1: killed"), (result.out + result.err).constData());
+        QVERIFY(!result.out.contains("DiskFull")); // the finding is about the failure itself, not about a test alert
     }
 
     /// `halab check` and `halab drill` each ignore the other's entries in .halab.yaml.

@@ -88,7 +88,7 @@ void MainMenu::fillFileMenu(QMenu& menu)
         ->setVisible(hasCapability(Capability::Sockets));
     menu.addActions({(new OwnLabsMenu(m_window.controller(), labs, &m_window))->menuAction()});
     menu.addSeparator();
-    auto* save = menu.addAction(tr("&Save"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
+    auto* save = menu.addAction(tr("Save"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
     m_clusterActions << menu.addAction(tr("Save as a lab folder…"), &labs, &LabOpener::saveClusterAs);
     menu.addAction(tr("&Export for real servers…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
         &m_window.labExport(), &LabExport::show);

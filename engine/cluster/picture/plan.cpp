@@ -60,7 +60,8 @@ Snapshot staticSnapshotOf(const Exercise& exercise)
         node.name = spec.name;
         node.kind = spec.kind;
         node.state = NodeState::Running;
-        node.stateText = spec.plays.empty() ? std::string(kindOf(spec.kind).displayName) : spec.plays;
+        node.stateText = kindOf(spec.kind).displayName;
+        node.standsInFor = spec.plays;
         if (spec.kind == NodeKind::Alertmanager)
             node.members =
                 int(std::ranges::count(groups, groups.at(spec.name), [](const auto& entry) { return entry.second; }));

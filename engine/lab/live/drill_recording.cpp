@@ -1,6 +1,7 @@
 #include "lab/live/drill_recording.h"
 
 #include "cluster/design/lab_text.h"
+#include "drill/run_simulator.h"
 #include "drill/scheduled_actions.h"
 #include "lab/recording/recording.h"
 #include "lab/session.h"
@@ -80,18 +81,56 @@ private:
     std::unique_ptr<Session> m_session;
 };
 
+/// Simulates a finding's run with all test alerts and with only its own, and then records one of the two.
+class FindingReplay {
+public:
+    FindingReplay(const Scenario& scenario, DrillFinding finding)
+        : m_finding(std::move(finding))
+        , m_scenarios{scenario, withOnlyAlert(scenario, m_finding.alertIndex)}
+    {
+    }
+
+    std::optional<Result<std::string>> advance()
+    {
+        if (m_replay)
+            return m_replay->advance();
+        if (!m_simulator)
+            m_simulator = std::make_unique<RunSimulator>(m_scenarios.at(m_outcomes.size()));
+        HALAB_TRY(m_simulator->startStatus());
+        if (!m_simulator->advance(m_finding.run, [](const DrillRun&, const RunResult&) { return false; }))
+            return std::nullopt;
+        auto& outcome = m_outcomes.emplace_back();
+        for (const auto& sent : m_simulator->result().notifications)
+            if (sent.alertIndex == m_finding.alertIndex && sent.receiver == m_finding.receiver &&
+                !sent.receiverNode.empty())
+                outcome.push_back(sent.firing > 0);
+        m_simulator.reset();
+        if (m_outcomes.size() == m_scenarios.size())
+            m_replay = std::make_unique<DrillReplay>(
+                m_scenarios[m_outcomes[0] == m_outcomes[1] ? 1 : 0], m_finding.run, m_finding.headline);
+        return std::nullopt;
+    }
+
+private:
+    DrillFinding m_finding;
+    std::array<Scenario, 2> m_scenarios;
+    std::vector<std::vector<bool>> m_outcomes; ///< For each scenario, whether each delivered notification was firing.
+    std::unique_ptr<RunSimulator> m_simulator;
+    std::unique_ptr<DrillReplay> m_replay;
+};
+
 } // namespace
 
-RecordingSteps beginRecording(const Scenario& scenario, const DrillRun& run, const std::string& title)
+RecordingSteps beginRecording(const Scenario& scenario, const DrillFinding& finding)
 {
-    return [replay = std::make_shared<DrillReplay>(scenario, run, title)] { return replay->advance(); };
+    return [replay = std::make_shared<FindingReplay>(scenario, finding)] { return replay->advance(); };
 }
 
 Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title)
 {
-    const RecordingSteps step = beginRecording(scenario, run, title);
+    DrillReplay replay(scenario, run, title);
     for (;;)
-        if (auto bytes = step())
+        if (auto bytes = replay.advance())
             return std::move(*bytes);
 }
 

@@ -4,6 +4,7 @@
 // open.
 
 #include "base/result.h"
+#include "drill/report.h"
 #include "drill/scenario.h"
 
 #include <functional>
@@ -15,8 +16,9 @@ namespace halab::lab::drill {
 /// Builds a recording incrementally. Each call works for some tens of milliseconds. Returns std::nullopt while work
 /// remains, and finally the file content or an error.
 using RecordingSteps = std::function<std::optional<Result<std::string>>()>;
-/// Returns a function that replays and records `run` step by step.
-RecordingSteps beginRecording(const Scenario& scenario, const DrillRun& run, const std::string& title);
+/// Returns a function that replays and records the run of `finding` step by step. Leaves out the other test alerts,
+/// unless that changes the notifications about the finding's alert.
+RecordingSteps beginRecording(const Scenario& scenario, const DrillFinding& finding);
 
 /// Replays and records `run` in one blocking call. Returns the content of the recording file.
 Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title);

@@ -98,7 +98,7 @@ void AsyncDrillRunner::record(
         if (!token->isActive)
             return false;
         if (!step) // a simulated world must be created on the thread that uses it
-            step = beginRecording(withOnlyAlert(*scenario, finding.alertIndex), finding.run, finding.headline);
+            step = beginRecording(*scenario, finding);
         std::optional<Result<std::string>> bytes;
         if (!runTimeSlice([&] { return (bytes = step()).has_value(); }))
             return true;

@@ -131,7 +131,7 @@ Lanes PodHistory::lanes(const lab::Snapshot& snapshot) const
     }
     for (const auto& event : m_events)
         if (event.kind == kind::machineCordoned && event.at <= snapshot.now)
-            out.dividers.emplace_back(event.at, QStringLiteral("drain ") + sanitizeLine(event.fieldText("machine")));
+            out.dividers.emplace_back(event.at, QStringLiteral("drain"));
     for (const auto& name : statefulSets)
         out.rows.push_back(statefulSetLane(name, snapshot.now));
     // Keep the minute before the latest change in view while the student reads, for up to five minutes.

@@ -124,6 +124,8 @@ void StoryPage::embedInPane()
     m_answer->parentWidget()->layout()->setContentsMargins(14, 8, 14, 8);
     m_scroll->widget()->layout()->setContentsMargins(10, 4, 10, 10);
     m_addFile->parentWidget()->layout()->itemAt(0)->layout()->addWidget(m_copyButton);
+    for (auto* label : m_selectors->findChildren<QLabel*>())
+        label->hide();
     static_cast<QBoxLayout*>(m_scroll->widget()->layout())->insertWidget(0, m_selectors);
 }
 

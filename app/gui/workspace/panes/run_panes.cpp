@@ -116,7 +116,7 @@ void RunPanes::connectPanes()
 
 void RunPanes::addWhyPage()
 {
-    constexpr double heightEm = 25;
+    constexpr double heightEm = 28;
     m_whyPage = new StoryPage(m_bottomPane);
     m_whyPage->embedInPane();
     m_bottomPane->addPage({.id = QStringLiteral("why"),
