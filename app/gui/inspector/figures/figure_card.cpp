@@ -127,6 +127,15 @@ void FigureCard::setSummary(const QString& summary, const QString& detail)
     m_detailLabel->setVisible(!detail.isEmpty());
     setAccessibleName(sanitizeLine(m_title->text()));
     setAccessibleDescription(sanitizeText(summary + u'\n' + m_table->table().accessibleText()));
+    shareWidth();
+}
+
+/// Gives the table beside the chart as much of the width as its texts need, within limits.
+void FigureCard::shareWidth()
+{
+    const int percent = std::clamp(110 * m_table->preferredWidth() / std::max(width(), 1), 45, 65);
+    m_bodyLayout->setStretch(0, 100 - percent);
+    m_bodyLayout->setStretch(1, percent);
 }
 
 void FigureCard::setPlaceholder(const QString& text)
@@ -150,6 +159,7 @@ void FigureCard::updateLayout()
 {
     const bool isWide = width() >= sideBySideCharsMin * Theme::letter();
     m_title->setWordWrap(!isWide);
+    shareWidth();
     m_chartPane->setFixedHeight(Theme::letter() * (isWide ? 18 : 14));
     m_bodyLayout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_subtitle, m_toolRow, m_csvButton}) {

@@ -54,6 +54,7 @@ protected:
 private:
     void buildHeader(const QString& title);
     void updateLayout();
+    void shareWidth();
 
     LabChart* m_chart;
     FigureView* m_table;

@@ -131,6 +131,14 @@ int FigureView::preferredColumnWidth(int column) const
     return width + figureCellPadding;
 }
 
+int FigureView::preferredWidth() const
+{
+    int width = 0;
+    for (int column = 0; column < m_model->columnCount(); ++column)
+        width += preferredColumnWidth(column);
+    return width;
+}
+
 void FigureView::fitRowsAndColumns()
 {
     const int rowHeight = QFontMetrics(Theme::font()).height() + 9;
@@ -138,11 +146,9 @@ void FigureView::fitRowsAndColumns()
     verticalHeader()->setDefaultSectionSize(rowHeight);
     const int columns = m_model->columnCount(), stretchColumn = m_model->table().stretchColumn;
     const int availableWidth = viewport()->width();
-    int needed = 0;
-    for (int column = 0; column < columns; ++column)
-        needed += preferredColumnWidth(column);
+
     // Elide text only if the columns don't fit, and reduce their padding first.
-    const bool isTight = needed > availableWidth;
+    const bool isTight = preferredWidth() > availableWidth;
     QList<int> widths;
     int remaining = availableWidth;
     for (int column = 0; column < columns; ++column) {

@@ -43,6 +43,7 @@ public:
     /// Selects a row without emitting currentRowChanged(). -1 clears the selection.
     void setCurrentRow(int row);
 
+    int preferredWidth() const; ///< Returns the width at which no text is elided.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
