@@ -10,7 +10,7 @@ namespace halab {
 namespace {
 
 constexpr int gzipStreamWindowBits = 15 + 16; // Adding 16 selects the gzip format in zlib.
-constexpr int gzipStreamLevel = 6;
+constexpr int gzipStreamLevel = 3; // every event of a run is compressed while the lab runs
 constexpr std::size_t gzipChunkBytes = 64 * 1024;
 
 Bytef* asZlibInput(std::string_view bytes) { return reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data())); }

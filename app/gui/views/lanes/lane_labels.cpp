@@ -29,10 +29,15 @@ public:
 
     void place(PlacedLaneItem& placed)
     {
+        if (placed.shape == LaneItem::Shape::Bar && placed.box.width() < 2 * m_sizes.padding)
+            return;
         for (auto text : placed.item().labels) {
             if (placed.shape == LaneItem::Shape::Bar && placed.items.size() > 1)
                 text += QStringLiteral(" +%1").arg(placed.items.size() - 1);
-            for (const auto& box : candidatesFor(placed, std::ceil(m_metrics.horizontalAdvance(text)))) {
+            auto& width = m_textWidths[text]; // a busy row repeats a few texts, and measuring is slow
+            if (width == 0)
+                width = std::ceil(m_metrics.horizontalAdvance(text));
+            for (const auto& box : candidatesFor(placed, width)) {
                 if (!isFree(box, placed))
                     continue;
                 placed.label = text;
@@ -59,7 +64,8 @@ private:
         if (placed.shape == LaneItem::Shape::Bar) {
             out.push_back(inBand(box.left() + m_sizes.padding));
             for (const auto& other : m_occupied)
-                out.push_back(inBand(other.right() + m_sizes.padding));
+                if (other.right() >= box.left() && other.right() < box.right())
+                    out.push_back(inBand(other.right() + m_sizes.padding));
             std::erase_if(out, [&](const QRectF& label) {
                 return label.left() < box.left() + m_sizes.padding || label.right() + gap > box.right();
             });
@@ -89,13 +95,15 @@ private:
                 (bar->item().icon != RunMark::Icon() || placed.item().isDecisive) && bar->box.contains(box);
             return bar != &placed && bar->box.intersects(box) && !isBackground;
         };
-        return m_area.contains(box) && std::ranges::none_of(m_bars, blocks) &&
-            std::ranges::none_of(m_occupied, [&](const QRectF& other) { return other.intersects(box); });
+        return m_area.contains(box) &&
+            std::ranges::none_of(m_occupied, [&](const QRectF& other) { return other.intersects(box); }) &&
+            std::ranges::none_of(m_bars, blocks);
     }
 
     QRectF m_area;
     const LaneSizes& m_sizes;
     QFontMetricsF m_metrics;
+    QHash<QString, qreal> m_textWidths;
     std::vector<const PlacedLaneItem*> m_bars;
     std::vector<QRectF> m_occupied;
 };

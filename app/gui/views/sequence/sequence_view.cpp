@@ -29,7 +29,7 @@ constexpr auto visibleDurationMin = std::chrono::milliseconds{2};
 constexpr int followIntervalMinMs = 100;
 /// The diagram's update interval during a live run: milliseconds per item, milliseconds per lane, and the upper limit.
 /// Updating a larger diagram less often keeps the CPU load roughly constant.
-constexpr int followMsPerItem = 2, followMsPerLane = 10, followIntervalMaxMs = 1000;
+constexpr int followMsPerItem = 2, followMsPerLane = 10, followIntervalMaxMs = 2000;
 /// Position of the playhead, as a fraction of the width, after the view scrolls to follow it.
 constexpr double playheadPositionRatio = 0.7;
 
