@@ -33,7 +33,7 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
 }
 
-void NodeCommands::attach(TopologyView* topology)
+void NodeCommands::attach(TopologyView* topology) const
 {
     connect(topology, &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
     connect(topology, &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);

@@ -20,7 +20,7 @@ public:
     NodeCommands(LabController& controller, RunPanes& panes, QWidget* page);
 
     /// Opens the menus that `topology` requests.
-    void attach(TopologyView* topology);
+    void attach(TopologyView* topology) const;
     void perform(const lab::LabCommand& command);
     void showMenu(const QString& node, const QPoint& globalPosition);
 

@@ -43,7 +43,8 @@ void addRenameEntry(
     QWidget* owner = &menu;
     while (qobject_cast<QMenu*>(owner) != nullptr)
         owner = owner->parentWidget();
-    auto* entry = menu.addAction(sanitizeLabel(name.empty() ? DesignText::tr("Rename the cluster…") : DesignText::tr("Rename…")));
+    auto* entry =
+        menu.addAction(sanitizeLabel(name.empty() ? DesignText::tr("Rename the cluster…") : DesignText::tr("Rename…")));
     entry->setObjectName(QString::fromStdString("rename:" + name));
     QObject::connect(entry, &QAction::triggered, entry, [=] {
         auto* dialog = new QInputDialog(owner);

@@ -125,11 +125,12 @@ void placeLaneLabels(
         if (placed.shape == Bar)
             placer.place(placed);
     QSet<QString> labelledTicks; // ticks repeat, so only the last of each kind is labelled
-    for (auto placed = line.rbegin(); placed != line.rend(); ++placed) {
-        if (placed->shape != Tick || labelledTicks.contains(placed->item().labels.value(0)))
+    for (auto i = line.size(); i-- > 0;) {
+        auto& placed = line[i];
+        if (placed.shape != Tick || labelledTicks.contains(placed.item().labels.value(0)))
             continue;
-        labelledTicks.insert(placed->item().labels.value(0));
-        placer.place(*placed);
+        labelledTicks.insert(placed.item().labels.value(0));
+        placer.place(placed);
     }
 }
 

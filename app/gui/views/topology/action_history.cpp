@@ -21,8 +21,10 @@ QString ActionHistory::describe(const Event& event) const
 void ActionHistory::add(const Event& event)
 {
     constexpr std::size_t actionsMax = 1000;
-if (event.kind == kind::nodeStarted) m_starting.insert(event.node);
-else if (event.kind == kind::nodeReady) m_starting.erase(event.node);
+    if (event.kind == kind::nodeStarted)
+        m_starting.insert(event.node);
+    else if (event.kind == kind::nodeReady)
+        m_starting.erase(event.node);
     if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled)
         m_lastEnd[event.node] = event.kind;
     else if (auto text = describe(event); !text.isEmpty())

@@ -30,7 +30,7 @@ private:
     QString describe(const Event& event) const;
 
     std::deque<Action> m_actions;
-std::set<std::string> m_starting; ///< These nodes load their configuration for the first time.
+    std::set<std::string> m_starting; ///< These nodes load their configuration for the first time.
     std::map<std::string, std::string> m_lastEnd; ///< The kind of the event with which each node's process last ended.
 };
 

@@ -235,7 +235,8 @@ void NodePainter::paintChip(QPainter& painter, const QRectF& box, const lab::Nod
     const QFont font = m_cardStyle.chipFont();
     const QFontMetricsF metrics(font);
     const qreal labelWidth = metrics.horizontalAdvance(text) + 12, contentHeight = metrics.height() + 2;
-    const QRectF chip(box.right() - labelWidth - 8, std::max(0.0, box.top() - 0.65 * contentHeight), labelWidth, contentHeight);
+    const QRectF chip(
+        box.right() - labelWidth - 8, std::max(0.0, box.top() - 0.65 * contentHeight), labelWidth, contentHeight);
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);

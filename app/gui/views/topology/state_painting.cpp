@@ -176,8 +176,8 @@ void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& 
         m_painter.setPen(token.isFromEarlierStep ? QPen(theme.colors().hairline) : QPen(Qt::NoPen));
         m_painter.setBrush(background);
         m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
-        QRectF title = row.adjusted(m.spacing, row.height() / 2 - m.lineHeight, -m.spacing / 2, 0),
-               status = withTopInset(title, m.lineHeight);
+        const QRectF title = row.adjusted(m.spacing, row.height() / 2 - m.lineHeight, -m.spacing / 2, 0);
+        QRectF status = withTopInset(title, m.lineHeight);
         if (token.waitFraction >= 0)
             m_painter.fillRect(QRectF(title.left(), row.bottom() - 1, title.width() * token.waitFraction, 2), color);
         if (token.hasLogEntry) {
