@@ -29,9 +29,15 @@ texts:
     fr: Une demi-journée
   - en: Two days
     fr: Deux jours
-  - en: How a pair sends one notification, and three reasons why it sends two or none.
-    fr: Comment une paire envoie une seule notification, et trois raisons pour lesquelles elle en envoie deux ou aucune.
   - en: From your first silence to a pair that you build yourself.
     fr: De votre premier silence à une paire que vous construisez vous-même.
   - en: How pairs work on the first day. Operations, Kubernetes and long-term stores on the second.
     fr: Le premier jour, le fonctionnement des paires. Le second, l'exploitation, Kubernetes et le stockage à long terme.
+  - en: How a pair scrapes twice and notifies once, and two reasons why it does not.
+    fr: Comment une paire collecte deux fois et notifie une fois, et deux raisons qui l'en empêchent.
+  - en: Both servers scrape everything and send to every Alertmanager. Gossip removes the duplicates. Now try `halab check` on your own files.
+    fr: Les deux serveurs collectent tout et envoient à chaque Alertmanager. Le gossip élimine les doublons. Essayez maintenant `halab check` sur vos fichiers.
+  - en: You can build a pair and prove that it survives a failure. Now run `halab drill` on your own files.
+    fr: Vous savez construire une paire et prouver qu'elle résiste à une panne. Lancez maintenant `halab drill` sur vos fichiers.
+  - en: You can build, upgrade and diagnose a pair, also on Kubernetes and with a store. Add `halab drill` to the CI of your own files.
+    fr: Vous savez construire, mettre à jour et diagnostiquer une paire, même sur Kubernetes et avec un stockage. Ajoutez `halab drill` à la CI de vos fichiers.

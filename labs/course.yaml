@@ -48,14 +48,16 @@ chapters:
 ways:
   - id: hour
     title: One hour
-    about: How a pair sends one notification, and three reasons why it sends two or none.
+    about: How a pair scrapes twice and notifies once, and two reasons why it does not.
+    ending: Both servers scrape everything and send to every Alertmanager. Gossip removes the duplicates. Now try `halab check` on your own files.
     discussion: 2
     days:
-      - [silence-sync, lose-one-prometheus, page-twice, tell-every-one, one-label-too-many, split-brain]
+      - [silence-sync, lose-one-prometheus, page-twice, tell-every-one, split-brain, two-histories]
 
   - id: half-day
     title: Half a day
     about: From your first silence to a pair that you build yourself.
+    ending: You can build a pair and prove that it survives a failure. Now run `halab drill` on your own files.
     discussion: 3
     days:
       - [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice, tell-every-one,
@@ -65,6 +67,7 @@ ways:
   - id: two-days
     title: Two days
     about: How pairs work on the first day. Operations, Kubernetes and long-term stores on the second.
+    ending: You can build, upgrade and diagnose a pair, also on Kubernetes and with a store. Add `halab drill` to the CI of your own files.
     discussion: 7
     days:
       - [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice,

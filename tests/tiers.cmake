@@ -23,7 +23,8 @@ halab_exclude_from_quick_tier(slow
     deploy.export_trial installed.programs
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
-    lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways)
+    lab.present_state lab.undo app.lesson_help
+    lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
 halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)

@@ -105,7 +105,8 @@ void print(const Run& run)
         for (const auto& check : step.checks) {
             if ((run.result.code != exitPass && check.verdict != lab::ExerciseVerdict::Pass) || check.verdict == lab::ExerciseVerdict::Unknown)
                 terminal::line(std::string(indent) + step.id + "." + check.id +
-                    (check.verdict == lab::ExerciseVerdict::Fail ? " failed: " : " could not be judged: ") + check.text);
+                    (check.verdict == lab::ExerciseVerdict::Fail ? " failed: " : " could not be judged: ") +
+                    (check.text.empty() && !check.running ? "its step or its anchor was never reached" : check.text));
         }
     }
 }

@@ -10,6 +10,7 @@
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "cli/translation_lint.h"
+#include "cluster/nodes/faults.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
@@ -18,6 +19,7 @@
 #include "exercise/lab_files.h"
 #include "host/world.h"
 #include "lab/loading/advice.h"
+#include "lab/loading/event_kinds.h"
 #include "lab/loading/loader.h"
 
 #include <algorithm>
@@ -76,6 +78,18 @@ std::string formatLoadErrors(Error error, const std::string& file)
     return error.toString();
 }
 
+/// Returns the error for an event kind that does not exist.
+std::string describeUnknownEvent(const std::string& name)
+{
+    const auto* fault = lab::faultNamed(name);
+    const auto message = "there is no event “" + escapeLineForDisplay(name) + "”";
+    if (!fault)
+        return message;
+    return message + "; this action has the event " +
+        (fault->hasDedicatedEvent() ? std::string(fault->eventKinds.front())
+                                    : "{kind: fault, match: {fault: " + name + "}}");
+}
+
 bool lintLab(const Disk& disk, const std::string& folder)
 {
     const auto file = folder + "/lab.yaml";
@@ -95,6 +109,13 @@ bool lintLab(const Disk& disk, const std::string& folder)
             std::ranges::for_each(splitAt(formatLoadErrors(exercise.error(), file), '\n'), printOnce);
             isValid = false;
             continue;
+        }
+        for (const auto& name : exercise->eventKinds) {
+            if (std::ranges::count(lab::knownEventKinds(), name.text) > 0)
+                continue;
+            printOnce(file + ":" + std::to_string(name.line) + ":1: error: " + describeUnknownEvent(name.text) +
+                " [unknown-event]");
+            isValid = false;
         }
         if (exercise->isCluster())
             printOnce(file + ": a cluster without steps; halab check finds high-availability problems in it");

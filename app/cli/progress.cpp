@@ -1,16 +1,16 @@
 #include "cli/progress.h"
 
+#include "base/display_escape.h"
 #include "base/human_duration.h"
 #include "base/text.h"
-#include "base/display_escape.h"
-#include "host/vocabulary.h"
-#include "lab/checks/judge.h"
+#include "common/terminal.h"
 #include "exercise/code_blocks.h"
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
+#include "host/vocabulary.h"
+#include "lab/checks/judge.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_text.h"
-#include "common/terminal.h"
 #include "redact/messages.h"
 
 #include <algorithm>
@@ -97,8 +97,8 @@ std::string placeOf(const lab::GuideQuestionView& question, const std::string& c
     if (place == question.choiceLocations.end())
         return {};
     const auto& [node, file, line] = place->second;
-    return "  (" + node + ", " + (file.empty() ? "flags" : file.substr(file.rfind('/') + 1) + ", line " + std::to_string(line)) +
-        ")";
+    return "  (" + node + ", " +
+        (file.empty() ? "flags" : file.substr(file.rfind('/') + 1) + ", line " + std::to_string(line)) + ")";
 }
 
 /// "✔ prometheus-1 stopped       1 notification  after 4.5 s"
@@ -122,12 +122,15 @@ std::string placeOf(const lab::LintFinding& finding)
 {
     if (finding.file.empty())
         return finding.node + ", flags";
-    return finding.node + ", " + finding.file.substr(finding.file.rfind('/') + 1) + ", line " + std::to_string(finding.line);
+    return finding.node + ", " + finding.file.substr(finding.file.rfind('/') + 1) + ", line " +
+        std::to_string(finding.line);
 }
 
 } // namespace progress_detail
 
-Progress::Progress(lab::Session& session, bool live) : m_session(&session), m_live(live)
+Progress::Progress(lab::Session& session, bool live)
+    : m_session(&session)
+    , m_live(live)
 {
     subscribe();
 }
@@ -187,9 +190,11 @@ void Progress::begin()
 {
     m_secrets = redact::findSecretsInFiles(m_session->exercise().material);
     const auto snapshot = m_session->snapshot();
-    terminal::line(snapshot.guide.title + "  [" + snapshot.runtime + ", timing " + snapshot.timing + ", seed " + std::to_string(snapshot.seed) + "]");
+    terminal::line(snapshot.guide.title + "  [" + snapshot.runtime + ", timing " + snapshot.timing + ", seed " +
+        std::to_string(snapshot.seed) + "]");
     for (const auto& node : snapshot.nodes) {
-        const auto shown = snapshot.runtime == "simulated" ? node.address + " (in the simulated network)" : "http://" + node.address + "/";
+        const auto shown = snapshot.runtime == "simulated" ? node.address + " (in the simulated network)"
+                                                           : "http://" + node.address + "/";
         terminal::line("  " + node.name + "  " + shown + (node.addressNote.empty() ? "" : "  " + node.addressNote));
         if (node.state == lab::NodeState::Failed) // a real program, before anybody listened
             terminal::line("    " + node.stateText);
@@ -229,7 +234,8 @@ void Progress::steps(const lab::GuideView& guide)
                     terminal::line("    ? " + question.prompt +
                         (question.requiresAllCorrect ? " (several answers are right; enter them one by one)" : ""));
                     for (std::size_t c = 0; c < question.choices.size(); ++c)
-                        terminal::line("      " + std::to_string(c + 1) + ") " + question.displayText(question.choices[c]) +
+                        terminal::line("      " + std::to_string(c + 1) + ") " +
+                            question.displayText(question.choices[c]) +
                             progress_detail::placeOf(question, question.choices[c]));
                 }
             }
@@ -242,7 +248,8 @@ void Progress::steps(const lab::GuideView& guide)
             if (static_cast<int>(i) == guide.currentStep && check.lintFilter)
                 findings(check);
             auto& before = m_checks[check.id];
-            const bool newWord = begun && (check.verdict == lab::ExerciseVerdict::Unknown || step.moves) && check.text != before.second && !check.text.empty();
+            const bool newWord = begun && (check.verdict == lab::ExerciseVerdict::Unknown || step.moves) &&
+                check.text != before.second && !check.text.empty();
             if (check.verdict != before.first || newWord) {
                 const auto end = check.text.find('\n');
                 terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
@@ -262,7 +269,8 @@ void Progress::moves(const lab::StepView& step)
     if (!step.moves)
         return;
     if (m_moves.empty() && !step.playButtonText.empty())
-        terminal::line("    Enter “play” for “" + step.playButtonText + "”, “hint” for a hint, “again” to begin again.");
+        terminal::line(
+            "    Enter “play” for “" + step.playButtonText + "”, “hint” for a hint, “again” to begin again.");
     if (std::exchange(m_moves, step.moves->text) != step.moves->text)
         terminal::line("    " + step.moves->text);
     if (std::exchange(m_again, step.retryInstructions) != step.retryInstructions && !step.retryInstructions.empty())
@@ -284,6 +292,10 @@ void Progress::findings(const lab::CheckView& check)
 /// The table, a line a round as soon as it is decided.
 void Progress::rounds(const lab::StepView& step)
 {
+    if (std::exchange(m_trials[step.id], step.trials) != step.trials) {
+        for (const auto& [title, finding] : step.trials)
+            terminal::line(finding.empty() ? "    ✔ " + title : "    ✖ " + title + ": " + finding);
+    }
     for (const auto& round : step.rounds) {
         auto& before = m_rounds[step.id + "/" + round.name];
         if (round.verdict != before && round.verdict != lab::ExerciseVerdict::Unknown)
@@ -331,7 +343,8 @@ void Progress::end()
             terminal::line("  " + progress_detail::lineOf(round, guide.steps[i].rounds));
         for (const auto& check : guide.steps[i].checks)
             if (check.round.empty())
-                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title + (check.text.empty() ? "" : ": " + check.text));
+                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
+                    (check.text.empty() ? "" : ": " + check.text));
     }
     if (guide.finished)
         terminal::lines("", progress_detail::laidOut(guide.finishText, 100));

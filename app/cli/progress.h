@@ -48,6 +48,7 @@ private:
     std::map<std::string, std::pair<lab::ExerciseVerdict, std::string>> m_checks;
     std::map<std::string, lab::ExerciseVerdict> m_rounds; ///< by step and name
     std::vector<lab::LintFinding> m_findings; ///< those that were told last
+    std::map<std::string, std::vector<lab::TrialView>> m_trials; ///< As last printed, by step.
     std::string m_waiting;
     std::string m_moves, m_again; ///< of a challenge, as they were told last
     std::uint64_t m_narrationNumber = 0;

@@ -55,6 +55,7 @@ struct DrillRow {
     /// The numbers of planned and finished simulation runs for this row. Each run injects the row's failures at a
     /// different time.
     std::size_t runs = 0, runsDone = 0;
+    DrillRun firstRun = {};
 };
 
 /// Returns the heading of a drill report section, such as "Network and receivers". Returns an empty string for

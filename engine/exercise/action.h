@@ -13,7 +13,15 @@ namespace halab::lab {
 
 /// What a drill of the lab's nodes tries, in the words of drill.
 struct DrillWish {
+    /// One explicit trial: a failure kind and its targets. A link has two targets; other targets fail together.
+    struct Trial {
+        std::string failure;
+        std::vector<std::string> targets;
+    };
     std::vector<std::string> failures, promises;
+    std::vector<Trial> trials = {}; ///< If not empty, these are tried instead of `failures`.
+    std::vector<std::string> omittedNodes = {}; ///< Nodes that do not run in the copy.
+    bool startsAllNodes = false; ///< If true, the copy also runs nodes that have `start: false`.
 };
 
 struct Action {

@@ -73,6 +73,9 @@ struct Site {
 
 /// How a check's predicate has to hold over the time after its step's anchor.
 struct Temporal {
+    /// A window of at least this length only waits for the student. It is not displayed, and restarts with each action.
+    static constexpr std::chrono::minutes studentWindowMin{10};
+
     enum class Kind {
         Once,       ///< as soon as it holds; no clock
         Eventually, ///< at some moment within `to`
@@ -162,6 +165,7 @@ struct Challenge {
     std::vector<std::string> only; ///< the moves that are allowed, by their words; empty = all
     std::vector<std::string> spared; ///< nodes that no move may touch, nor their links and machines
     std::vector<Feedback> lost; ///< as soon as one of them is true
+    std::vector<Feedback> ways = {}; ///< The known solutions. The first whose condition holds explains a win.
 };
 
 struct Step {
@@ -177,7 +181,7 @@ struct Step {
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
     std::optional<TopologyDisplayOptions> picture = {}; ///< none: as the exercise says
     std::optional<StepEvidence> evidence = {}; ///< std::nullopt derives it from the nodes and from `picture`
-    std::string logNode = {}; ///< The node named by `evidence: {log: NODE}`.
+    std::string evidenceSubject = {}; ///< The value of `log`, `alert` or `silence` in `evidence`.
     std::optional<Slider> slider = {}; ///< offered once the step is done
     std::optional<Challenge> challenge = {}; ///< of the kind "challenge"
     std::vector<StepChart> charts = {};
@@ -224,6 +228,10 @@ struct Exercise {
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;
     std::vector<SourceText> texts; ///< all that a reader sees
+    std::vector<SourceText> eventKinds; ///< Each event kind that lab.yaml names, for `halab lint`.
+    /// True when regrading a recording of release 1.1 or earlier. Checks then neither reopen nor wait for peers,
+    /// because the recorded run went on without that.
+    bool usesLegacyGrading = false;
     TranslationPtr translation; ///< of these, where somebody reads another language
     std::string translationFault; ///< why it is not there although its file is
 

@@ -4,17 +4,21 @@
 
 #include "base/time.h"
 #include "exercise/lint_finding.h"
+#include "exercise/move_rules.h"
 #include "exercise/step_display.h"
 #include "exercise/verdict.h"
 #include "host/trace.h"
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace halab::lab {
+
+struct DrillTrials;
 
 /// One phase of a measured latency, such as the time that an alert spends pending before it fires.
 struct LatencyPart {
@@ -121,6 +125,14 @@ struct RoundView {
     int earned = 0, points = 0;
 };
 
+/// One failure that a step's drill has tried on a copy of the cluster.
+struct TrialView {
+    std::string title;
+    std::string finding; ///< What went wrong. Empty if the trial passed.
+
+    bool operator==(const TrialView&) const = default;
+};
+
 struct HintView {
     std::string text;
     int cost = 0;
@@ -169,6 +181,10 @@ struct MovesView {
     /// The student's latest actions in the challenge, as display text: "Stop (alertmanager-1), Cut (prometheus-1 –
     /// app)".
     std::string names;
+    MoveRules rules = {};
+    bool canUndo = false;
+    int wayCount = 0; ///< The number of known solutions.
+    int foundWay = -1; ///< The index of the known solution that won, or -1.
 };
 
 enum class StepState { Waiting, Current, Passed, Skipped };
@@ -201,6 +217,8 @@ struct StepView {
     std::optional<SliderView> slider = {};
     std::optional<MovesView> moves = {}; ///< A summary of the student's actions. Set only if the step is a challenge.
     std::vector<StepChart> charts = {};
+    std::vector<TrialView> trials = {}; ///< The results of the step's latest drill. Empty once a file or flag changes.
+    std::shared_ptr<const DrillTrials> trialRuns = {}; ///< The data for replaying `trials`. nullptr in a recording.
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration
@@ -260,6 +278,11 @@ struct GuideView {
 
     /// Returns true while the lab replays earlier progress, which the student has already seen.
     bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Replaying; }
+    /// Returns the rules of the challenge in progress. Outside a challenge, they allow everything.
+    MoveRules moveRules() const
+    {
+        return !finished && !steps.empty() && steps.front().moves ? steps.front().moves->rules : MoveRules();
+    }
 };
 
 } // namespace halab::lab

@@ -266,6 +266,12 @@ bool MapReader::text(std::string_view key, std::string& out)
     return node && readText(*node, "“" + std::string(key) + "” of " + m_what, m_reading, out);
 }
 
+void MapReader::eventKind(std::string_view key, std::string& out)
+{
+    if (string(key, out))
+        m_reading.eventKinds.push_back({.text = out, .line = m_node.find(key)->line});
+}
+
 void MapReader::areShown(std::string_view key)
 {
     const auto* node = optional(key);

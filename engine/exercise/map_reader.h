@@ -29,6 +29,7 @@ struct Reading {
     std::set<std::string> textNames; ///< that a {{text}} may use
     std::map<std::string, std::vector<std::string>> pools; ///< what each variable can be
     std::vector<SourceText> texts; ///< that a reader sees, as they came
+    std::vector<SourceText> eventKinds; ///< See Exercise::eventKinds.
     /// A file beside lab.yaml as a node would be given it at `path`, in this timing.
     std::function<std::string(const std::string& source, const std::string& path, const yaml::Node& where)> fileFor;
 
@@ -56,6 +57,8 @@ public:
     bool stringMap(std::string_view key, std::map<std::string, std::string>& out);
     /// A text for people: at most 90 words, {{names}} known.
     bool text(std::string_view key, std::string& out);
+    /// Reads the name of an event kind, and adds it to Reading::eventKinds.
+    void eventKind(std::string_view key, std::string& out);
 
     /// The texts of a key that was read otherwise are for people, too: one, a list, or the values of a map.
     void areShown(std::string_view key);

@@ -18,6 +18,7 @@ namespace halab::lab {
 class Evidence;
 class OccurrencePredicate;
 struct AlertingIntervals;
+struct DrillWish;
 struct LintFilter;
 struct Question;
 
@@ -107,6 +108,8 @@ public:
     /// Returns the filter for the lint findings to list below the check, or nullptr if the predicate does not use the
     /// linter.
     virtual const LintFilter* lintFilter() const { return nullptr; }
+    /// Returns the drill that the lab has to run for this predicate, or nullptr if it needs none.
+    virtual const DrillWish* requiredDrill() const { return nullptr; }
 };
 
 using PredicatePtr = std::shared_ptr<const Predicate>;

@@ -9,7 +9,7 @@
 namespace halab::lab {
 
 /// Selects what the pane below the topology view shows during a step. Parsed from the `evidence` key of lab.yaml.
-enum class StepEvidence { Story, Samples, Pods, Charts, Log };
+enum class StepEvidence { Story, Samples, Pods, Charts, Log, Alert, Silence };
 
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
 struct TopologyDisplayOptions {
@@ -20,7 +20,8 @@ struct TopologyDisplayOptions {
     /// True if the receiver, drawn as a phone, expects heartbeat notifications at regular intervals.
     bool heartbeat = false;
     StepEvidence evidence = StepEvidence::Story;
-    std::string logNode = {}; ///< The node whose log StepEvidence::Log shows.
+    /// The node of StepEvidence::Log, or a label value that identifies the alert or the silence.
+    std::string evidenceSubject = {};
 
     bool operator==(const TopologyDisplayOptions&) const = default;
 };

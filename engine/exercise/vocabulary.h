@@ -31,6 +31,7 @@ inline constexpr char podScheduled[] = "pod.scheduled";
 /// The event that reports which traffic the NetworkPolicies allow into the pod. Fields:
 /// - from: the source of the traffic
 /// - open: the allowed ports, such as "TCP 9093, UDP 9094", or "-" for none
+/// - surplus: true if a port is also allowed on which the pod does not listen
 /// - by: the actor that caused the change
 inline constexpr char podIngress[] = "pod.ingress";
 // The following are recorded on the node `kubernetes`.
@@ -54,5 +55,7 @@ inline constexpr char drillProgress[] = "drill.progress";
 /// The event for a finished drill. Fields: runs (the number of runs), findings (one per line; omitted if there are
 /// none).
 inline constexpr char drillEnded[] = "drill.ended";
+/// The result of one trial, recorded just before drillEnded. Fields: title, finding (omitted if the trial passed).
+inline constexpr char drillTrial[] = "drill.trial";
 
 } // namespace halab::kind

@@ -130,7 +130,7 @@ Diagnosis checkNotConnected(const RepeatedNotification& repeat)
     const auto& current = repeat.current;
     if (const auto entryArrival = entryArrivalTime(repeat.history, previous, current.member);
         entryArrival && *entryArrival <= current.at)
-        return ruledOut(I18n::tr("The two saw each other"));
+        return ruledOut(I18n::tr("Both still listed each other as peers"));
     const auto flushed = current.flushedAt.value_or(current.at);
     const auto sawPrevious = repeat.cluster.sawPeer(current.member, previous.member, flushed);
     if (sawPrevious == Certainty::No && repeat.cluster.wasDown(previous.member, flushed))
@@ -146,9 +146,9 @@ Diagnosis checkNotConnected(const RepeatedNotification& repeat)
     if (sawPrevious != Certainty::No && sawCurrent != Certainty::No) {
         const auto size = repeat.cluster.size(current.member, current.at);
         return sawPrevious == Certainty::Yes || sawCurrent == Certainty::Yes
-            ? ruledOut(size
-                      ? formatText(I18n::tr("The two saw each other, in a cluster of %1"), {std::to_string(*size)})
-                      : I18n::tr("The two saw each other"))
+            ? ruledOut(size ? formatText(I18n::tr("Both still listed each other as peers, in a cluster of %1"),
+                                  {std::to_string(*size)})
+                            : I18n::tr("The two saw each other"))
             : inconclusive(I18n::tr("whether the Alertmanagers saw each other"));
     }
     const auto& observer = sawPrevious == Certainty::No ? current : previous;

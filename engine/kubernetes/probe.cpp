@@ -6,6 +6,11 @@ namespace halab::k8s {
 
 Duration ProbeTiming::firstRun() const { return std::max(initialDelay, period); }
 
+Duration ProbeTiming::firstReadinessRun() const
+{
+    return std::max<Duration>(initialDelay, std::min<Duration>(period, std::chrono::seconds{2}));
+}
+
 Duration ProbeTiming::firstRunAfterStartup(Duration startupPassed) const
 {
     return std::max(initialDelay, startupPassed);

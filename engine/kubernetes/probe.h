@@ -16,6 +16,8 @@ struct ProbeTiming {
     /// Returns the delay until the Kubernetes probe runs for the first time. The real kubelet picks a random time
     /// within the first period. HA Lab uses `period` or `initialDelay`, whichever is longer.
     Duration firstRun() const;
+    /// Returns when a readiness probe first runs. The kubelet probes a new container without waiting for the period.
+    Duration firstReadinessRun() const;
     /// Returns when a liveness or readiness probe first runs, given that the container's startup probe passed at
     /// `startupPassed`.
     Duration firstRunAfterStartup(Duration startupPassed) const;

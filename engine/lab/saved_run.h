@@ -4,6 +4,7 @@
 // steps to restore the cluster, and restores the points.
 
 #include "base/result.h"
+#include "exercise/lab_command.h"
 
 #include <cstdint>
 #include <map>
@@ -19,6 +20,9 @@ struct SavedStep {
     bool solved = false, skipped = false;
     std::map<std::string, int> points; ///< The points earned for each check, keyed by check ID.
     std::map<std::string, std::string> answers; ///< The student's answers, keyed by question ID.
+    /// The student's changes to files and flags, which replace those of the solution in a replay. They are never
+    /// stored, because they may contain secrets.
+    std::vector<LabCommand> edits = {};
 };
 
 struct SavedRun {

@@ -29,8 +29,6 @@ texts:
       Jedes Prometheus scrapt die App und sendet Alarme an den Alertmanager auf seiner eigenen Maschine. Beide Alertmanager benachrichtigen denselben Webhook. Gleich fällt die App aus.
   - en: Notifications about the app
     de: Benachrichtigungen über die App
-  - en: How many notifications about the app will arrive?
-    de: Wie viele Benachrichtigungen über die App kommen an?
   - en: Noted. Let's try it.
     de: Notiert. Probieren wir es aus.
   - en: See what happens today
@@ -44,7 +42,7 @@ texts:
   - en: Two notifications came, {{apart}} apart. The Alertmanagers do not know each other, so each sent its own.
     de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Die Alertmanager kennen einander nicht, also sendete jeder seine eigene.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
-    de: Du hast die Konfiguration schon geändert. Wiederhole den Schritt, und sieh diesmal nur zu.
+    de: Du hast die Konfiguration schon geändert. Drücke „Schritt wiederholen“, und sieh diesmal nur zu.
   - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
     de: "Angekommene Benachrichtigungen: {{count}} statt 2. Warte auf „resolved“ und spiel den Ausfall noch einmal ab."
   - en: The webhook receives “resolved”
@@ -67,10 +65,6 @@ texts:
       Öffne *Konfiguration* der vier Knoten. Während du tippst, zeigt der Linter, was noch fehlt. Drücke **Neu laden**, wenn du eine Datei geändert hast, und **Neu starten** nach einem Flag. Es gibt mehr als eine gute Lösung.
   - en: The linter finds nothing
     de: Der Linter findet nichts
-  - en: All files and flags are right and in use. The next step tests them.
-    de: Alle Dateien und Flags sind richtig und in Gebrauch. Der nächste Schritt testet sie.
-  - en: The files and flags are right, but not all are in use. A changed file needs a reload. A changed flag needs a restart.
-    de: Die Dateien und Flags sind richtig, aber nicht alle sind in Gebrauch. Eine geänderte Datei muss neu geladen werden. Ein geändertes Flag braucht einen Neustart.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost.
     de: Port 9094 ist für Gossip zwischen Alertmanagern. Alarme gehen dort verloren.
   - en: Each Prometheus needs the addresses of both Alertmanagers. Otherwise one failure on each machine can leave two programs that do not know each other.
@@ -91,30 +85,10 @@ texts:
     de: 'Beide Alertmanager brauchen `--cluster.peer`. Beide Prometheus-Server brauchen beide Adressen unter `alerting` und `alert_relabel_configs` mit `action: labeldrop`. Außerdem brauchen sie einen Job, der alle vier Programme scrapt, und einen Alarm auf dessen `up`.'
   - en: Test the pair
     de: Das Paar testen
-  - en: |-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
-
-      - In four rounds one program is missing. Exactly one notification must arrive.
-      - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
-      - Then a drill switches off each machine in a copy of your pair.
-
-      Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
-    de: |-
-      Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
-
-      - In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.
-      - In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.
-      - Danach schaltet ein Ausfalltest in einer Kopie deines Paars jede Maschine einmal aus.
-
-      Drücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}.
   - en: Start the trial
     de: Probelauf starten
   - en: network between the machines cut
     de: Netz zwischen den Maschinen getrennt
-  - en: the drill finds nothing
-    de: der Ausfalltest findet nichts
-  - en: A copy of your pair also notified once when either machine was switched off.
-    de: Eine Kopie deines Paars hat auch dann einmal benachrichtigt, als eine der Maschinen ausgeschaltet war.
   - en: one notification
     de: eine Benachrichtigung
   - en: '{{from}} sent it {{elapsed}} after the failure.'
@@ -166,3 +140,15 @@ texts:
       Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
     de: Der Webhook hat in dieser Runde {{count}} Benachrichtigungen über die App erhalten. In derselben Gruppe ist noch ein Alarm, also benachrichtigt jede Änderung der Gruppe erneut. Gib dem Alarm über die vier Programme einen eigenen Namen.
+  - en: How many “firing” notifications about the app will arrive?
+    de: Wie viele „firing“-Benachrichtigungen über die App kommen an?
+  - en: The nodes use your files and flags, and the linter finds no mistake in them.
+    de: Die Knoten nutzen deine Dateien und Flags, und der Linter findet darin keinen Fehler.
+  - en: The linter finds nothing, but not all changes are in use. A changed file needs a reload. A changed flag needs a restart.
+    de: Der Linter findet nichts, aber nicht alle Änderungen sind in Gebrauch. Eine geänderte Datei muss neu geladen werden. Ein geändertes Flag braucht einen Neustart.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, and another alert reported each failure.
+    de: Jeder Alarm kam einmal an, und ein weiterer Alarm meldete jeden Ausfall.
+  - en: "The trial has five rounds. In each one, **app** fails and comes back while something else is missing.\n\n- In four rounds one program is missing. Exactly one notification must arrive.\n- In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.\n\nPress *Start the trial*, and just watch. At normal speed, it takes {{trial}}."
+    de: "Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.\n\n- In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.\n- In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.\n\nDrücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}."

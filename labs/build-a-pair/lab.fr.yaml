@@ -29,8 +29,6 @@ texts:
       Chaque Prometheus collecte les métriques de l'app et envoie ses alertes à l'Alertmanager de sa propre machine. Les deux Alertmanagers notifient le même webhook. Dans un instant, l'app tombe en panne.
   - en: Notifications about the app
     fr: Notifications sur l'app
-  - en: How many notifications about the app will arrive?
-    fr: Combien de notifications sur l'app vont arriver ?
   - en: Noted. Let's try it.
     fr: C'est noté. Essayons.
   - en: See what happens today
@@ -44,7 +42,7 @@ texts:
   - en: Two notifications came, {{apart}} apart. The Alertmanagers do not know each other, so each sent its own.
     fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Les Alertmanagers ne se connaissent pas, chacun a donc envoyé la sienne.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
-    fr: Vous avez déjà changé la configuration. Recommencez cette étape et, cette fois, observez seulement.
+    fr: Vous avez déjà changé la configuration. Cliquez sur « Recommencer cette étape » et, cette fois, observez seulement.
   - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
     fr: "Notifications arrivées : {{count}} au lieu de 2. Attendez « resolved » et rejouez la panne."
   - en: The webhook receives “resolved”
@@ -67,10 +65,6 @@ texts:
       Ouvrez *Configuration* des quatre nœuds. Pendant que vous écrivez, le linter montre ce qui manque encore. Appuyez sur **Recharger** après un changement de fichier, et sur **Redémarrer** après un changement d'option. Il y a plus d'une bonne solution.
   - en: The linter finds nothing
     fr: Le linter ne trouve rien
-  - en: All files and flags are right and in use. The next step tests them.
-    fr: Tous les fichiers et toutes les options sont bons et utilisés. L'étape suivante les teste.
-  - en: The files and flags are right, but not all are in use. A changed file needs a reload. A changed flag needs a restart.
-    fr: Les fichiers et les options sont bons, mais pas tous utilisés. Un fichier changé demande un rechargement. Une option changée demande un redémarrage.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost.
     fr: Le port 9094 sert au gossip entre Alertmanagers. Les alertes envoyées là sont perdues.
   - en: Each Prometheus needs the addresses of both Alertmanagers. Otherwise one failure on each machine can leave two programs that do not know each other.
@@ -91,30 +85,10 @@ texts:
     fr: 'Les deux Alertmanagers ont besoin de `--cluster.peer`. Les deux serveurs Prometheus ont besoin des deux adresses sous `alerting`, et d''`alert_relabel_configs` avec `action: labeldrop`. Il leur faut aussi un job qui collecte les quatre programmes, et une alerte sur son `up`.'
   - en: Test the pair
     fr: Tester la paire
-  - en: |-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
-
-      - In four rounds one program is missing. Exactly one notification must arrive.
-      - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
-      - Then a drill switches off each machine in a copy of your pair.
-
-      Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
-    fr: |-
-      L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
-
-      - Dans quatre tours, un programme manque. Une seule notification doit arriver.
-      - Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.
-      - Ensuite, un test de pannes éteint chaque machine dans une copie de votre paire.
-
-      Appuyez sur *Lancer l'essai* et regardez seulement. À vitesse normale, il dure {{trial}}.
   - en: Start the trial
     fr: Lancer l'essai
   - en: network between the machines cut
     fr: réseau entre les machines coupé
-  - en: the drill finds nothing
-    fr: le test de pannes ne trouve rien
-  - en: A copy of your pair also notified once when either machine was switched off.
-    fr: Une copie de votre paire a aussi notifié une seule fois quand l'une ou l'autre machine était éteinte.
   - en: one notification
     fr: une notification
   - en: '{{from}} sent it {{elapsed}} after the failure.'
@@ -166,3 +140,15 @@ texts:
       Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
     fr: Le webhook a reçu {{count}} notifications sur l'app à ce tour. Une autre alerte est dans le même groupe, donc chaque changement du groupe notifie de nouveau. Donnez un nom propre à l'alerte sur les quatre programmes.
+  - en: How many “firing” notifications about the app will arrive?
+    fr: Combien de notifications « firing » sur l'app vont arriver ?
+  - en: The nodes use your files and flags, and the linter finds no mistake in them.
+    fr: Les nœuds utilisent vos fichiers et vos options, et le linter n'y trouve aucune erreur.
+  - en: The linter finds nothing, but not all changes are in use. A changed file needs a reload. A changed flag needs a restart.
+    fr: Le linter ne trouve rien, mais certaines modifications ne sont pas appliquées. Un fichier changé demande un rechargement. Une option changée demande un redémarrage.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, and another alert reported each failure.
+    fr: Chaque alerte est arrivée une fois, et une autre alerte a signalé chaque panne.
+  - en: "The trial has five rounds. In each one, **app** fails and comes back while something else is missing.\n\n- In four rounds one program is missing. Exactly one notification must arrive.\n- In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.\n\nPress *Start the trial*, and just watch. At normal speed, it takes {{trial}}."
+    fr: "L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.\n\n- Dans quatre tours, un programme manque. Une seule notification doit arriver.\n- Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.\n\nAppuyez sur *Lancer l'essai* et regardez seulement. À vitesse normale, il dure {{trial}}."

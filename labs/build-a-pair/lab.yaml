@@ -100,7 +100,7 @@ steps:
     solve:
       - answer: {id: messages, value: "2"}
     checks:
-      - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+      - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many “firing” notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
 
   - id: today
     title: See what happens today
@@ -172,10 +172,10 @@ steps:
         title: The linter finds nothing
         points: 20
         lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}
-        pass: All files and flags are right and in use. The next step tests them.
+        pass: The nodes use your files and flags, and the linter finds no mistake in them.
         fail:
           - when: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short]}}
-            say: The files and flags are right, but not all are in use. A changed file needs a reload. A changed flag needs a restart.
+            say: The linter finds nothing, but not all changes are in use. A changed file needs a reload. A changed flag needs a restart.
           - when: {not: {lint: {rules: gossip-port-as-target}}}
             say: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost.
           - when: {all: [{lint: {rules: [cluster-not-connected, nobody-watches]}}, {not: {lint: {rules: alertmanager-not-told}}}]}
@@ -190,6 +190,11 @@ steps:
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
           - when: {all: [{any: [{config: {at: alertmanager-1, flag: cluster.peer}}, {config: {at: alertmanager-2, flag: cluster.peer}}]}, {not: {any: [{config: {at: alertmanager-1, flag: cluster.peer, in_use: true}}, {config: {at: alertmanager-2, flag: cluster.peer, in_use: true}}]}}]}
             say: You changed the flag, but the Alertmanager is still running with the old ones. Restart it.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {failures: [kill, machine-off], promises: [notified, once, truthful, noticed]}
+        pass: Each alert arrived once, and another alert reported each failure.
     hints:
       - {after: 3m, say: "Start with the Alertmanagers. Which address and port does each one need to reach the other?"}
       - {after: 6m, say: "Then look at the Prometheus servers. Which Alertmanagers do they send alerts to? And which label makes two different alerts out of one?"}
@@ -202,7 +207,6 @@ steps:
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
-      - Then a drill switches off each machine in a copy of your pair.
 
       Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
     kind: do
@@ -227,7 +231,6 @@ steps:
             - heal: {a: prometheus-1, b: alertmanager-2}
             - heal: {a: prometheus-2, b: alertmanager-1}
             - heal: {a: prometheus-1, b: prometheus-2}
-            - drill: {failures: [machine-off], promises: [notified, once, truthful]}
       do:
         - stop: {node: app}
         - wait: {workshop: 110s, classroom: 12s}
@@ -265,12 +268,6 @@ steps:
         pass: Each machine sent its own notification. A duplicate is annoying, but a lost notification would be dangerous.
         fail:
           - say: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.
-      - id: drill
-        title: the drill finds nothing
-        in: network
-        points: 0
-        drill: passed
-        pass: A copy of your pair also notified once when either machine was switched off.
     hints:
       - {after: 2 attempts, say: "Scroll the story below the picture to the left, up to a failed round. Which Alertmanager had the alert, and why did it not notify?"}
 

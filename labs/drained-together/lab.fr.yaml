@@ -63,24 +63,6 @@ texts:
     fr: Quand worker-b est vide, faites un clic droit dessus et choisissez « Rouvrir ».
   - en: Give each pod its own machine
     fr: Donner à chaque pod sa propre machine
-  - en: |-
-      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
-
-      There is a second kind of rule, whose long name begins with `required`. Its items have neither `weight` nor `podAffinityTerm`:
-
-      ```
-      - topologyKey: …
-        labelSelector: …
-      ```
-    fr: |-
-      Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Appliquer* pour appliquer le manifeste.
-
-      Il existe une deuxième sorte de règle, dont le long nom commence par `required`. Ses éléments n'ont ni `weight` ni `podAffinityTerm` :
-
-      ```
-      - topologyKey: …
-        labelSelector: …
-      ```
   - en: The pods cannot share a machine
     fr: Les pods ne peuvent pas partager une machine
   - en: A preferred rule gives way when only one machine is open. Your rule does not.
@@ -183,3 +165,5 @@ texts:
       - Un budget qui ne laisse partir aucun pod bloque tout drainage.
 
       Dans un vrai cluster, `kubectl get pdb` montre combien d'évictions un budget permet. `halab check` trouve ces deux lacunes dans vos manifestes.
+  - en: "Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.\n\nA second kind of rule has `required` in its long name, in place of `preferred`. Its items have neither `weight` nor `podAffinityTerm`:\n\n```\n- topologyKey: …\n  labelSelector: …\n```"
+    fr: "Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Appliquer* pour appliquer le manifeste.\n\nUne deuxième sorte de règle a `required` au lieu de `preferred` dans son long nom. Ses éléments n'ont ni `weight` ni `podAffinityTerm` :\n\n```\n- topologyKey: …\n  labelSelector: …\n```"

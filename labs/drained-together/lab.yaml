@@ -67,6 +67,7 @@ steps:
 
       Right-click the frame of **worker-a** and choose *Drain*. When it is empty, choose *Uncordon* there to open it again.
     kind: do
+    production: kubectl drain worker-a --ignore-daemonsets && kubectl uncordon worker-a
     solve:
       - machine.drain: {machine: worker-a}
       - run_until: {check: c1}
@@ -146,13 +147,14 @@ steps:
     text: |-
       Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
 
-      There is a second kind of rule, whose long name begins with `required`. Its items have neither `weight` nor `podAffinityTerm`:
+      A second kind of rule has `required` in its long name, in place of `preferred`. Its items have neither `weight` nor `podAffinityTerm`:
 
       ```
       - topologyKey: …
         labelSelector: …
       ```
     kind: repair
+    production: kubectl get pods -l app=prometheus -o wide
     solve:
       - config.set: {node: kubernetes, file: /manifests/statefulset.yaml, source: statefulset-solved.yaml}
       - reload: {node: kubernetes}
@@ -161,7 +163,7 @@ steps:
       - id: c5
         title: The pods cannot share a machine
         points: 25
-        newest: {kind: statefulset.status, is: {kept_apart: true, updated: 2, ready: 2, serving: 2, machines: 2}}
+        newest: {kind: statefulset.status, is: {kept_apart: true, updated: 2, ready: 2, serving: 2, machines: 2}, not_followed_by: config.reloaded}
         eventually: {within: 30m}
         pass: A preferred rule gives way when only one machine is open. Your rule does not.
         fail:
@@ -235,6 +237,7 @@ steps:
 
       Find out why, repair it, and press *Apply*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
     kind: repair
+    production: kubectl apply -f budget.yaml && kubectl get pdb
     anchor: *upgrade
     play:
       title: Upgrade both machines

@@ -24,3 +24,5 @@ spec:
         readinessProbe:
           httpGet: {path: /-/ready, port: 9090}
           periodSeconds: 2
+# A real cluster also needs volumeClaimTemplates.
+# Here, the lab gives each pod its volume.

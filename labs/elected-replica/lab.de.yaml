@@ -11,14 +11,6 @@ texts:
     de: beide Server können die App scrapen, und der Speicher empfängt Messwerte
   - en: Find the elected server
     de: Den gewählten Server finden
-  - en: |-
-      Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.
-
-      Find out which server is elected. Click the nodes and read their pages.
-    de: |-
-      Beide Server senden alle Messwerte an **store**. Wie Grafana Mimir wählt dieser Speicher einen von ihnen und behält nur dessen Messwerte. Er unterscheidet sie am Label `__replica__`, das er danach entfernt.
-
-      Finde heraus, welcher Server gewählt ist. Klick auf die Knoten und lies ihre Seiten.
   - en: The elected server
     de: Der gewählte Server
   - en: Whose samples does the store keep now?
@@ -153,23 +145,15 @@ texts:
     de: Das Failover-Timeout halbieren
   - en: Restart the store
     de: Den Speicher neu starten
-  - en: The timeout counts silence, and the elected server sends every 2 seconds.
-    de: Das Timeout misst Stille, und der gewählte Server sendet alle 2 Sekunden.
   - en: The store remembers the election, and the elected server still sends.
     de: Der Speicher merkt sich die Wahl, und der gewählte Server sendet weiter.
-  - en: Right. Only silence causes a failover.
-    de: Richtig. Nur Stille löst einen Failover aus.
   - en: What was different in the step in which a failover came?
     de: Was war in dem Schritt anders, in dem ein Failover kam?
-  - en: |-
-      A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.
-
-      Mimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.
-
-      This store imitates Mimir from its source and documentation. It was not compared with a running Mimir. The exercise also passes with the real Prometheus 3.5 as senders.
-    de: |-
-      Ein Speicher, der wählt, verliert bei jedem Failover Messwerte. Mimir wartet standardmäßig 30 Sekunden. Und es fragt nie, ob der gewählte Server seine Targets sieht. Alarmiere deshalb in jedem Prometheus auf `up`.
-
-      Mimir braucht beide Labels, `cluster` und `__replica__`. Fehlt eines, nimmt es beide Server an.
-
-      Dieser Speicher ahmt Mimir nach dessen Quelltext und Dokumentation nach. Mit einem laufenden Mimir wurde er nicht verglichen. Die Übung gelingt auch mit dem echten Prometheus 3.5 als Absender.
+  - en: "Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.\n\nFind out which server is elected. The store writes each election into its log, which is below the picture."
+    de: "Beide Server senden alle Messwerte an **store**. Wie Grafana Mimir wählt dieser Speicher einen von ihnen und behält nur dessen Messwerte. Er unterscheidet sie am Label `__replica__`, das er danach entfernt.\n\nFinde heraus, welcher Server gewählt ist. Der Speicher schreibt jede Wahl in sein Log, das unter dem Bild steht."
+  - en: The timeout counts the time without samples, and the elected server sends every 2 seconds.
+    de: Das Timeout misst die Zeit ohne Messwerte, und der gewählte Server sendet alle 2 Sekunden.
+  - en: Right. A failover comes only when the elected server stops sending.
+    de: Richtig. Ein Failover gibt es nur, wenn der gewählte Server nicht mehr sendet.
+  - en: "A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.\n\nMimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.\n\nMimir shows the elected replica at `/distributor/ha_tracker`. This store imitates Mimir, and was not compared with it."
+    de: "Ein Speicher, der wählt, verliert bei jedem Failover Messwerte. Mimir wartet standardmäßig 30 Sekunden. Und es fragt nie, ob der gewählte Server seine Targets sieht. Alarmiere deshalb in jedem Prometheus auf `up`.\n\nMimir braucht beide Labels, `cluster` und `__replica__`. Fehlt eines, nimmt es beide Server an.\n\nMimir zeigt das gewählte Replikat unter `/distributor/ha_tracker`. Dieser Speicher ahmt Mimir nach und wurde nicht damit verglichen."

@@ -11,14 +11,6 @@ texts:
     fr: les deux serveurs peuvent collecter l'app, et le stockage reçoit des échantillons
   - en: Find the elected server
     fr: Trouver le serveur élu
-  - en: |-
-      Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.
-
-      Find out which server is elected. Click the nodes and read their pages.
-    fr: |-
-      Les deux serveurs envoient tous leurs échantillons à **store**. Comme Grafana Mimir, ce stockage élit l'un d'eux et ne garde que ses échantillons. Il les distingue par le label `__replica__`, qu'il retire ensuite.
-
-      Trouvez quel serveur est élu. Cliquez sur les nœuds et lisez leurs pages.
   - en: The elected server
     fr: Le serveur élu
   - en: Whose samples does the store keep now?
@@ -153,23 +145,15 @@ texts:
     fr: Diviser le délai de bascule par deux
   - en: Restart the store
     fr: Redémarrer le stockage
-  - en: The timeout counts silence, and the elected server sends every 2 seconds.
-    fr: Le délai mesure le silence, et le serveur élu envoie toutes les 2 secondes.
   - en: The store remembers the election, and the elected server still sends.
     fr: Le stockage se souvient de l'élection, et le serveur élu envoie toujours.
-  - en: Right. Only silence causes a failover.
-    fr: Exact. Seul le silence déclenche une bascule.
   - en: What was different in the step in which a failover came?
     fr: Qu'y avait-il de différent à l'étape où une bascule a eu lieu ?
-  - en: |-
-      A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.
-
-      Mimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.
-
-      This store imitates Mimir from its source and documentation. It was not compared with a running Mimir. The exercise also passes with the real Prometheus 3.5 as senders.
-    fr: |-
-      Un stockage qui élit perd des échantillons à chaque bascule. Mimir attend 30 secondes par défaut. Et il ne demande jamais si le serveur élu voit ses cibles : alertez donc sur `up` dans chaque Prometheus.
-
-      Mimir a besoin des deux labels, `cluster` et `__replica__`. S'il en manque un, il accepte les deux serveurs.
-
-      Ce stockage imite Mimir d'après son code source et sa documentation. Il n'a pas été comparé à un Mimir en marche. L'exercice réussit aussi avec le vrai Prometheus 3.5 comme expéditeur.
+  - en: "Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.\n\nFind out which server is elected. The store writes each election into its log, which is below the picture."
+    fr: "Les deux serveurs envoient tous leurs échantillons à **store**. Comme Grafana Mimir, ce stockage élit l'un d'eux et ne garde que ses échantillons. Il les distingue par le label `__replica__`, qu'il retire ensuite.\n\nTrouvez quel serveur est élu. Le stockage écrit chaque élection dans son journal, sous l'image."
+  - en: The timeout counts the time without samples, and the elected server sends every 2 seconds.
+    fr: Le délai mesure le temps sans échantillons, et le serveur élu envoie toutes les 2 secondes.
+  - en: Right. A failover comes only when the elected server stops sending.
+    fr: Exact. La bascule n'a lieu que si le serveur élu cesse d'envoyer.
+  - en: "A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.\n\nMimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.\n\nMimir shows the elected replica at `/distributor/ha_tracker`. This store imitates Mimir, and was not compared with it."
+    fr: "Un stockage qui élit perd des échantillons à chaque bascule. Mimir attend 30 secondes par défaut. Et il ne demande jamais si le serveur élu voit ses cibles : alertez donc sur `up` dans chaque Prometheus.\n\nMimir a besoin des deux labels, `cluster` et `__replica__`. S'il en manque un, il accepte les deux serveurs.\n\nMimir montre le réplica élu sur `/distributor/ha_tracker`. Ce stockage imite Mimir, sans lui avoir été comparé."

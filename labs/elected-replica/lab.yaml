@@ -50,12 +50,12 @@ ready:
 steps:
   # [docs]: one replica of each cluster is elected, by the labels cluster and __replica__. The replica label is dropped.
   - id: who
-    evidence: story   # the samples would give the answer away
+    evidence: {log: store}   # the samples would give the answer away
     title: Find the elected server
     text: |-
       Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.
 
-      Find out which server is elected. Click the nodes and read their pages.
+      Find out which server is elected. The store writes each election into its log, which is below the picture.
     kind: observe
     solve:
       - answer: {id: who, value: "{{elected}}"}
@@ -199,6 +199,7 @@ steps:
 
       Leave all nodes running, and *Cut* a single link. Which one?
     kind: do
+    production: promtool query instant http://127.0.0.1:9090 up
     anchor: {kind: link.changed, match: {state: cut}}
     charts:
       - &up {title: The app as the store sees it, at: store, expr: up}
@@ -254,9 +255,9 @@ steps:
             restart: Restart the store
           all_of: [stop, cut]
           wrong:
-            timeout: The timeout counts silence, and the elected server sends every 2 seconds.
+            timeout: The timeout counts the time without samples, and the elected server sends every 2 seconds.
             restart: The store remembers the election, and the elected server still sends.
-        pass: Right. Only silence causes a failover.
+        pass: Right. A failover comes only when the elected server stops sending.
     hints:
       - {after: 45s, say: "What was different in the step in which a failover came?"}
 
@@ -267,5 +268,5 @@ finish:
 
     Mimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.
 
-    This store imitates Mimir from its source and documentation. It was not compared with a running Mimir. The exercise also passes with the real Prometheus 3.5 as senders.
+    Mimir shows the elected replica at `/distributor/ha_tracker`. This store imitates Mimir, and was not compared with it.
 grading: {pass: 70}

@@ -64,11 +64,11 @@ texts:
   - en: “Resolved” came {{elapsed}} after the start, although the app is down.
     de: „Resolved“ kam {{elapsed}} nach dem Start, obwohl die App weg ist.
   - en: The app is running again, so “resolved” would be true. Try this step again, and leave the app stopped.
-    de: Die App läuft wieder, „resolved“ wäre also wahr. Wiederhole den Schritt und lass die App gestoppt.
+    de: Die App läuft wieder, „resolved“ wäre also wahr. Drücke „Schritt wiederholen“ und lass die App gestoppt.
   - en: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
     de: prometheus-2 läuft und sendet den Alarm weiter. Klicke auf „Schritt wiederholen“, stoppe prometheus-2 und starte dann prometheus-1 neu.
   - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
-    de: Nach dem Start kam nicht rechtzeitig ein „resolved“. Wiederhole den Schritt und nimm „Neu starten“.
+    de: Nach dem Start kam nicht rechtzeitig ein „resolved“. Drücke „Schritt wiederholen“ und nimm „Neu starten“.
   - en: The webhook, a while later
     de: Der Webhook, etwas später
   - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
@@ -119,14 +119,11 @@ texts:
     de: prometheus-2 ist gestoppt. Starte ihn, warte, bis sein Alarm feuert, und starte prometheus-1 noch einmal neu.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     de: Die App läuft, also gibt es keinen Alarm. Stoppe sie, warte, bis beide Server es bemerkt haben, und starte prometheus-1 noch einmal neu.
-  - en: With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
-    de: |-
-      Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. Es betrifft Alarme mit einem `for` zwischen 4 und 10 Minuten. Bei einem längeren `for` stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.
-
-      Ein zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: prometheus-1 is not running. Start it, and leave it running.
     de: prometheus-1 läuft nicht. Starte ihn und lass ihn laufen.
   - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
     de: Es kam eine Benachrichtigung, oder der Alarm von prometheus-2 war nicht die ganze Zeit firing. Warte, bis er es ist, und starte prometheus-1 dann noch einmal neu.
+  - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
+    de: "Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. In unseren Tests liefen Alarme mit einem `for` von 3 bis 9 Minuten ab. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.\n\nEin zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`."

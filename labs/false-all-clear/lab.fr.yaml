@@ -64,11 +64,11 @@ texts:
   - en: “Resolved” came {{elapsed}} after the start, although the app is down.
     fr: « Resolved » est arrivé {{elapsed}} après le démarrage, alors que l'app est arrêtée.
   - en: The app is running again, so “resolved” would be true. Try this step again, and leave the app stopped.
-    fr: L'app fonctionne de nouveau, « resolved » serait donc vrai. Recommencez cette étape et laissez l'app arrêtée.
+    fr: L'app fonctionne de nouveau, « resolved » serait donc vrai. Cliquez sur « Recommencer cette étape » et laissez l'app arrêtée.
   - en: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
     fr: prometheus-2 fonctionne et continue d'envoyer l'alerte. Cliquez sur « Recommencer cette étape », arrêtez prometheus-2, puis redémarrez prometheus-1.
   - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
-    fr: Aucun « resolved » n'est arrivé à temps après le démarrage. Recommencez cette étape et utilisez « Redémarrer ».
+    fr: Aucun « resolved » n'est arrivé à temps après le démarrage. Cliquez sur « Recommencer cette étape » et utilisez « Redémarrer ».
   - en: The webhook, a while later
     fr: Le webhook, un peu plus tard
   - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
@@ -119,14 +119,11 @@ texts:
     fr: prometheus-2 est arrêté. Démarrez-le, attendez que son alerte se déclenche et redémarrez encore prometheus-1.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     fr: L'app fonctionne, il n'y a donc pas d'alerte. Arrêtez-la, attendez que les deux serveurs l'aient remarqué et redémarrez encore prometheus-1.
-  - en: With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
-    fr: |-
-      Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Cela concerne les alertes dont le `for` est compris entre 4 et 10 minutes. Avec un `for` plus long, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.
-
-      Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-1 is not running. Start it, and leave it running.
     fr: prometheus-1 ne tourne pas. Démarrez-le et laissez-le tourner.
   - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
     fr: Une notification est arrivée, ou l'alerte de prometheus-2 n'était pas firing tout le temps. Attendez qu'elle le soit, puis redémarrez prometheus-1.
+  - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
+    fr: "Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Dans nos tests, les alertes avec un `for` de 3 à 9 minutes ont expiré. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.\n\nUn second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`."

@@ -257,7 +257,7 @@ steps:
 
 finish:
   text: |-
-    With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
+    With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
 
     A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
 grading: {pass: 70}

@@ -49,21 +49,11 @@ texts:
     de: Die Regel feuert, solange ihr Ausdruck eine Zeitreihe findet. Wann verliert ein Prometheus die Zeitreihen eines Ziels?
   - en: One failed scrape ends all series of that target. Let only one Prometheus fail to scrape db.
     de: Ein fehlgeschlagener Scrape beendet alle Zeitreihen dieses Ziels. Lass nur ein Prometheus beim Scrapen von db scheitern.
-  - en: |-
-      A pair protects you from a server that says nothing, but not from one that is wrong. Two ways to a false “resolved”:
-
-      - **Cut one Prometheus off from db.** Its series ends, so it resolves the alert. Alertmanager believes the server that spoke last.
-      - **Set the clock of an Alertmanager an hour ahead.** The alert seems to have expired.
-
-      Against a short loss of scrapes, `keep_firing_for` helps. Always alert on `up == 0` as well.
-    de: |-
-      Ein Paar schützt dich vor einem Server, der nichts sagt, aber nicht vor einem, der sich irrt. Zwei Wege zu einem falschen „resolved“:
-
-      - **Trenne ein Prometheus von db.** Seine Zeitreihe endet, also beendet es den Alarm. Alertmanager glaubt dem Server, der zuletzt sprach.
-      - **Stell die Uhr eines Alertmanagers eine Stunde vor.** Der Alarm scheint abgelaufen.
-
-      Gegen einen kurzen Verlust von Scrapes hilft `keep_firing_for`. Alarmiere immer auch bei `up == 0`.
-  - en: The clock of alertmanager-1 is an hour ahead
-    de: Die Uhr von alertmanager-1 geht eine Stunde vor
-  - en: Both Prometheus servers still report the full disk. Watch the webhook.
-    de: Beide Prometheus-Server melden weiter die volle Platte. Beobachte den Webhook.
+  - en: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
+    de: "**Ein Prometheus hat sein Target verloren.** Seine Zeitreihe endete, also hat er den Alarm beendet. Alertmanager glaubt dem Server, der zuletzt sprach. Gegen einen kurzen Verlust von Scrapes hilft `keep_firing_for`."
+  - en: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
+    de: "**Die Uhr eines Alertmanagers geht falsch.** Jeder Alarm trägt eine Endzeit, also schien er abgelaufen."
+  - en: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
+    de: "**Die Uhr eines Prometheus geht falsch.** Sie bestimmt, welche Messwerte die Regel findet und wann der Alarm endet. Alertmanager glaubt dem Server, der zuletzt sprach."
+  - en: A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
+    de: Ein Paar schützt dich vor einem Server, der nichts sagt, aber nicht vor einem, der sich irrt. Nimm „resolved“ also nicht als Beweis, und überwache auch die Server selbst.

@@ -49,21 +49,11 @@ texts:
     fr: La règle se déclenche tant que son expression trouve une série. Quand un Prometheus perd-il les séries d'une cible ?
   - en: One failed scrape ends all series of that target. Let only one Prometheus fail to scrape db.
     fr: Un scrape en échec termine toutes les séries de cette cible. Faites échouer le scrape de db sur un seul Prometheus.
-  - en: |-
-      A pair protects you from a server that says nothing, but not from one that is wrong. Two ways to a false “resolved”:
-
-      - **Cut one Prometheus off from db.** Its series ends, so it resolves the alert. Alertmanager believes the server that spoke last.
-      - **Set the clock of an Alertmanager an hour ahead.** The alert seems to have expired.
-
-      Against a short loss of scrapes, `keep_firing_for` helps. Always alert on `up == 0` as well.
-    fr: |-
-      Une paire vous protège d'un serveur qui ne dit rien, mais pas d'un serveur qui se trompe. Deux chemins vers un faux « resolved » :
-
-      - **Coupez un Prometheus de db.** Sa série se termine, donc il résout l'alerte. Alertmanager croit le dernier serveur qui a parlé.
-      - **Avancez d'une heure l'horloge d'un Alertmanager.** L'alerte semble expirée.
-
-      Contre une brève perte de scrapes, `keep_firing_for` aide. Alertez toujours aussi sur `up == 0`.
-  - en: The clock of alertmanager-1 is an hour ahead
-    fr: L'horloge d'alertmanager-1 avance d'une heure
-  - en: Both Prometheus servers still report the full disk. Watch the webhook.
-    fr: Les deux serveurs Prometheus signalent toujours le disque plein. Observez le webhook.
+  - en: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
+    fr: "**Un Prometheus a perdu sa cible.** Sa série s'est terminée, donc il a résolu l'alerte. Alertmanager croit le dernier serveur qui a parlé. Contre une brève perte de scrapes, `keep_firing_for` aide."
+  - en: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
+    fr: "**L'horloge d'un Alertmanager est fausse.** Chaque alerte porte une heure de fin, elle semblait donc expirée."
+  - en: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
+    fr: "**L'horloge d'un Prometheus est fausse.** Elle détermine les échantillons que trouve la règle, et la fin de l'alerte. Alertmanager croit le dernier serveur qui a parlé."
+  - en: A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
+    fr: Une paire vous protège d'un serveur qui ne dit rien, mais pas d'un serveur qui se trompe. Ne prenez donc pas « resolved » pour une preuve, et surveillez les serveurs eux-mêmes.

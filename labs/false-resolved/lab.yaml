@@ -99,6 +99,13 @@ steps:
     solve:
       - partition: {a: prometheus-1, b: db}
       - run_until: {check: resolved}
+    ways:
+      - when: {any: [{event: {kind: move, match: {target: db}}}, {event: {kind: move, match: {other: db}}}]}
+        say: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
+      - when: {any: [{event: {kind: move, match: {fault: skew, target: alertmanager-1}}}, {event: {kind: move, match: {fault: skew, target: alertmanager-2}}}]}
+        say: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
+      - when: {any: [{event: {kind: move, match: {fault: skew, target: prometheus-1}}}, {event: {kind: move, match: {fault: skew, target: prometheus-2}}}]}
+        say: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
     checks:
       - id: resolved
         title: The webhook receives “resolved”
@@ -121,14 +128,6 @@ steps:
 
 finish:
   text: |-
-    A pair protects you from a server that says nothing, but not from one that is wrong. Two ways to a false “resolved”:
+    A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
 
-    - **Cut one Prometheus off from db.** Its series ends, so it resolves the alert. Alertmanager believes the server that spoke last.
-    - **Set the clock of an Alertmanager an hour ahead.** The alert seems to have expired.
-
-    Against a short loss of scrapes, `keep_firing_for` helps. Always alert on `up == 0` as well.
-  forks:
-    - title: The clock of alertmanager-1 is an hour ahead
-      do: [{skew: {node: alertmanager-1, by: 1h}}]
-      say: Both Prometheus servers still report the full disk. Watch the webhook.
 grading: {pass: 70}

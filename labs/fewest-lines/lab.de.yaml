@@ -9,26 +9,6 @@ texts:
     de: alle vier Server laufen
   - en: Repair the pair with the fewest lines
     de: Repariere das Paar mit den wenigsten Zeilen
-  - en: |-
-      Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:
-
-      - without any failure
-      - when any one of the four servers is killed
-      - when one of the two machines is switched off
-
-      The two Prometheus servers must keep different values of the external label `replica`.
-
-      *Run the drill* tries these seven cases on a copy of the cluster, each at one moment. It costs nothing.
-    de: |-
-      Repariere dieses Paar, und ändere so wenige Zeilen seiner Dateien und Flags wie möglich. **AppDown** muss den Webhook genau einmal erreichen, ohne falsches „resolved“:
-
-      - ohne jeden Ausfall
-      - wenn einer der vier Server abgeschossen wird
-      - wenn eine der zwei Maschinen ausgeschaltet wird
-
-      Die zwei Prometheus-Server müssen verschiedene Werte für das externe Label `replica` behalten.
-
-      *Ausfalltest starten* spielt diese sieben Fälle an einer Kopie des Clusters durch, jeden zu einem Zeitpunkt. Das kostet nichts.
   - en: Run the drill
     de: Ausfalltest starten
   - en: The drill finds nothing
@@ -53,15 +33,17 @@ texts:
     de: Sehen die Alertmanager einander? Sind die zwei Alarme für sie derselbe? Kann jede Maschine ohne die andere benachrichtigen?
   - en: Gossip uses port 9094. Each Prometheus needs both Alertmanagers. And both alerts need the same labels.
     de: Gossip nutzt Port 9094. Jedes Prometheus braucht beide Alertmanager. Und beide Alarme brauchen dieselben Labels.
-  - en: |-
-      **The shortest known repair** has 4 lines. One `--cluster.peer` gets port 9094. Each Prometheus gets the address of its second Alertmanager. The rule on prometheus-2 gets the label `replica: a`, which wins over the external label.
-
-      **For production**, change more. Give both Alertmanagers the right peer, so that each finds the other after a restart. Drop `replica` with `alert_relabel_configs`, so that new rules are safe, too.
-
-      This drill did not try cut links, restarts or two failures at once. `halab drill` can.
-    de: |-
-      **Die kürzeste bekannte Reparatur** hat 4 Zeilen. Ein `--cluster.peer` bekommt Port 9094. Jedes Prometheus bekommt die Adresse seines zweiten Alertmanagers. Die Regel auf prometheus-2 bekommt das Label `replica: a`, das vor dem externen Label gilt.
-
-      **Für den Betrieb** änderst du mehr. Gib beiden Alertmanagern den richtigen Peer, damit jeder den anderen nach einem Neustart findet. Entferne `replica` mit `alert_relabel_configs`, damit auch neue Regeln sicher sind.
-
-      Dieser Ausfalltest hat keine getrennten Verbindungen, Neustarts oder zwei Ausfälle zugleich probiert. `halab drill` kann das.
+  - en: "Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:\n\n- without any failure\n- when any one of the four servers is killed\n- when one of the two machines is switched off\n\nThe two Prometheus servers must keep different values of the external label `replica`.\n\n*Run the drill* tries these seven cases on a copy of the cluster, while alerts are firing. Reload or restart what you change."
+    de: "Repariere dieses Paar, und ändere so wenige Zeilen seiner Dateien und Flags wie möglich. **AppDown** muss den Webhook genau einmal erreichen, ohne falsches „resolved“:\n\n- ohne jeden Ausfall\n- wenn einer der vier Server abgeschossen wird\n- wenn eine der zwei Maschinen ausgeschaltet wird\n\nDie zwei Prometheus-Server müssen verschiedene Werte für das externe Label `replica` behalten.\n\n*Ausfalltest starten* spielt diese sieben Fälle an einer Kopie des Clusters durch, während Alarme feuern. Lade oder starte neu, was du änderst."
+  - en: "**You relabelled the alerts.** Both servers now send equal labels, for new rules too. This is the repair for production."
+    de: "**Du hast die Labels der Alarme umgeschrieben.** Beide Server senden jetzt gleiche Labels, auch für neue Regeln. Das ist die Reparatur für den Betrieb."
+  - en: "**You gave the rule a label `replica`.** It wins over the external label, so both alerts are equal. That is short, but each new rule would need it, too."
+    de: "**Du hast der Regel ein Label `replica` gegeben.** Es gilt vor dem externen Label, also sind beide Alarme gleich. Das ist kurz, aber jede neue Regel bräuchte es auch."
+  - en: The servers use your changes
+    de: Die Server nutzen deine Änderungen
+  - en: The drill has the files and flags that are in effect.
+    de: Der Ausfalltest hat die Dateien und Flags, die gerade gelten.
+  - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
+    de: Eine geänderte Datei muss neu geladen werden, ein geändertes Flag braucht einen Neustart. Wiederhole dann den Ausfalltest.
+  - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."
+    de: "Das Paar hatte drei Fehler: Gossip ging an den Web-Port, jeder Prometheus kannte nur einen Alertmanager, und ihre Alarme hatten verschiedene Labels.\n\n**Für den Betrieb** gib beiden Alertmanagern den richtigen Peer, damit jeder den anderen nach einem Neustart findet.\n\nDieser Ausfalltest hat keine getrennten Verbindungen, Neustarts oder zwei Ausfälle zugleich probiert. `halab drill` kann das."

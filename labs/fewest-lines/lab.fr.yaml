@@ -9,26 +9,6 @@ texts:
     fr: les quatre serveurs tournent
   - en: Repair the pair with the fewest lines
     fr: Réparer la paire avec le moins de lignes
-  - en: |-
-      Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:
-
-      - without any failure
-      - when any one of the four servers is killed
-      - when one of the two machines is switched off
-
-      The two Prometheus servers must keep different values of the external label `replica`.
-
-      *Run the drill* tries these seven cases on a copy of the cluster, each at one moment. It costs nothing.
-    fr: |-
-      Réparez cette paire en modifiant le moins possible de lignes de ses fichiers et options. **AppDown** doit atteindre le webhook exactement une fois, sans faux « resolved » :
-
-      - sans aucune panne
-      - quand l'un des quatre serveurs est tué
-      - quand l'une des deux machines est éteinte
-
-      Les deux serveurs Prometheus doivent garder des valeurs différentes du label externe `replica`.
-
-      *Lancer le test de pannes* essaie ces sept cas sur une copie du cluster, chacun à un seul moment. Cela ne coûte rien.
   - en: Run the drill
     fr: Lancer le test de pannes
   - en: The drill finds nothing
@@ -53,15 +33,17 @@ texts:
     fr: Les Alertmanager se voient-ils ? Les deux alertes sont-elles la même pour eux ? Chaque machine peut-elle notifier sans l'autre ?
   - en: Gossip uses port 9094. Each Prometheus needs both Alertmanagers. And both alerts need the same labels.
     fr: Le gossip utilise le port 9094. Chaque Prometheus a besoin des deux Alertmanager. Et les deux alertes ont besoin des mêmes labels.
-  - en: |-
-      **The shortest known repair** has 4 lines. One `--cluster.peer` gets port 9094. Each Prometheus gets the address of its second Alertmanager. The rule on prometheus-2 gets the label `replica: a`, which wins over the external label.
-
-      **For production**, change more. Give both Alertmanagers the right peer, so that each finds the other after a restart. Drop `replica` with `alert_relabel_configs`, so that new rules are safe, too.
-
-      This drill did not try cut links, restarts or two failures at once. `halab drill` can.
-    fr: |-
-      **La plus courte réparation connue** a 4 lignes. Un `--cluster.peer` reçoit le port 9094. Chaque Prometheus reçoit l'adresse de son second Alertmanager. La règle de prometheus-2 reçoit le label `replica: a`, qui l'emporte sur le label externe.
-
-      **En production**, changez davantage. Donnez le bon pair aux deux Alertmanager, pour que chacun retrouve l'autre après un redémarrage. Retirez `replica` avec `alert_relabel_configs`, pour protéger aussi les nouvelles règles.
-
-      Ce test n'a essayé ni liaisons coupées, ni redémarrages, ni deux pannes à la fois. `halab drill` le peut.
+  - en: "Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:\n\n- without any failure\n- when any one of the four servers is killed\n- when one of the two machines is switched off\n\nThe two Prometheus servers must keep different values of the external label `replica`.\n\n*Run the drill* tries these seven cases on a copy of the cluster, while alerts are firing. Reload or restart what you change."
+    fr: "Réparez cette paire en modifiant le moins possible de lignes de ses fichiers et options. **AppDown** doit atteindre le webhook exactement une fois, sans faux « resolved » :\n\n- sans aucune panne\n- quand l'un des quatre serveurs est tué\n- quand l'une des deux machines est éteinte\n\nLes deux serveurs Prometheus doivent garder des valeurs différentes du label externe `replica`.\n\n*Lancer le test de pannes* essaie ces sept cas sur une copie du cluster, avec des alertes actives. Rechargez ou redémarrez ce que vous modifiez."
+  - en: "**You relabelled the alerts.** Both servers now send equal labels, for new rules too. This is the repair for production."
+    fr: "**Vous avez réécrit les labels des alertes.** Les deux serveurs envoient les mêmes labels, même pour les nouvelles règles. C'est la réparation pour la production."
+  - en: "**You gave the rule a label `replica`.** It wins over the external label, so both alerts are equal. That is short, but each new rule would need it, too."
+    fr: "**Vous avez donné un label `replica` à la règle.** Il l'emporte sur le label externe, donc les deux alertes sont identiques. C'est court, mais chaque nouvelle règle en aurait aussi besoin."
+  - en: The servers use your changes
+    fr: Les serveurs utilisent vos modifications
+  - en: The drill has the files and flags that are in effect.
+    fr: Le test de pannes a les fichiers et les options en vigueur.
+  - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
+    fr: Un fichier modifié demande un rechargement, une option modifiée un redémarrage. Relancez ensuite le test de pannes.
+  - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."
+    fr: "La paire avait trois défauts : le gossip allait au port web, chaque Prometheus connaissait un seul Alertmanager, et leurs alertes avaient des labels différents.\n\n**En production**, donnez le bon pair aux deux Alertmanagers, pour que chacun retrouve l'autre après un redémarrage.\n\nCe test n'a essayé ni liaisons coupées, ni redémarrages, ni deux pannes à la fois. `halab drill` le peut."

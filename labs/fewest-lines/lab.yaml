@@ -71,7 +71,7 @@ steps:
 
       The two Prometheus servers must keep different values of the external label `replica`.
 
-      *Run the drill* tries these seven cases on a copy of the cluster, each at one moment. It costs nothing.
+      *Run the drill* tries these seven cases on a copy of the cluster, while alerts are firing. Reload or restart what you change.
     kind: challenge
     moves: {count: lines, fewest: 4, spare: [app, webhook]}
     anchor: {kind: drill.started}
@@ -89,12 +89,12 @@ steps:
       - restart: alertmanager-1
       - play: {}
       - run_until: {check: drill}
+    ways:
+      - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs}}
+        say: "**You relabelled the alerts.** Both servers now send equal labels, for new rules too. This is the repair for production."
+      - when: {config: {at: any, file: /etc/prometheus/rules.yml, path: groups, has: replica}}
+        say: "**You gave the rule a label `replica`.** It wins over the external label, so both alerts are equal. That is short, but each new rule would need it, too."
     checks:
-      - id: drill
-        title: The drill finds nothing
-        points: 90
-        drill: passed
-        pass: In all seven cases, it found no lost alert, no false “resolved” and no avoidable duplicate.
       - id: kept
         title: Rule, label and receiver are still there
         points: 10
@@ -114,6 +114,24 @@ steps:
             say: Leave the expression of AppDown as it was.
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: receivers, equals: "http://webhook:8080/"}}}
             say: Both Alertmanagers need the address of the webhook.
+      - id: loaded
+        title: The servers use your changes
+        points: 0
+        all:
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, in_use: true}
+          - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, in_use: true}
+          - config: {at: [prometheus-1, prometheus-2, alertmanager-1, alertmanager-2], flag: config.file, in_use: true}
+        eventually: {within: 1s}
+        guard: true
+        pass: The drill has the files and flags that are in effect.
+        fail:
+          - say: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
+      - id: drill
+        title: The drill finds nothing
+        points: 90
+        drill: passed
+        pass: In all seven cases, it found no lost alert, no false “resolved” and no avoidable duplicate.
     hints:
       - {after: 2m, say: "Run the drill first. A duplicate without any failure has two causes here, and a lost alert has one."}
       - {after: 4m, cost: 5, say: "Do the Alertmanagers see each other? Are the two alerts the same for them? Can each machine notify without the other one?"}
@@ -121,9 +139,10 @@ steps:
 
 finish:
   text: |-
-    **The shortest known repair** has 4 lines. One `--cluster.peer` gets port 9094. Each Prometheus gets the address of its second Alertmanager. The rule on prometheus-2 gets the label `replica: a`, which wins over the external label.
+    The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.
 
-    **For production**, change more. Give both Alertmanagers the right peer, so that each finds the other after a restart. Drop `replica` with `alert_relabel_configs`, so that new rules are safe, too.
+    **For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.
 
     This drill did not try cut links, restarts or two failures at once. `halab drill` can.
+
 grading: {pass: 70}

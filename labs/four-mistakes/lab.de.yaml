@@ -34,17 +34,17 @@ texts:
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
     de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen. Die Benachrichtigung auf dem Telefon ist eine ältere.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
-    de: alertmanager-1 läuft, also hat er benachrichtigt. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
+    de: alertmanager-1 läuft, also hat er benachrichtigt. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.
-    de: Ein Alertmanager hatte den Alarm. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
+    de: Ein Alertmanager hatte den Alarm. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: You stopped app first, so alertmanager-1 was still running. Try this step again, and stop alertmanager-1 first.
-    de: Du hast app zuerst gestoppt, also lief alertmanager-1 noch. Wiederhole den Schritt, und stoppe alertmanager-1 zuerst.
+    de: Du hast app zuerst gestoppt, also lief alertmanager-1 noch. Drücke „Schritt wiederholen“, und stoppe alertmanager-1 zuerst.
   - en: Everything else is running
     de: Alles andere läuft
   - en: A pair should survive the loss of one Alertmanager.
     de: Ein Paar sollte den Ausfall eines Alertmanagers überstehen.
   - en: This test needs all programs except alertmanager-1. Try this step again, and stop only alertmanager-1 and app.
-    de: Dieser Test braucht alle Programme außer alertmanager-1. Wiederhole den Schritt, und stoppe nur alertmanager-1 und app.
+    de: Dieser Test braucht alle Programme außer alertmanager-1. Drücke „Schritt wiederholen“, und stoppe nur alertmanager-1 und app.
   - en: Start everything again
     de: Alles wieder starten
   - en: Start **app** and **alertmanager-1**. Then you look for the mistakes.
@@ -59,8 +59,6 @@ texts:
     de: Noch nicht alle Programme laufen und sind bereit.
   - en: Find the four mistakes
     de: Die vier Fehler finden
-  - en: 'Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a correct one.'
-    de: 'Vier dieser neun Zeilen sind falsch. Zwei Dinge musst du wissen: Beide Prometheus-Server laufen auf derselben Maschine, und niemand hat auf Port 9100 einen node_exporter installiert. Der Link unter jeder Zeile zeigt, wo sie steht. Wähle die vier falschen Zeilen. Wenn du eine richtige wählst, verlierst du Punkte.'
   - en: Four wrong lines
     de: Vier falsche Zeilen
   - en: Which lines are wrong?
@@ -262,7 +260,7 @@ texts:
   - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
     de: alertmanager-2 sendete eine Benachrichtigung, {{elapsed}} nach dem Stopp. Jetzt übersteht das Paar den Verlust eines Alertmanagers.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
+    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
     de: alertmanager-2 hat {{count}} Benachrichtigungen gesendet. Klick auf „Schritt wiederholen“.
   - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
@@ -272,3 +270,15 @@ texts:
       `halab check` liest alle Dateien zusammen und findet drei davon. Dass niemand einen node_exporter installiert hat, kann kein Programm wissen.
   - en: The new flag is in use. Wait until both Alertmanagers are ready.
     de: Das neue Flag wird benutzt. Warte, bis beide Alertmanager bereit sind.
+  - en: "Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake."
+    de: "Vier dieser neun Zeilen sind falsch. Zwei Dinge musst du wissen: Beide Prometheus-Server laufen auf derselben Maschine, und niemand hat auf Port 9100 einen node_exporter installiert. Der Link unter jeder Zeile zeigt, wo sie steht. Wähle die vier falschen Zeilen. Wenn du eine Zeile ohne Fehler wählst, verlierst du Punkte."
+  - en: Your rules report failures in a copy of the cluster
+    de: Deine Regeln melden Ausfälle in einer Kopie des Clusters
+  - en: Each Prometheus still reports a failed app.
+    de: Jeder Prometheus meldet weiterhin eine ausgefallene App.
+  - en: That is still the folder of prometheus-1.
+    de: Das ist noch der Ordner von prometheus-1.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever server was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.

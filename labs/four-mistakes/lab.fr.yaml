@@ -34,17 +34,17 @@ texts:
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
     fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte. La notification sur le téléphone est plus ancienne.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
-    fr: alertmanager-1 tourne, il a donc notifié. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
+    fr: alertmanager-1 tourne, il a donc notifié. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.
-    fr: Un Alertmanager avait l'alerte. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
+    fr: Un Alertmanager avait l'alerte. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: You stopped app first, so alertmanager-1 was still running. Try this step again, and stop alertmanager-1 first.
-    fr: Vous avez d'abord arrêté app, alertmanager-1 tournait donc encore. Recommencez cette étape et arrêtez alertmanager-1 en premier.
+    fr: Vous avez d'abord arrêté app, alertmanager-1 tournait donc encore. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 en premier.
   - en: Everything else is running
     fr: Tout le reste tourne
   - en: A pair should survive the loss of one Alertmanager.
     fr: Une paire devrait survivre à la perte d'un Alertmanager.
   - en: This test needs all programs except alertmanager-1. Try this step again, and stop only alertmanager-1 and app.
-    fr: Ce test a besoin de tous les programmes sauf alertmanager-1. Recommencez cette étape et arrêtez seulement alertmanager-1 et app.
+    fr: Ce test a besoin de tous les programmes sauf alertmanager-1. Cliquez sur « Recommencer cette étape » et arrêtez seulement alertmanager-1 et app.
   - en: Start everything again
     fr: Tout redémarrer
   - en: Start **app** and **alertmanager-1**. Then you look for the mistakes.
@@ -59,8 +59,6 @@ texts:
     fr: Tous les programmes ne sont pas encore prêts.
   - en: Find the four mistakes
     fr: Trouver les quatre erreurs
-  - en: 'Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a correct one.'
-    fr: 'Quatre de ces neuf lignes sont fausses. Il faut savoir deux choses : les deux serveurs Prometheus tournent sur la même machine, et personne n''a installé de node_exporter sur le port 9100. Le lien sous chaque ligne montre où elle se trouve. Choisissez les quatre lignes fausses. Vous perdez des points si vous choisissez une ligne correcte.'
   - en: Four wrong lines
     fr: Quatre lignes fausses
   - en: Which lines are wrong?
@@ -262,7 +260,7 @@ texts:
   - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
     fr: alertmanager-2 a envoyé une notification, {{elapsed}} après l'arrêt. La paire survit maintenant à la perte d'un Alertmanager.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    fr: alertmanager-1 tourne et peut donc notifier le premier. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
+    fr: alertmanager-1 tourne et peut donc notifier le premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
     fr: alertmanager-2 a envoyé {{count}} notifications. Cliquez sur « Recommencer cette étape ».
   - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
@@ -272,3 +270,15 @@ texts:
       `halab check` lit tous les fichiers ensemble et en trouve trois. Qu'aucun node_exporter ne soit installé, aucun programme ne peut le savoir.
   - en: The new flag is in use. Wait until both Alertmanagers are ready.
     fr: La nouvelle option est utilisée. Attendez que les deux Alertmanagers soient prêts.
+  - en: "Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake."
+    fr: "Quatre de ces neuf lignes sont fausses. Il faut savoir deux choses : les deux serveurs Prometheus tournent sur la même machine, et personne n'a installé de node_exporter sur le port 9100. Le lien sous chaque ligne montre où elle se trouve. Choisissez les quatre lignes fausses. Vous perdez des points si vous choisissez une ligne sans erreur."
+  - en: Your rules report failures in a copy of the cluster
+    fr: Vos règles signalent les pannes dans une copie du cluster
+  - en: Each Prometheus still reports a failed app.
+    fr: Chaque Prometheus signale toujours une app en panne.
+  - en: That is still the folder of prometheus-1.
+    fr: C'est encore le dossier de prometheus-1.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever server was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.

@@ -154,7 +154,7 @@ steps:
     title: Find the four mistakes
     text: >-
       Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100.
-      The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a correct one.
+      The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake.
     kind: diagnose
     solve:
       - answer: {id: lines, value: gossip-port}
@@ -373,6 +373,11 @@ steps:
                 - prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}
             say: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
           - say: A Prometheus still has an alert, or has not read its rules yet.
+      - id: reports
+        title: Your rules report failures in a copy of the cluster
+        points: 0
+        drill: {trials: [{kill: [app, prometheus-1]}, {kill: [app, prometheus-2]}], promises: [noticed]}
+        pass: Each Prometheus still reports a failed app.
     hints:
       - {after: 60s, say: "*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`."}
 
@@ -405,6 +410,8 @@ steps:
         fail:
           - when: {config: {at: [prometheus-1, prometheus-2], flag: storage.tsdb.path, differs: true}}
             say: The flags are right, but a Prometheus is still running with the old one. Press “Restart”.
+          - when: {event: {kind: flags.changed, at: prometheus-2}}
+            say: That is still the folder of prometheus-1.
           - say: Both still write to the same folder.
       - id: c7
         title: The cluster has 2 members
@@ -420,6 +427,11 @@ steps:
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
           - say: Each Alertmanager still sees only 1 member.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {failures: [kill], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever server was killed.
 
   - id: proof
     title: Repeat the test

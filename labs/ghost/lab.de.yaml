@@ -27,8 +27,6 @@ texts:
       Der Alertmanager an Position 0 benachrichtigt sofort. Jeder weitere wartet {{turn}} länger und benachrichtigt nur, wenn es die anderen nicht getan haben. Die Gruppe wird alle {{interval}} verarbeitet.
   - en: Number of notifications
     de: Zahl der Benachrichtigungen
-  - en: How many notifications will the webhook receive?
-    de: Wie viele Benachrichtigungen wird der Webhook bekommen?
   - en: Saved. Now try it.
     de: Gespeichert. Jetzt probiere es aus.
   - en: Send a short alert
@@ -55,14 +53,6 @@ texts:
     de: Der Knopf *Alarm abspielen* steht unter dem Text dieses Schritts.
   - en: Where did it come from?
     de: Woher kam sie?
-  - en: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
-
-      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
-    de: |-
-      Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Diese Übung nennt sie einen Geist.
-
-      Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
   - en: The sender
     de: Der Absender
   - en: Which Alertmanager sent the third notification?
@@ -97,30 +87,12 @@ texts:
     de: Richtig. Als er zu warten begann, feuerte der Alarm. Dann fand er „resolved“ im Benachrichtigungsprotokoll und sendete eine Korrektur.
   - en: Fix the settings
     de: Die Einstellungen korrigieren
-  - en: |-
-      A short alert should lead to one “firing” and one “resolved” notification. Choose one of these two settings. Change it on all three Alertmanagers, on their page *Configuration*:
-
-      - `group_interval`, which needs a reload
-      - `--cluster.peer-timeout`, which needs a restart
-
-      Then press *Play the alert* again. Values below 20 seconds keep the test short.
-    de: |-
-      Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen. Wähle eine dieser beiden Einstellungen. Ändere sie auf allen drei Alertmanagern, auf ihrer Seite *Konfiguration*:
-
-      - `group_interval` (danach neu laden)
-      - `--cluster.peer-timeout` (danach neu starten)
-
-      Drücke danach wieder *Alarm abspielen*. Mit Werten unter 20 Sekunden bleibt der Test kurz.
   - en: One “firing” notification
     de: Ein „firing“
   - en: The alert was reported once.
     de: Der Alarm wurde einmal gemeldet.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     de: Es wurde nichts gesendet, weil der Alarm vorbei war, bevor die Gruppe verarbeitet wurde. Das passiert kurz nach einem Neustart oder einem anderen Versuch. Warte {{quiet}} und spiele den Alarm dann noch einmal ab.
-  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
-    de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also benachrichtigen alle drei. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
-  - en: The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again.
-    de: Der Webhook hat „firing“ {{count}}× statt einmal bekommen. Vergleiche group_interval mit der Zeit, die der letzte Alertmanager wartet. Anfangs waren es {{last}}. Wenn deine Einstellungen stimmen, warte {{quiet}} und spiele den Alarm noch einmal ab.
   - en: One “resolved” notification
     de: Ein „resolved“
   - en: The end was reported once, {{elapsed}} after you sent the alert. The ghost is gone.
@@ -157,27 +129,27 @@ texts:
     de: Die Alertmanager warten bei jeder Verarbeitung aufeinander, nicht nur bei der ersten.
   - en: Right. The last Alertmanager has to be done before the group is flushed again.
     de: Richtig. Der letzte Alertmanager muss fertig sein, bevor die Gruppe wieder verarbeitet wird.
-  - en: |-
-      Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
-
-      With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
-
-      The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
-    de: |-
-      Jeder Alertmanager meldet, was er zu Beginn seiner Wartezeit wusste, und der letzte wartet am längsten.
-
-      Mit den Standardwerten (`--cluster.peer-timeout` 15 Sekunden, `group_interval` 5 Minuten) sind bis zu 20 Alertmanager sicher. Drei Alertmanager mit einem `group_interval` von 30 Sekunden sind es nicht.
-
-      Die Regel gilt, solange alle zur selben Zeit flushen. Wird einer neu geladen oder neu gestartet, kann das anders sein.
   - en: All three have safe settings
     de: Alle drei haben sichere Einstellungen
   - en: On all three, the wait for the others now ends before the next flush.
     de: Bei allen dreien endet das Warten auf die anderen jetzt vor dem nächsten Flush.
-  - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
-    de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
   - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
     de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     de: Bei drei Alertmanagern wartet der letzte zwei Peer-Timeouts. Womit hast du diese Zeit verglichen?
   - en: From which group interval on is the ghost gone?
     de: Ab welchem Gruppenintervall ist der Geist verschwunden?
+  - en: How many notifications will arrive, “firing” and “resolved” together?
+    de: Wie viele Benachrichtigungen kommen an, „firing“ und „resolved“ zusammen?
+  - en: "The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.\n\nClick **webhook** to see who sent it. Press *Why?* there to see how it happened."
+    de: "Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. So eine falsche Benachrichtigung heißt Geist, und der Testalarm ist danach benannt.\n\nKlicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam."
+  - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
+    de: "Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen. Probiere zuerst den Regler unten. Ändere dann eine Einstellung auf allen drei Alertmanagern, auf ihrer Seite *Konfiguration*:\n\n- ein längeres `group_interval` (danach neu laden)\n- oder ein kürzeres `--cluster.peer-timeout` (danach neu starten)\n\nDrücke danach wieder *Alarm abspielen*. Mit Werten unter 20 Sekunden bleibt der Test kurz."
+  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
+    de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also können alle drei benachrichtigen. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
+  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.
+    de: Der Webhook hat „firing“ {{count}}× statt einmal bekommen. Das group_interval muss auf allen drei länger sein als die Wartezeit des letzten Alertmanagers. Wenn deine Einstellungen stimmen, warte {{quiet}} und spiele den Alarm noch einmal ab.
+  - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
+    de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist oder ein Duplikat auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
+  - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
+    de: "Jeder Alertmanager meldet, was er zu Beginn seiner Wartezeit wusste, und der letzte wartet am längsten.\n\nMit den Standardwerten (`--cluster.peer-timeout` 15 Sekunden, `group_interval` 5 Minuten) sind bis zu 20 Alertmanager sicher. Drei Alertmanager mit einem `group_interval` von 25 Sekunden sind es nicht.\n\nDie Regel gilt, solange alle zur selben Zeit flushen. Wird einer neu geladen oder neu gestartet, kann das anders sein."

@@ -27,8 +27,6 @@ texts:
       L'Alertmanager en position 0 notifie aussitôt. Chacun des suivants attend {{turn}} de plus et ne notifie que si les autres ne l'ont pas fait. Le groupe est traité toutes les {{interval}}.
   - en: Number of notifications
     fr: Nombre de notifications
-  - en: How many notifications will the webhook receive?
-    fr: Combien de notifications le webhook recevra-t-il ?
   - en: Saved. Now try it.
     fr: Enregistré. Essayez maintenant.
   - en: Send a short alert
@@ -55,14 +53,6 @@ texts:
     fr: Le bouton *Jouer l'alerte* se trouve sous le texte de cette étape.
   - en: Where did it come from?
     fr: D'où vient-elle ?
-  - en: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
-
-      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
-    fr: |-
-      Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Cet exercice l'appelle un fantôme.
-
-      Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
   - en: The sender
     fr: L'expéditeur
   - en: Which Alertmanager sent the third notification?
@@ -97,30 +87,12 @@ texts:
     fr: Exact. Quand il a commencé à attendre, l'alerte était active. Il a ensuite trouvé « resolved » dans le journal des notifications et a envoyé une correction.
   - en: Fix the settings
     fr: Corriger les réglages
-  - en: |-
-      A short alert should lead to one “firing” and one “resolved” notification. Choose one of these two settings. Change it on all three Alertmanagers, on their page *Configuration*:
-
-      - `group_interval`, which needs a reload
-      - `--cluster.peer-timeout`, which needs a restart
-
-      Then press *Play the alert* again. Values below 20 seconds keep the test short.
-    fr: |-
-      Une alerte brève doit donner un « firing » et un « resolved ». Choisissez l'un de ces deux réglages. Modifiez-le sur les trois Alertmanagers, sur leur page *Configuration* :
-
-      - `group_interval`, puis rechargez
-      - `--cluster.peer-timeout`, puis redémarrez
-
-      Appuyez ensuite de nouveau sur *Jouer l'alerte*. Avec des valeurs de moins de 20 secondes, le test reste court.
   - en: One “firing” notification
     fr: Une notification « firing »
   - en: The alert was reported once.
     fr: L'alerte a été notifiée une fois.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     fr: Rien n'a été envoyé, car l'alerte était terminée avant le traitement du groupe. Cela arrive peu après un redémarrage ou un autre essai. Attendez {{quiet}}, puis rejouez l'alerte.
-  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
-    fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois notifient. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
-  - en: The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again.
-    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Comparez group_interval au temps d'attente du dernier Alertmanager. C'était {{last}} au début. Si vos réglages sont bons, attendez {{quiet}} et jouez l'alerte de nouveau.
   - en: One “resolved” notification
     fr: Une notification « resolved »
   - en: The end was reported once, {{elapsed}} after you sent the alert. The ghost is gone.
@@ -157,27 +129,27 @@ texts:
     fr: Les Alertmanagers s'attendent à chaque traitement, pas seulement au premier.
   - en: Right. The last Alertmanager has to be done before the group is flushed again.
     fr: Exact. Le dernier Alertmanager doit avoir fini avant que le groupe soit traité de nouveau.
-  - en: |-
-      Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
-
-      With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
-
-      The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
-    fr: |-
-      Chaque Alertmanager notifie ce qu'il savait au début de son attente, et le dernier attend le plus longtemps.
-
-      Avec les valeurs par défaut (`--cluster.peer-timeout` 15 secondes, `group_interval` 5 minutes), jusqu'à 20 Alertmanagers ne risquent rien. Trois Alertmanagers avec un `group_interval` de 30 secondes, si.
-
-      La règle vaut tant que tous font leur flush aux mêmes moments. Après le rechargement ou le redémarrage de l'un d'eux, ce n'est plus sûr.
   - en: All three have safe settings
     fr: Les trois ont des réglages sûrs
   - en: On all three, the wait for the others now ends before the next flush.
     fr: Sur les trois, l'attente des autres se termine maintenant avant le flush suivant.
-  - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
-    fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme. Comparez les trois, puis jouez l'alerte de nouveau.
   - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
     fr: Le téléphone nomme l'expéditeur de chaque notification. Dans le récit, regardez où commence l'attente de cet expéditeur.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     fr: Avec trois Alertmanagers, le dernier attend deux peer timeouts. À quoi avez-vous comparé ce temps ?
   - en: From which group interval on is the ghost gone?
     fr: À partir de quel intervalle de groupe le fantôme disparaît-il ?
+  - en: How many notifications will arrive, “firing” and “resolved” together?
+    fr: Combien de notifications vont arriver, « firing » et « resolved » ensemble ?
+  - en: "The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.\n\nClick **webhook** to see who sent it. Press *Why?* there to see how it happened."
+    fr: "Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Une telle fausse notification s'appelle un fantôme, d'où le nom de l'alerte de test.\n\nCliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé."
+  - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
+    fr: "Une alerte brève doit donner un « firing » et un « resolved ». Essayez d'abord le curseur ci-dessous. Modifiez ensuite un réglage sur les trois Alertmanagers, sur leur page *Configuration* :\n\n- un `group_interval` plus long, puis rechargez\n- ou un `--cluster.peer-timeout` plus court, puis redémarrez\n\nAppuyez ensuite de nouveau sur *Jouer l'alerte*. Avec des valeurs de moins de 20 secondes, le test reste court."
+  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
+    fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois peuvent notifier. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
+  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.
+    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Sur les trois, group_interval doit dépasser l'attente du dernier Alertmanager. Si vos réglages sont bons, attendez {{quiet}} et jouez l'alerte de nouveau.
+  - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
+    fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme ou un doublon. Comparez les trois, puis jouez l'alerte de nouveau.
+  - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
+    fr: "Chaque Alertmanager notifie ce qu'il savait au début de son attente, et le dernier attend le plus longtemps.\n\nAvec les valeurs par défaut (`--cluster.peer-timeout` 15 secondes, `group_interval` 5 minutes), jusqu'à 20 Alertmanagers ne risquent rien. Trois Alertmanagers avec un `group_interval` de 25 secondes, si.\n\nLa règle vaut tant que tous font leur flush aux mêmes moments. Après le rechargement ou le redémarrage de l'un d'eux, ce n'est plus sûr."

@@ -65,7 +65,7 @@ steps:
       - id: q1
         title: Number of notifications
         points: 5
-        answer: {id: messages, ask: "How many notifications will the webhook receive?", range: [0, 8], truth: {count: [c1, c2]}}
+        answer: {id: messages, ask: "How many notifications will arrive, “firing” and “resolved” together?", range: [0, 8], truth: {count: [c1, c2]}}
         pass: Saved. Now try it.
 
   - id: play
@@ -113,7 +113,7 @@ steps:
   - id: who
     title: Where did it come from?
     text: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     kind: explain
@@ -159,10 +159,10 @@ steps:
   - id: repair
     title: Fix the settings
     text: |-
-      A short alert should lead to one “firing” and one “resolved” notification. Choose one of these two settings. Change it on all three Alertmanagers, on their page *Configuration*:
+      A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:
 
-      - `group_interval`, which needs a reload
-      - `--cluster.peer-timeout`, which needs a restart
+      - a longer `group_interval`, which needs a reload
+      - or a shorter `--cluster.peer-timeout`, which needs a restart
 
       Then press *Play the alert* again. Values below 20 seconds keep the test short.
     kind: repair
@@ -197,8 +197,8 @@ steps:
           - when: {all: [{event: {kind: decision, reason: nothing_to_send, match: {alertname: SecondGhost}}}, {not: {notification: {receiver: webhook, match: {alertname: SecondGhost}}}}]}
             say: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
           - when: {config: {at: any, flag: cluster.peer-timeout, has: "=0s"}}
-            say: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
-          - say: "The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again."
+            say: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
+          - say: "The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again."
       # Says soon why c4 cannot pass with this alert. c4 itself would be silent for ten minutes.
       # The linter's rule stands in an “any”, because its advice would be the answer.
       - id: c3b
@@ -206,13 +206,14 @@ steps:
         points: 0
         all:
           - any: [{lint: {rules: [flush-before-last-in-line], in_use: true}}]
+          - not: {any: [{all: [{config: {at: alertmanager-1, flag: cluster.peer-timeout}}, {not: {config: {at: alertmanager-1, flag: cluster.peer-timeout, at_least: 200ms}}}]}, {all: [{config: {at: alertmanager-2, flag: cluster.peer-timeout}}, {not: {config: {at: alertmanager-2, flag: cluster.peer-timeout, at_least: 200ms}}}]}, {all: [{config: {at: alertmanager-3, flag: cluster.peer-timeout}}, {not: {config: {at: alertmanager-3, flag: cluster.peer-timeout, at_least: 200ms}}}]}]}
           - not: {event: {kind: config.reloaded}}
           - not: {event: {kind: node.started}}
         eventually: {within: {workshop: 16s, classroom: 7s}} # after a ghost would have come, and before c3 ends
         guard: true
         pass: On all three, the wait for the others now ends before the next flush.
         fail:
-          - say: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
+          - say: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
       - id: c4
         title: One “resolved” notification
         points: 20
@@ -281,7 +282,7 @@ finish:
   text: |-
     Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
 
-    With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
+    With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.
 
     The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
 grading: {pass: 70}

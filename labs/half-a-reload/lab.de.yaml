@@ -80,13 +80,13 @@ texts:
   - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
     de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Der zweite Alertmanager wartete {{turn}} auf Position 0, fand keinen Eintrag für seine eigene Gruppe und benachrichtigte.
   - en: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
-    de: Der Webhook war gestoppt und hat die Benachrichtigungen verpasst. Wiederhole den Schritt und stoppe nur app.
+    de: Der Webhook war gestoppt und hat die Benachrichtigungen verpasst. Drücke „Schritt wiederholen“ und stoppe nur app.
   - en: No Alertmanager could send a notification while the webhook was stopped.
     de: Solange der Webhook gestoppt war, konnte kein Alertmanager benachrichtigen.
   - en: alertmanager-2 does not group by job. Try this step again. Correct the file and reload it before you stop app.
-    de: alertmanager-2 gruppiert nicht nach job. Wiederhole den Schritt. Korrigiere die Datei und lade sie neu, bevor du app stoppst.
+    de: alertmanager-2 gruppiert nicht nach job. Drücke „Schritt wiederholen“. Korrigiere die Datei und lade sie neu, bevor du app stoppst.
   - en: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
-    de: Beide Alertmanager haben schon die neue Datei. Wiederhole den Schritt, und lass alertmanager-1, wie er ist.
+    de: Beide Alertmanager haben schon die neue Datei. Drücke „Schritt wiederholen“, und lass alertmanager-1, wie er ist.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     de: "Benachrichtigungen über die App: {{count}} statt 2. Klick auf „Schritt wiederholen“."
   - en: The names of the groups
@@ -129,8 +129,6 @@ texts:
     de: Das Neuladen wird abgelehnt
   - en: The metric alertmanager_config_last_reload_successful is 0. Alert on it in production.
     de: Die Metrik alertmanager_config_last_reload_successful ist 0. Überwache sie in deinem Betrieb mit einem Alarm.
-  - en: alertmanager-1 accepted the file. Change the receiver under route, not the name under receivers.
-    de: alertmanager-1 hat die Datei angenommen. Ändere den Empfänger unter route, nicht den Namen unter receivers.
   - en: The last reload of alertmanager-1 was successful.
     de: Das letzte Neuladen von alertmanager-1 war erfolgreich.
   - en: alertmanager-1 still has its alerts
@@ -188,3 +186,11 @@ texts:
     de: Die Datei von alertmanager-1 gruppiert nicht nach job. Schreib dort [alertname, job] und lade sie neu.
   - en: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
     de: Der Webhook wurde noch einmal benachrichtigt. Klick auf „Schritt wiederholen“, ändere nur die Datei und lade neu.
+  - en: Both files group by job, but an Alertmanager has not read its file yet. Press “Reload”.
+    de: Beide Dateien gruppieren nach job, aber ein Alertmanager hat seine noch nicht gelesen. Drücke „Neu laden“.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
+    de: alertmanager-1 hat die Datei angenommen, sie hat also noch keinen Fehler. Ändere nur den Empfänger unter route.

@@ -80,13 +80,13 @@ texts:
   - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
     fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Le second Alertmanager a attendu la position 0 pendant {{turn}}, n'a trouvé aucune entrée pour son propre groupe, et a notifié.
   - en: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
-    fr: Le webhook était arrêté et a manqué les notifications. Recommencez cette étape et n'arrêtez qu'app.
+    fr: Le webhook était arrêté et a manqué les notifications. Cliquez sur « Recommencer cette étape » et n'arrêtez qu'app.
   - en: No Alertmanager could send a notification while the webhook was stopped.
     fr: Aucun Alertmanager n'a pu envoyer de notification pendant que le webhook était arrêté.
   - en: alertmanager-2 does not group by job. Try this step again. Correct the file and reload it before you stop app.
-    fr: alertmanager-2 ne groupe pas par job. Recommencez cette étape. Corrigez le fichier et rechargez-le avant d'arrêter app.
+    fr: alertmanager-2 ne groupe pas par job. Cliquez sur « Recommencer cette étape ». Corrigez le fichier et rechargez-le avant d'arrêter app.
   - en: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
-    fr: Les deux Alertmanagers ont déjà le nouveau fichier. Recommencez cette étape et laissez alertmanager-1 tel quel.
+    fr: Les deux Alertmanagers ont déjà le nouveau fichier. Cliquez sur « Recommencer cette étape » et laissez alertmanager-1 tel quel.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     fr: "Notifications sur l'app : {{count}} au lieu de 2. Cliquez sur « Recommencer cette étape »."
   - en: The names of the groups
@@ -129,8 +129,6 @@ texts:
     fr: Le rechargement est refusé
   - en: The metric alertmanager_config_last_reload_successful is 0. Alert on it in production.
     fr: La métrique alertmanager_config_last_reload_successful vaut 0. En production, créez une alerte dessus.
-  - en: alertmanager-1 accepted the file. Change the receiver under route, not the name under receivers.
-    fr: alertmanager-1 a accepté le fichier. Changez le destinataire sous route, pas le nom sous receivers.
   - en: The last reload of alertmanager-1 was successful.
     fr: Le dernier rechargement d'alertmanager-1 a réussi.
   - en: alertmanager-1 still has its alerts
@@ -188,3 +186,11 @@ texts:
     fr: Le fichier d'alertmanager-1 ne groupe pas par job. Écrivez-y [alertname, job] et rechargez-le.
   - en: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
     fr: Le webhook a été notifié de nouveau. Cliquez sur « Recommencer cette étape », modifiez seulement le fichier et rechargez.
+  - en: Both files group by job, but an Alertmanager has not read its file yet. Press “Reload”.
+    fr: Les deux fichiers groupent par job, mais un Alertmanager n'a pas encore lu le sien. Cliquez sur « Recharger ».
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
+    fr: alertmanager-1 a accepté le fichier, qui n'a donc pas encore d'erreur. Changez seulement le destinataire sous route.

@@ -76,6 +76,7 @@ narration:
     say: alertmanager-1 uses the new file.
   - on: {kind: config.reloaded, at: alertmanager-1, match: {ok: "false"}}
     once: false
+    when: {node: {name: alertmanager-1, state: running}}
     say: alertmanager-1 refused the new file and keeps the configuration that it had.
 
 steps:
@@ -216,8 +217,8 @@ steps:
             say: alertmanager-1 refused the file and keeps its old configuration. Its log names the line with the mistake.
           - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
             say: Both group by job. If the hashes still differ after the next scrape, compare the files. Even a space or a comment counts.
-          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
-            say: You changed the file, but alertmanager-1 has not read it yet. Press “Reload”.
+          - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
+            say: Both files group by job, but an Alertmanager has not read its file yet. Press “Reload”.
           - when: {all: [{config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by}}, {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}}]}
             say: You took job out of alertmanager-2. Put it back, and add it to alertmanager-1, too.
           - say: The configurations still differ. Change alertmanager-1 and reload it.
@@ -240,6 +241,11 @@ steps:
                 - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: The file of alertmanager-1 does not group by job. Write [alertname, job] there, and reload it.
           - say: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
 
   - id: broken
     title: Make a mistake in the file
@@ -262,7 +268,7 @@ steps:
         pass: The metric alertmanager_config_last_reload_successful is 0. Alert on it in production.
         fail:
           - when: {event: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}}
-            say: alertmanager-1 accepted the file. Change the receiver under route, not the name under receivers.
+            say: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
           - when: {event: {kind: config.changed, at: alertmanager-1}}
             say: You changed the file, but alertmanager-1 has not read it yet. Press “Reload”.
           - say: The last reload of alertmanager-1 was successful.

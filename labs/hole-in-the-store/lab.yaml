@@ -51,11 +51,11 @@ steps:
   - id: goal
     title: Lose samples that the pair has
     text: |-
-      Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. So one failure leaves no hole.
+      Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
 
-      Make a hole all the same: **20 s** in which the store has no sample from either server. One server must keep scraping, with no longer break than a restart. At the end, both must be sending again.
+      Make a hole all the same: **20 s** in which the store has no sample from either server. One server must have the missing samples, except for one restart. At the end, both must be sending again.
 
-      You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use as few actions as you can.
+      You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
     kind: challenge
     moves:
       fewest: 3
@@ -70,6 +70,11 @@ steps:
       - wait: 3s
       - restart: prometheus-2
       - run_until: {check: hole}
+    ways:
+      - when: {any: [{event: {kind: node.stopped, at: store}}, {event: {kind: node.killed, at: store}}, {event: {kind: node.paused, at: store}}]}
+        say: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
+      - when: {event: {kind: link.changed}}
+        say: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."
     checks:
       - id: hole
         title: The store lacks samples that a server has
@@ -86,7 +91,7 @@ steps:
           - when: {prom.query: {at: store, expr: 'max_over_time((time() - max(timestamp(up)))[3m:1s])', op: ">=", value: 20}}
             say: The store has a hole, but each server has a long gap of its own. Press “Try this step again”, and keep one of them scraping.
           - when: {event: {kind: move}}
-            say: In the last 3 minutes, the store has no hole of 20 s.
+            say: So far, no hole of 20 s is certain. After your last action, that can take 15 s.
     hints:
       - {after: 90s, say: "Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?"}
       - {after: 3m, cost: 5, say: "Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds."}
@@ -94,10 +99,8 @@ steps:
 
 finish:
   text: |-
-    A restarted Prometheus keeps its samples, but it sends only those that are newer than its start. Two ways to a hole:
+    A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.
 
-    - **Restart the store slowly, and restart both servers meanwhile.** This takes 3 actions.
-    - **Stop one server, and cut the other one off from the store.** Restart that one before you restore the link.
+    So do not restart a server that is behind. First check that its remote-write lag stays within one scrape interval.
 
-    So do not upgrade a pair while its store is away. First check that `prometheus_remote_storage_samples_pending` is low.
 grading: {pass: 70}

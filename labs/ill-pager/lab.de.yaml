@@ -99,22 +99,10 @@ texts:
     de: Der Webhook braucht noch keine {{slow_time}} für seine Antwort. Klick auf „Schritt wiederholen“, setz answer.delay auf {{slow}} und starte den Webhook neu, bevor du app-2 stoppst.
   - en: The webhook should receive two notifications about app-2, not {{count}}. Press “Try this step again”.
     de: Der Webhook sollte zwei Benachrichtigungen über app-2 bekommen, nicht {{count}}. Klick auf „Schritt wiederholen“.
-  - en: webhook has the first notification, but has not answered yet. The log is still empty, so alertmanager-2 sends a second one.
-    de: Der Webhook hat die erste Benachrichtigung, aber noch nicht geantwortet. Das Protokoll ist noch leer, also schickt alertmanager-2 eine zweite.
   - en: A receiver has no files, so the page *Configuration* shows only its flags. It reads them when it starts.
     de: Ein Empfänger hat keine Dateien, darum zeigt die Seite *Konfiguration* nur seine Flags. Er liest sie beim Start.
   - en: Let the Alertmanagers wait longer
     de: Die Alertmanager länger warten lassen
-  - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
-
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
-      2. When it is ready again, do the same on **alertmanager-2**.
-    de: |-
-      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert.
-
-      1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf mehr als {{slow}} und klick auf *Neu starten*.
-      2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
   - en: Both Alertmanagers wait long enough
     de: Beide Alertmanager warten lang genug
   - en: Both Alertmanagers use the new value and are connected again.
@@ -127,10 +115,6 @@ texts:
     de: alertmanager-2 wartet weiterhin nur {{turn_time}}. Von ihm kam das Duplikat, also ändere ihn auch.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
     de: alertmanager-1 hat noch {{turn_time}}. Positionen können wechseln, also gib beiden denselben Wert.
-  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
-    de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Schreib ihn mit Einheit, etwa {{enough}}, und klick auf „Neu starten“.
-  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
-    de: alertmanager-2 braucht einen Peer-Timeout von mehr als {{slow_time}}. Schreib ihn mit Einheit, etwa {{enough}}, und klick auf „Neu starten“.
   - en: You changed the flag, but the program still runs with the old value. Press “Restart”.
     de: Du hast das Flag geändert, aber das Programm läuft noch mit dem alten Wert. Klick auf „Neu starten“.
   - en: The Alertmanagers are not connected yet.
@@ -175,14 +159,6 @@ texts:
     de: Gossip hängt nicht vom Peer-Timeout ab. Welche Position wartet ihn ab, und wann merkst du es?
   - en: Yes. So choose no more than your receiver needs. The default is 15 seconds.
     de: Ja. Wähle also nicht mehr, als dein Empfänger braucht. Der Standardwert ist 15 Sekunden.
-  - en: |-
-      Alertmanager promises at least one notification, not exactly one.
-
-      A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
-    de: |-
-      Alertmanager verspricht mindestens eine Benachrichtigung, nicht genau eine.
-
-      Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
@@ -217,3 +193,17 @@ texts:
     de: Ja. Der Peer fände den Eintrag und bliebe still. Alertmanager nimmt lieber ein Duplikat in Kauf als eine verlorene Benachrichtigung.
   - en: Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything.
     de: Stell dir vor, alertmanager-1 schreibt den Eintrag und stürzt ab, bevor er etwas gesendet hat.
+  - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
+    de: Der Webhook hat die erste Benachrichtigung, aber noch nicht geantwortet. Das Protokoll hat noch keinen Eintrag zu app-2, also schickt alertmanager-2 eine zweite.
+  - en: "You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.\n\n1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.\n2. When it is ready again, do the same on **alertmanager-2**."
+    de: "Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert. Mit dem Regler unten kannst du Werte erst ausprobieren.\n\n1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf mehr als {{slow}} und klick auf *Neu starten*.\n2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**."
+  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
+    de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Lass auch Zeit für Gossip. Probiere {{enough}} und klick auf „Neu starten“.
+  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
+    de: alertmanager-2 braucht einen Peer-Timeout von mehr als {{slow_time}}. Lass auch Zeit für Gossip. Probiere {{enough}} und klick auf „Neu starten“.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
+    de: "Alertmanager verspricht mindestens eine Benachrichtigung, nicht genau eine.\n\nEin längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder viel kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`."

@@ -99,22 +99,10 @@ texts:
     fr: Le webhook ne met pas encore {{slow_time}} à répondre. Cliquez sur « Recommencer cette étape », mettez answer.delay à {{slow}} et redémarrez le webhook avant d'arrêter app-2.
   - en: The webhook should receive two notifications about app-2, not {{count}}. Press “Try this step again”.
     fr: Le webhook devrait recevoir deux notifications sur app-2, et non {{count}}. Cliquez sur « Recommencer cette étape ».
-  - en: webhook has the first notification, but has not answered yet. The log is still empty, so alertmanager-2 sends a second one.
-    fr: Le webhook a la première notification, mais n'a pas encore répondu. Le journal est encore vide, alertmanager-2 en envoie donc une seconde.
   - en: A receiver has no files, so the page *Configuration* shows only its flags. It reads them when it starts.
     fr: Un destinataire n'a pas de fichiers, la page *Configuration* ne montre donc que ses options. Il les lit à son démarrage.
   - en: Let the Alertmanagers wait longer
     fr: Faire attendre les Alertmanagers plus longtemps
-  - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
-
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
-      2. When it is ready again, do the same on **alertmanager-2**.
-    fr: |-
-      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur.
-
-      1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à plus de {{slow}}, et cliquez sur *Redémarrer*.
-      2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
   - en: Both Alertmanagers wait long enough
     fr: Les deux Alertmanagers attendent assez longtemps
   - en: Both Alertmanagers use the new value and are connected again.
@@ -127,10 +115,6 @@ texts:
     fr: alertmanager-2 n'attend toujours que {{turn_time}}. C'est lui qui a envoyé le doublon, modifiez-le donc aussi.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
     fr: alertmanager-1 a encore {{turn_time}}. Les positions peuvent changer, donnez donc la même valeur aux deux.
-  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
-    fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Écrivez-le avec une unité, par exemple {{enough}}, et cliquez sur « Redémarrer ».
-  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
-    fr: alertmanager-2 a besoin d'un « peer timeout » de plus de {{slow_time}}. Écrivez-le avec une unité, par exemple {{enough}}, et cliquez sur « Redémarrer ».
   - en: You changed the flag, but the program still runs with the old value. Press “Restart”.
     fr: Vous avez modifié l'option, mais le programme tourne encore avec l'ancienne valeur. Cliquez sur « Redémarrer ».
   - en: The Alertmanagers are not connected yet.
@@ -175,14 +159,6 @@ texts:
     fr: Le gossip ne dépend pas du « peer timeout ». Quelle position l'attend, et quand le remarquez-vous ?
   - en: Yes. So choose no more than your receiver needs. The default is 15 seconds.
     fr: Oui. Ne choisissez donc pas plus que ce dont votre destinataire a besoin. La valeur par défaut est de 15 secondes.
-  - en: |-
-      Alertmanager promises at least one notification, not exactly one.
-
-      A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
-    fr: |-
-      Alertmanager promet au moins une notification, et non exactement une.
-
-      Un « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
@@ -217,3 +193,17 @@ texts:
     fr: Oui. Le pair trouverait l'entrée et se tairait. Alertmanager préfère un doublon à une notification perdue.
   - en: Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything.
     fr: Imaginez qu'alertmanager-1 écrive l'entrée, et plante avant d'avoir rien envoyé.
+  - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
+    fr: Le webhook a la première notification, mais n'a pas encore répondu. Le journal n'a pas encore d'entrée sur app-2, alertmanager-2 envoie donc une seconde notification.
+  - en: "You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.\n\n1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.\n2. When it is ready again, do the same on **alertmanager-2**."
+    fr: "Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur. Le curseur ci-dessous permet d'essayer d'abord des valeurs.\n\n1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à plus de {{slow}}, et cliquez sur *Redémarrer*.\n2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**."
+  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
+    fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Laissez aussi du temps au gossip. Essayez {{enough}}, et cliquez sur « Redémarrer ».
+  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
+    fr: alertmanager-2 a besoin d'un « peer timeout » de plus de {{slow_time}}. Laissez aussi du temps au gossip. Essayez {{enough}}, et cliquez sur « Redémarrer ».
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
+    fr: "Alertmanager promet au moins une notification, et non exactement une.\n\nUn « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne bien moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`."

@@ -195,6 +195,7 @@ steps:
       1. Click **webhook** and open *Configuration*. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
       2. Click **app-2**, then **Stop**.
     kind: do
+    evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
     solve:
       - args.set: {node: webhook, args: {answer.delay: "{{slow}}"}}
@@ -217,14 +218,14 @@ steps:
     pauses:
       - on: {kind: notification.send, at: alertmanager-2, match: {status: firing}}
         when: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-1}}
-        say: webhook has the first notification, but has not answered yet. The log is still empty, so alertmanager-2 sends a second one.
+        say: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
     hints:
       - {after: 45s, say: "A receiver has no files, so the page *Configuration* shows only its flags. It reads them when it starts."}
 
   - id: repair
     title: Let the Alertmanagers wait longer
     text: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
 
       1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
       2. When it is ready again, do the same on **alertmanager-2**.
@@ -261,20 +262,33 @@ steps:
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-2}}, {config: {at: alertmanager-1, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
           - when: {not: {config: {at: alertmanager-1, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
-            say: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+            say: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
           - when: {not: {config: {at: alertmanager-2, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
-            say: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+            say: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, in_use: true}}}
             say: You changed the flag, but the program still runs with the old value. Press “Restart”.
           - say: The Alertmanagers are not connected yet.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 60s, say: "Use *Restart*, not *Reload*. A reload reads files, but no flags."}
+    slider:
+      title: Which peer timeout is long enough for the slow webhook?
+      at: [alertmanager-1, alertmanager-2]
+      flag: cluster.peer-timeout
+      values: {workshop: [5s, 10s, 15s, 25s, 30s, 45s], classroom: [500ms, 1s, 1500ms, 2500ms, 3s, 5s]}
+      do: [{args.set: {node: webhook, args: {answer.delay: "{{slow}}"}}}, {restart: webhook}, {stop: app-1}]
+      for: {workshop: 2m, classroom: 12s}
 
   - id: third
     title: Try it
     text: |-
       Click **app-3**, then **Stop**. Count the notifications.
     kind: do
+    evidence: {alert: app-3}
     anchor: {kind: node.stopped, at: app-3}
     solve:
       - stop: {node: app-3}
@@ -306,13 +320,6 @@ steps:
         pass: Both were running, so either of them could have notified.
         fail:
           - say: A single Alertmanager never sends duplicates, so this proves nothing. Press “Try this step again” and leave both running.
-    slider:
-      title: Which peer timeout is long enough for the slow webhook?
-      at: [alertmanager-1, alertmanager-2]
-      flag: cluster.peer-timeout
-      values: {workshop: [5s, 10s, 15s, 25s, 30s, 45s], classroom: [500ms, 1s, 1500ms, 2500ms, 3s, 5s]}
-      do: [{args.set: {node: webhook, args: {answer.delay: "{{slow}}"}}}, {restart: webhook}, {stop: app-1}]
-      for: {workshop: 2m, classroom: 12s}
 
   - id: cost
     title: What it costs
@@ -345,5 +352,5 @@ finish:
   text: |-
     Alertmanager promises at least one notification, not exactly one.
 
-    A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
+    A longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
 grading: {pass: 70}

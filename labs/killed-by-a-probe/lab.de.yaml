@@ -47,8 +47,6 @@ texts:
     de: Du hast das Manifest schon geändert. Dieser Schritt braucht das ursprüngliche, drücke also „Schritt wiederholen“.
   - en: prometheus-1 has started again. Keep watching its card.
     de: prometheus-1 ist wieder gestartet. Beobachte weiter seine Karte.
-  - en: You restarted prometheus-0. Press “Try this step again”, and kill prometheus-1.
-    de: Du hast prometheus-0 neu gestartet. Drücke „Schritt wiederholen“ und schieße prometheus-1 ab.
   - en: Kill prometheus-1.
     de: Schieße prometheus-1 ab.
   - en: Find the cause
@@ -103,18 +101,6 @@ texts:
     de: Klicke auf **kubernetes**, dann auf *Log*. Suche die Zeile, die mit „will be restarted“ endet.
   - en: Let it finish
     de: Ihn fertig werden lassen
-  - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a Prometheus that hangs.
-
-      Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
-
-      Press *Apply*. Replacing both pods takes about a minute.
-    de: |-
-      Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Einen Prometheus, der hängt, muss Kubernetes weiterhin neu starten.
-
-      Prometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
-
-      Drücke *Anwenden*, um das Manifest anzuwenden. Beide Pods zu ersetzen dauert etwa eine Minute.
   - en: Both pods run with your probes
     de: Beide Pods laufen mit deinen Probes
   - en: Both replays have finished, and both pods are ready.
@@ -143,8 +129,6 @@ texts:
     de: Was Kubernetes mit prometheus-0 macht
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
     de: Deine Probe hat das Hängen bemerkt. Das eingefrorene Programm hat SIGTERM ignoriert, also hat Kubernetes es nach der Frist abgeschossen.
-  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow.
-    de: prometheus-0 hängt. Kubernetes wartet so lange, wie deine Probe und die Frist es erlauben.
   - en: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
     de: Das Hängen war vorbei, bevor Kubernetes den Container abgeschossen hat. Halte prometheus-0 noch einmal an und lass ihn in Ruhe.
   - en: Pause prometheus-0.
@@ -183,3 +167,9 @@ texts:
       - Das zweite Replikat hilft wenig: Sein Log ist genauso groß, sein nächster Neustart endet also genauso.
 
       In einem echten Cluster zeigt `kubectl describe pod` diese Entscheidungen. `halab check` findet solche Probes in deinen Manifesten.
+  - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
+    de: Das war prometheus-0. Drücke „Schritt wiederholen“ und schieße prometheus-1 ab.
+  - en: "Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within a minute.\n\nPrometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.\n\nPress *Apply*. Replacing both pods takes about a minute."
+    de: "Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Einen Prometheus, der hängt, muss Kubernetes weiterhin binnen einer Minute neu starten.\n\nPrometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.\n\nDrücke *Anwenden*, um das Manifest anzuwenden. Beide Pods zu ersetzen dauert etwa eine Minute."
+  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over a minute, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
+    de: prometheus-0 hängt. Kubernetes wartet so lange, wie deine Probe und die Frist es erlauben. Ist das mehr als eine Minute, repariere die livenessProbe. Halte prometheus-0 wieder an, wenn beide Pods bereit sind.

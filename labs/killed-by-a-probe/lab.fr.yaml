@@ -47,8 +47,6 @@ texts:
     fr: 'Vous avez déjà modifié le manifeste. Cette étape a besoin de l''original : cliquez sur « Recommencer cette étape ».'
   - en: prometheus-1 has started again. Keep watching its card.
     fr: prometheus-1 a redémarré. Continuez à observer sa carte.
-  - en: You restarted prometheus-0. Press “Try this step again”, and kill prometheus-1.
-    fr: Vous avez redémarré prometheus-0. Cliquez sur « Recommencer cette étape » et tuez prometheus-1.
   - en: Kill prometheus-1.
     fr: Tuez prometheus-1.
   - en: Find the cause
@@ -103,18 +101,6 @@ texts:
     fr: Cliquez sur **kubernetes**, puis sur *Journal*. Cherchez la ligne qui finit par « will be restarted ».
   - en: Let it finish
     fr: Le laisser finir
-  - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a Prometheus that hangs.
-
-      Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
-
-      Press *Apply*. Replacing both pods takes about a minute.
-    fr: |-
-      Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. Kubernetes doit toujours redémarrer un Prometheus bloqué.
-
-      Prometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.
-
-      Cliquez sur *Appliquer* pour appliquer le manifeste. Remplacer les deux pods prend environ une minute.
   - en: Both pods run with your probes
     fr: Les deux pods tournent avec vos sondes
   - en: Both replays have finished, and both pods are ready.
@@ -143,8 +129,6 @@ texts:
     fr: Ce que Kubernetes fait de prometheus-0
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
     fr: Votre sonde a remarqué le blocage. Le programme figé a ignoré SIGTERM, Kubernetes l'a donc tué après le délai de grâce.
-  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow.
-    fr: prometheus-0 est bloqué. Kubernetes attend aussi longtemps que votre sonde et le délai de grâce le permettent.
   - en: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
     fr: Le blocage a pris fin avant que Kubernetes ne tue le conteneur. Suspendez de nouveau prometheus-0 et n'y touchez plus.
   - en: Pause prometheus-0.
@@ -183,3 +167,9 @@ texts:
       - La deuxième réplique aide peu : son journal est aussi gros, son prochain redémarrage finira donc de même.
 
       Dans un vrai cluster, `kubectl describe pod` montre ces décisions. `halab check` trouve de telles sondes dans vos manifestes.
+  - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
+    fr: C'était prometheus-0. Cliquez sur « Recommencer cette étape » et tuez prometheus-1.
+  - en: "Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within a minute.\n\nPrometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.\n\nPress *Apply*. Replacing both pods takes about a minute."
+    fr: "Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. Kubernetes doit toujours redémarrer un Prometheus bloqué en une minute au plus.\n\nPrometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.\n\nCliquez sur *Appliquer* pour appliquer le manifeste. Remplacer les deux pods prend environ une minute."
+  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over a minute, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
+    fr: prometheus-0 est bloqué. Kubernetes attend aussi longtemps que votre sonde et le délai de grâce le permettent. Si cela dépasse une minute, réparez la livenessProbe. Remettez prometheus-0 en pause quand les deux pods sont prêts.

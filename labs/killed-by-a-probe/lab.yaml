@@ -104,7 +104,7 @@ steps:
           - when: {event: {kind: node.started, at: prometheus-1}}
             say: prometheus-1 has started again. Keep watching its card.
           - when: {event: {kind: node.started, at: prometheus-0}}
-            say: You restarted prometheus-0. Press “Try this step again”, and kill prometheus-1.
+            say: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
           - say: Kill prometheus-1.
 
   - id: why
@@ -116,6 +116,7 @@ steps:
       - The *Log* of **kubernetes** has each decision and its reason.
       - The *Log* of **prometheus-1** shows how far the replay gets, and how fast.
     kind: diagnose
+    production: kubectl describe pod prometheus-1
     solve:
       - answer: {id: who, value: liveness}
       - answer: {id: needs, value: whole}
@@ -160,7 +161,7 @@ steps:
   - id: repair
     title: Let it finish
     text: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a Prometheus that hangs.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within a minute.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
@@ -168,6 +169,7 @@ steps:
     # [probes] "Protect slow starting containers with startup probes"
     # [lifecycle] "Types of probe": all other probes are disabled until the startup probe succeeds.
     kind: repair
+    production: kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus
     solve:
       - config.set: {node: kubernetes, file: /manifests/statefulset.yaml, source: statefulset-solved.yaml}
       - reload: {node: kubernetes}
@@ -178,7 +180,7 @@ steps:
         points: 30
         all:
           - newest: {kind: pod.replaced, at: prometheus-0}
-          - newest: {kind: statefulset.status, is: {ready: 2, serving: 2, updated: 2}}
+          - newest: {kind: statefulset.status, is: {ready: 2, serving: 2, updated: 2}, not_followed_by: config.reloaded}
           - config: &liveness {at: kubernetes, file: /manifests/statefulset.yaml, path: spec.template.spec.containers.0.livenessProbe, has: httpGet, in_use: true}
           - config: &readiness {at: kubernetes, file: /manifests/statefulset.yaml, path: spec.template.spec.containers.0.readinessProbe, has: /-/ready}
         eventually: {within: 30m}
@@ -204,6 +206,7 @@ steps:
     title: Test it with a hang
     text: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.
     kind: do
+    anchor: {kind: node.paused, at: prometheus-0}
     solve:
       - pause: {node: prometheus-0}
       - run_until: {check: c3}
@@ -215,12 +218,12 @@ steps:
           - event: {kind: node.paused, at: prometheus-0}
           - event: {kind: container.killing, at: prometheus-0}
           - event: {kind: node.killed, at: prometheus-0, by: kubernetes}
-        eventually: {within: 30m}
+        eventually: {within: 70s}
         # [lifecycle] "Termination of Pods"
         pass: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
         fail:
           - when: {node: {name: prometheus-0, state: paused}}
-            say: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow.
+            say: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over a minute, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
           - say: Pause prometheus-0.

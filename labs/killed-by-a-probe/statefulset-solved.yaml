@@ -24,3 +24,5 @@ spec:
           httpGet: {path: /-/healthy, port: 9090}
           periodSeconds: 3
           failureThreshold: 3
+# A real cluster also needs volumeClaimTemplates.
+# Here, the lab gives each pod its volume.

@@ -74,11 +74,11 @@ steps:
     text: |-
       This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
 
-      You have **one action**: disturb a link between the four servers, or set the clock of one of them. All programs keep running, and the files stay as they are.
+      You have **one action**: set the clock of one server. Right-click it, and look under *More faults*. Programs, links and files stay as they are.
 
       *Play an outage* tests your idea. The button and looking around cost no action.
     kind: challenge
-    moves: {fewest: 1, most: 1, only: [partition, link, block.port, block.udp, skew], spare: [app, webhook]}
+    moves: {fewest: 1, most: 1, only: [skew], spare: [app, webhook]}
     anchor: {kind: node.stopped, at: app}
     play:
       title: Play an outage
@@ -88,9 +88,14 @@ steps:
         - start: app
         - wait: {workshop: 100s, classroom: 10s}
     solve:
-      - partition: {a: prometheus-2, b: alertmanager-1}
+      - skew: {node: alertmanager-1, by: 1h}
       - play: {}
       - run_until: {check: lost}
+    ways:
+      - when: {event: {kind: move, match: {target: alertmanager-1}}}
+        say: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."
+      - when: {event: {kind: move, match: {target: prometheus-2}}}
+        say: "**The clock of prometheus-2 is behind.** A Prometheus with such a clock cannot deliver an alert that is still valid."
     checks:
       - id: lost
         title: The webhook hears nothing of the outage
@@ -99,24 +104,22 @@ steps:
         never: {until: {workshop: 220s, classroom: 24s}}
         pass: The app was down and came back, and no notification arrived.
         fail:
-          - when: {any: [{newest: {kind: move, is: {target: alertmanager-1, other: alertmanager-2}}}, {newest: {kind: move, is: {target: alertmanager-2, other: alertmanager-1}}}]}
-            say: The webhook was notified. Alerts do not travel between Alertmanagers, so that link cannot lose one.
-          - when: {newest: {kind: move, is: {fault: block.udp}}}
-            say: The webhook was notified. Alerts travel by TCP, so they do not need UDP.
+          - when: {any: [{newest: {kind: move, is: {target: alertmanager-1}}}, {newest: {kind: move, is: {target: prometheus-2}}}]}
+            say: The webhook was notified. An alert carries an end time, a few minutes ahead. Which clock writes that time, and which one reads it?
+          - when: {newest: {kind: move, is: {target: prometheus-1}}}
+            say: The webhook was notified, so the alert took a way that still works. What happens to the alerts of prometheus-1?
           - when: {not: {newest: {kind: move}}}
             say: "{{from}} notified the webhook. Which ways could this alert have taken, and which of them work?"
           - say: "{{from}} notified the webhook all the same. The alert took a way that still works."
     hints:
       - {after: 90s, say: "There are four ways from a Prometheus through an Alertmanager to the webhook. Open *Configuration* of each server, and check every way."}
       - {after: 3m, cost: 5, say: "Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit."}
-      - {after: 5m, cost: 15, say: "The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. One way is left."}
+      - {after: 5m, cost: 15, say: "The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, make the alert look an hour old."}
 
 finish:
   text: |-
-    Only one of the four ways worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook. Two ways to lose the alert:
+    Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
 
-    - **Cut the link from prometheus-2 to alertmanager-1.**
-    - **Set the clock of alertmanager-1 an hour ahead.** Each alert seems to have ended when it arrives.
+    Never hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone.
 
-    Never hide duplicates with a route. Drop the label with `alert_relabel_configs`, and test each Alertmanager alone.
 grading: {pass: 70}

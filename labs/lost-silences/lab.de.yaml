@@ -58,7 +58,7 @@ texts:
   - en: It is like a new machine now.
     de: Er ist jetzt wie eine neue Maschine.
   - en: You wiped the disk of alertmanager-1. Try this step again, and use alertmanager-2.
-    de: Du hast die Platte von alertmanager-1 gelöscht. Wiederhole den Schritt, und nimm alertmanager-2.
+    de: Du hast die Platte von alertmanager-1 gelöscht. Drücke „Schritt wiederholen“, und nimm alertmanager-2.
   - en: alertmanager-2 is running again already. Stop it and wipe its disk once more.
     de: alertmanager-2 läuft schon wieder. Stoppe ihn und lösche seine Platte noch einmal.
   - en: You can wipe a disk only while the node is stopped. Right-click the node to open its menu.
@@ -100,7 +100,7 @@ texts:
   - en: Their memory is lost. Their disks are undamaged.
     de: Was im Speicher war, ist verloren. Die Platten sind unbeschädigt.
   - en: You stopped an Alertmanager, so it saved its silences first. Try this step again, and kill both.
-    de: Du hast einen Alertmanager gestoppt, also hat er vorher seine Silences gespeichert. Wiederhole den Schritt, und schieß beide ab.
+    de: Du hast einen Alertmanager gestoppt, also hat er vorher seine Silences gespeichert. Drücke „Schritt wiederholen“, und schieß beide ab.
   - en: One Alertmanager is still running. Kill it as well.
     de: Ein Alertmanager läuft noch. Schieß auch ihn ab.
   - en: Both Alertmanagers are still running.

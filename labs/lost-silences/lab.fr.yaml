@@ -58,7 +58,7 @@ texts:
   - en: It is like a new machine now.
     fr: Il est maintenant comme une machine neuve.
   - en: You wiped the disk of alertmanager-1. Try this step again, and use alertmanager-2.
-    fr: Vous avez effacé le disque d'alertmanager-1. Recommencez cette étape avec alertmanager-2.
+    fr: Vous avez effacé le disque d'alertmanager-1. Cliquez sur « Recommencer cette étape » et utilisez alertmanager-2.
   - en: alertmanager-2 is running again already. Stop it and wipe its disk once more.
     fr: alertmanager-2 tourne déjà de nouveau. Arrêtez-le et effacez encore son disque.
   - en: You can wipe a disk only while the node is stopped. Right-click the node to open its menu.
@@ -100,7 +100,7 @@ texts:
   - en: Their memory is lost. Their disks are undamaged.
     fr: Leur mémoire est perdue. Leurs disques sont intacts.
   - en: You stopped an Alertmanager, so it saved its silences first. Try this step again, and kill both.
-    fr: Vous avez arrêté un Alertmanager, il a donc d'abord enregistré ses silences. Recommencez cette étape et tuez les deux.
+    fr: Vous avez arrêté un Alertmanager, il a donc d'abord enregistré ses silences. Cliquez sur « Recommencer cette étape » et tuez les deux.
   - en: One Alertmanager is still running. Kill it as well.
     fr: Un Alertmanager tourne encore. Tuez-le aussi.
   - en: Both Alertmanagers are still running.

@@ -3,8 +3,6 @@ made_by: model
 texts:
   - en: The store merges both replicas
     de: Der Speicher vereint beide Replikate
-  - en: Explain a gap and a spike that only the merged series has
-    de: Eine Lücke und eine Spitze erklären, die nur die vereinte Zeitreihe hat
   - en: Label a pair for Thanos, and for VictoriaMetrics
     de: Ein Paar für Thanos und für VictoriaMetrics mit Labels versehen
   - en: both servers can scrape the app, and the store receives samples
@@ -21,8 +19,6 @@ texts:
       Gleich bekommen beide Server nacheinander ein Upgrade. Zu jedem Zeitpunkt scrapt mindestens einer von ihnen die App alle 2 Sekunden.
   - en: The merged series
     de: Die vereinte Zeitreihe
-  - en: How far apart will its samples be during the upgrade?
-    de: Welchen Abstand haben ihre Messwerte während des Upgrades?
   - en: Always 1 second, because two servers scrape
     de: Immer 1 Sekunde, weil zwei Server scrapen
   - en: Never more than 2 seconds
@@ -89,24 +85,8 @@ texts:
       Eine Woche später bekommt das Paar wieder ein Upgrade. Diesmal stimmt mit einem Rechner etwas nicht. Klick auf *Upgrade abspielen*, warte auf das Ergebnis und betrachte die Grafik.
   - en: Requests a second
     de: Anfragen pro Sekunde
-  - en: The highest rate in the store
-    de: Die höchste Rate im Speicher
-  - en: The store reports {{result}} requests a second. The app never had more than 10.
-    de: Der Speicher meldet {{result}} Anfragen pro Sekunde. Die App hatte nie mehr als 10.
-  - en: This step needs the flag --counters=raw of the store. Set it again, and restart the store.
-    de: Dieser Schritt braucht das Flag --counters=raw des Speichers. Setz es wieder und starte den Speicher neu.
-  - en: The store shows no spike. Press “Try this step again”.
-    de: Der Speicher zeigt keine Spitze. Klick auf „Schritt wiederholen“.
   - en: Find the cause
     de: Die Ursache finden
-  - en: |-
-      When a counter falls, `rate` assumes that it began again at 0. So it counts the whole value as new requests.
-
-      The merged counter fell when the store changed from replica a to replica b. Why is b lower?
-    de: |-
-      Für `rate` hat ein Zähler, der fällt, wieder bei 0 begonnen. Also zählt es den ganzen Wert als neue Anfragen.
-
-      Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte. Warum ist b niedriger?
   - en: The merged counter
     de: Der vereinte Zähler
   - en: Replica a minus replica b
@@ -133,36 +113,8 @@ texts:
     de: Richtig. prometheus-2 speichert jeden Wert unter einer Zeit, die 10 Sekunden zu spät ist. So scheint Replikat b 100 Anfragen zurückzuliegen.
   - en: The difference stays near 100 requests. How long does the app need for so many? Who gives a sample its time?
     de: Der Unterschied bleibt bei etwa 100 Anfragen. Wie lange braucht die App dafür? Wer gibt einem Messwert seine Zeit?
-  - en: Predict the correction
-    de: Die Korrektur vorhersagen
-  - en: |-
-      Thanos has had a correction for this since release 0.13. If the new replica is lower at a change, `rate` reads it raised by the difference.
-
-      In this store the correction is switched off. Next, you switch it on.
-    de: |-
-      Thanos korrigiert das seit Version 0.13. Ist das neue Replikat beim Wechsel niedriger, liest `rate` es um den Unterschied erhöht.
-
-      In diesem Speicher ist die Korrektur ausgeschaltet. Gleich schaltest du sie ein.
-  - en: The spike of the past
-    de: Die Spitze von vorhin
-  - en: What will happen to the spike that is in the chart already?
-    de: Was passiert mit der Spitze, die schon in der Grafik ist?
-  - en: It stays, because it is stored
-    de: Sie bleibt, weil sie gespeichert ist
-  - en: It goes away
-    de: Sie verschwindet
-  - en: Correct the counters
-    de: Die Zähler korrigieren
-  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
-    de: Öffne *Konfiguration* von **store**. Ändere das Flag `--counters` auf `corrected` und klick auf *Neu starten*. Betrachte dann die Grafik noch einmal.
-  - en: The highest rate is now {{result}}. The spike was never stored, because the store merges at each query. A dip remains where the spike was, so the clock still needs a repair.
-    de: Die höchste Rate ist jetzt {{result}}. Die Spitze war nie gespeichert, denn der Speicher vereint bei jeder Abfrage. An ihrer Stelle bleibt eine Delle, also muss die Uhr trotzdem repariert werden.
   - en: The store no longer merges. Set --replicas to merge, and restart it.
     de: Der Speicher vereint nicht mehr. Setz --replicas auf merge und starte ihn neu.
-  - en: The flag --counters is still raw. Change it, and restart the store.
-    de: Das Flag --counters ist noch raw. Ändere es und starte den Speicher neu.
-  - en: The chart still has a spike. Press “Try this step again”.
-    de: Die Grafik hat noch eine Spitze. Klick auf „Schritt wiederholen“.
   - en: Move to VictoriaMetrics
     de: Zu VictoriaMetrics wechseln
   - en: |-
@@ -197,17 +149,43 @@ texts:
     de: Der Speicher entfernt Messwerte nur innerhalb einer Zeitreihe. Was macht aus den Messwerten der beiden Server zwei Zeitreihen?
   - en: In *Configuration* of **prometheus-2**, give `replica` the value that **prometheus-1** has. Then press *Reload*.
     de: Gib `replica` in *Konfiguration* von **prometheus-2** den Wert, den **prometheus-1** hat. Klick dann auf *Neu laden*.
-  - en: |-
-      A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
-
-      - Thanos needs a label that differs between the replicas.
-      - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
-
-      The merge and its correction imitate the source of Thanos. They were not compared with a running Thanos. The mode `dedup` was compared with VictoriaMetrics 1.79.5, sample by sample.
-    de: |-
-      Beim Vereinen folgt der Speicher einem Replikat, und jeder Wechsel hinterlässt eine kurze Lücke. Halte die Uhren gleich und gib `rate` einen Zeitraum von mehreren Scrape-Intervallen.
-
-      - Thanos braucht ein Label, das sich zwischen den Replikaten unterscheidet.
-      - VictoriaMetrics braucht gleiche Labels und das Scrape-Intervall in `-dedup.minScrapeInterval`.
-
-      Das Vereinen und seine Korrektur ahmen den Quelltext von Thanos nach. Mit einem laufenden Thanos wurden sie nicht verglichen. Der Modus `dedup` wurde Messwert für Messwert mit VictoriaMetrics 1.79.5 verglichen.
+  - en: Explain a gap and a dip that only the merged series has
+    de: Eine Lücke und einen Einbruch erklären, die nur die vereinte Zeitreihe hat
+  - en: How far apart will the samples of the merged series be during the upgrade?
+    de: Welchen Abstand haben die Messwerte der vereinten Zeitreihe während des Upgrades?
+  - en: The lowest rate in the store
+    de: Die niedrigste Rate im Speicher
+  - en: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
+    de: Diesmal bleibt die Rate im Speicher nach dem Neustart niedrig. Die App hatte immer 10 Anfragen pro Sekunde.
+  - en: The store shows no dip. Press “Try this step again”.
+    de: Der Speicher zeigt keinen Einbruch. Klick auf „Schritt wiederholen“.
+  - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."
+    de: "Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte. Wie Thanos hält der Speicher das nicht für einen Reset. Aber `rate` verpasst die Anfragen dieses Moments.\n\nDie App führt den Zähler. Jeder Server liest ihn und ergänzt seinen eigenen Zeitstempel."
+  - en: Predict a wrong label
+    de: "Vorhersage: ein falsches Label"
+  - en: "Thanos merges series that differ only in the label that its flag `--query.replica-label` names.\n\nA colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`."
+    de: "Thanos vereint Zeitreihen, die sich nur in dem Label unterscheiden, das sein Flag `--query.replica-label` nennt.\n\nEin Kollege kopiert `prometheus_replica` aus einem anderen Cluster in dieses Flag. Deine Server nutzen weiter das Label `replica`."
+  - en: The total of the past
+    de: Die Summe der Vergangenheit
+  - en: What will a dashboard with the total request rate show for the past?
+    de: Was zeigt ein Dashboard mit der gesamten Anfragerate für die Vergangenheit?
+  - en: The same as before, because the merged series is stored
+    de: Dasselbe wie vorher, weil die vereinte Zeitreihe gespeichert ist
+  - en: Twice as much, because nothing is merged any more
+    de: Das Doppelte, weil nichts mehr vereint wird
+  - en: Name the wrong label
+    de: Das falsche Label eintragen
+  - en: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
+    de: Öffne *Konfiguration* von **store**. Ändere das Flag `--replica-label` auf `prometheus_replica` und klick auf *Neu starten*. Betrachte dann die Grafik.
+  - en: The total rate in the store
+    de: Die Gesamtrate im Speicher
+  - en: The total now reaches {{result}}, in the past too. The store merges at each query, so the right label repairs the past as well. Thanos accepts the flag several times.
+    de: Die Summe erreicht jetzt {{result}}, auch in der Vergangenheit. Der Speicher vereint bei jeder Abfrage, also repariert das richtige Label auch die Vergangenheit. Thanos nimmt das Flag mehrfach an.
+  - en: The flag --replica-label still names replica. Change it, and restart the store.
+    de: Das Flag --replica-label nennt noch replica. Ändere es und starte den Speicher neu.
+  - en: The store still merges the two series. Press “Try this step again”.
+    de: Der Speicher vereint die zwei Zeitreihen noch. Klick auf „Schritt wiederholen“.
+  - en: Total requests a second
+    de: Anfragen pro Sekunde, gesamt
+  - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
+    de: "Beim Vereinen folgt der Speicher einem Replikat, und jeder Wechsel hinterlässt eine kurze Lücke. Halte die Uhren gleich und gib `rate` einen Zeitraum von mehreren Scrape-Intervallen.\n\n- Thanos braucht ein Label, das sich zwischen den Replikaten unterscheidet und in `--query.replica-label` steht.\n- VictoriaMetrics braucht gleiche Labels und das Scrape-Intervall in `-dedup.minScrapeInterval`.\n\nDieser Speicher ahmt Thanos nach und wurde nicht damit verglichen."

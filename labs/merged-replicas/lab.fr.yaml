@@ -3,8 +3,6 @@ made_by: model
 texts:
   - en: The store merges both replicas
     fr: Le stockage fusionne les deux réplicas
-  - en: Explain a gap and a spike that only the merged series has
-    fr: Expliquer un trou et un pic qui n'existent que dans la série fusionnée
   - en: Label a pair for Thanos, and for VictoriaMetrics
     fr: Étiqueter une paire pour Thanos, et pour VictoriaMetrics
   - en: both servers can scrape the app, and the store receives samples
@@ -21,8 +19,6 @@ texts:
       Les deux serveurs vont être mis à jour, l'un après l'autre. À chaque instant, au moins l'un d'eux collecte l'app toutes les 2 secondes.
   - en: The merged series
     fr: La série fusionnée
-  - en: How far apart will its samples be during the upgrade?
-    fr: Quel sera l'écart entre ses échantillons pendant la mise à jour ?
   - en: Always 1 second, because two servers scrape
     fr: Toujours 1 seconde, car deux serveurs collectent
   - en: Never more than 2 seconds
@@ -89,24 +85,8 @@ texts:
       Une semaine plus tard, la paire est de nouveau mise à jour. Cette fois, une machine a un problème. Cliquez sur *Jouer la mise à jour*, attendez le résultat et regardez le graphique.
   - en: Requests a second
     fr: Requêtes par seconde
-  - en: The highest rate in the store
-    fr: Le taux le plus élevé dans le stockage
-  - en: The store reports {{result}} requests a second. The app never had more than 10.
-    fr: Le stockage annonce {{result}} requêtes par seconde. L'app n'en a jamais eu plus de 10.
-  - en: This step needs the flag --counters=raw of the store. Set it again, and restart the store.
-    fr: Cette étape a besoin de l'option --counters=raw du stockage. Remettez-la et redémarrez le stockage.
-  - en: The store shows no spike. Press “Try this step again”.
-    fr: Le stockage ne montre aucun pic. Cliquez sur « Recommencer cette étape ».
   - en: Find the cause
     fr: Trouver la cause
-  - en: |-
-      When a counter falls, `rate` assumes that it began again at 0. So it counts the whole value as new requests.
-
-      The merged counter fell when the store changed from replica a to replica b. Why is b lower?
-    fr: |-
-      Pour `rate`, un compteur qui baisse est reparti de 0. Toute sa valeur compte donc comme de nouvelles requêtes.
-
-      Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b. Pourquoi b est-il plus bas ?
   - en: The merged counter
     fr: Le compteur fusionné
   - en: Replica a minus replica b
@@ -133,36 +113,8 @@ texts:
     fr: Exact. prometheus-2 range chaque valeur sous une heure trop tardive de 10 secondes. Le réplica b semble donc en retard de 100 requêtes.
   - en: The difference stays near 100 requests. How long does the app need for so many? Who gives a sample its time?
     fr: L'écart reste proche de 100 requêtes. Combien de temps faut-il à l'app pour cela ? Qui donne son heure à un échantillon ?
-  - en: Predict the correction
-    fr: Prédire la correction
-  - en: |-
-      Thanos has had a correction for this since release 0.13. If the new replica is lower at a change, `rate` reads it raised by the difference.
-
-      In this store the correction is switched off. Next, you switch it on.
-    fr: |-
-      Thanos corrige cela depuis la version 0.13. Si le nouveau réplica est plus bas lors d'un changement, `rate` le lit augmenté de la différence.
-
-      Dans ce stockage, la correction est désactivée. Vous allez l'activer.
-  - en: The spike of the past
-    fr: Le pic passé
-  - en: What will happen to the spike that is in the chart already?
-    fr: Que deviendra le pic qui est déjà dans le graphique ?
-  - en: It stays, because it is stored
-    fr: Il reste, car il est stocké
-  - en: It goes away
-    fr: Il disparaît
-  - en: Correct the counters
-    fr: Corriger les compteurs
-  - en: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
-    fr: Ouvrez *Configuration* de **store**. Mettez l'option `--counters` à `corrected` et cliquez sur *Redémarrer*. Regardez ensuite de nouveau le graphique.
-  - en: The highest rate is now {{result}}. The spike was never stored, because the store merges at each query. A dip remains where the spike was, so the clock still needs a repair.
-    fr: "Le taux le plus élevé vaut maintenant {{result}}. Le pic n'a jamais été stocké, car le stockage fusionne à chaque requête. Un creux reste à sa place : il faut donc quand même réparer l'horloge."
   - en: The store no longer merges. Set --replicas to merge, and restart it.
     fr: Le stockage ne fusionne plus. Mettez --replicas à merge et redémarrez-le.
-  - en: The flag --counters is still raw. Change it, and restart the store.
-    fr: L'option --counters vaut encore raw. Changez-la et redémarrez le stockage.
-  - en: The chart still has a spike. Press “Try this step again”.
-    fr: Le graphique a encore un pic. Cliquez sur « Recommencer cette étape ».
   - en: Move to VictoriaMetrics
     fr: Passer à VictoriaMetrics
   - en: |-
@@ -197,17 +149,43 @@ texts:
     fr: Le stockage ne retire des échantillons qu'au sein d'une série. Qu'est-ce qui fait deux séries des échantillons des deux serveurs ?
   - en: In *Configuration* of **prometheus-2**, give `replica` the value that **prometheus-1** has. Then press *Reload*.
     fr: Dans *Configuration* de **prometheus-2**, donnez à `replica` la valeur de **prometheus-1**. Cliquez ensuite sur *Recharger*.
-  - en: |-
-      A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
-
-      - Thanos needs a label that differs between the replicas.
-      - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
-
-      The merge and its correction imitate the source of Thanos. They were not compared with a running Thanos. The mode `dedup` was compared with VictoriaMetrics 1.79.5, sample by sample.
-    fr: |-
-      Une fusion suit un réplica, et chaque changement laisse un petit trou. Gardez les horloges à l'heure, et donnez à `rate` une plage de plusieurs intervalles de collecte.
-
-      - Thanos a besoin d'un label qui diffère entre les réplicas.
-      - VictoriaMetrics a besoin de labels égaux, et de l'intervalle de collecte dans `-dedup.minScrapeInterval`.
-
-      La fusion et sa correction imitent le code source de Thanos. Elles n'ont pas été comparées à un Thanos en marche. Le mode `dedup` a été comparé à VictoriaMetrics 1.79.5, échantillon par échantillon.
+  - en: Explain a gap and a dip that only the merged series has
+    fr: Expliquer un trou et un creux qui n'existent que dans la série fusionnée
+  - en: How far apart will the samples of the merged series be during the upgrade?
+    fr: Quel sera l'écart entre les échantillons de la série fusionnée pendant la mise à jour ?
+  - en: The lowest rate in the store
+    fr: Le taux le plus bas dans le stockage
+  - en: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
+    fr: Cette fois, le taux dans le stockage reste bas après le redémarrage. L'app a toujours eu 10 requêtes par seconde.
+  - en: The store shows no dip. Press “Try this step again”.
+    fr: Le stockage ne montre aucun creux. Cliquez sur « Recommencer cette étape ».
+  - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."
+    fr: "Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b. Comme Thanos, le stockage n'y voit pas une remise à zéro. Mais `rate` manque les requêtes de ce moment.\n\nL'app tient le compteur. Chaque serveur le lit et ajoute son propre horodatage."
+  - en: Predict a wrong label
+    fr: Prédire l'effet d'un mauvais label
+  - en: "Thanos merges series that differ only in the label that its flag `--query.replica-label` names.\n\nA colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`."
+    fr: "Thanos fusionne les séries qui ne diffèrent que par le label nommé dans son option `--query.replica-label`.\n\nUn collègue y copie `prometheus_replica`, depuis un autre cluster. Vos serveurs utilisent toujours le label `replica`."
+  - en: The total of the past
+    fr: Le total du passé
+  - en: What will a dashboard with the total request rate show for the past?
+    fr: Que montrera un tableau de bord du taux total de requêtes pour le passé ?
+  - en: The same as before, because the merged series is stored
+    fr: La même chose qu'avant, car la série fusionnée est stockée
+  - en: Twice as much, because nothing is merged any more
+    fr: Le double, car plus rien n'est fusionné
+  - en: Name the wrong label
+    fr: Indiquer le mauvais label
+  - en: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
+    fr: Ouvrez *Configuration* de **store**. Mettez l'option `--replica-label` à `prometheus_replica` et cliquez sur *Redémarrer*. Regardez ensuite le graphique.
+  - en: The total rate in the store
+    fr: Le taux total dans le stockage
+  - en: The total now reaches {{result}}, in the past too. The store merges at each query, so the right label repairs the past as well. Thanos accepts the flag several times.
+    fr: Le total atteint maintenant {{result}}, même dans le passé. Le stockage fusionne à chaque requête, donc le bon label répare aussi le passé. Thanos accepte l'option plusieurs fois.
+  - en: The flag --replica-label still names replica. Change it, and restart the store.
+    fr: L'option --replica-label vaut encore replica. Changez-la et redémarrez le stockage.
+  - en: The store still merges the two series. Press “Try this step again”.
+    fr: Le stockage fusionne encore les deux séries. Cliquez sur « Recommencer cette étape ».
+  - en: Total requests a second
+    fr: Total des requêtes par seconde
+  - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
+    fr: "Une fusion suit un réplica, et chaque changement laisse un petit trou. Gardez les horloges à l'heure, et donnez à `rate` une plage de plusieurs intervalles de collecte.\n\n- Thanos a besoin d'un label qui diffère entre les réplicas, nommé dans `--query.replica-label`.\n- VictoriaMetrics a besoin de labels égaux, et de l'intervalle de collecte dans `-dedup.minScrapeInterval`.\n\nCe stockage imite Thanos, sans lui avoir été comparé."

@@ -1,7 +1,6 @@
 # With "merge" the store imitates a Thanos Querier, which was not run. With "dedup" it imitates VictoriaMetrics, and
 # tests/oracle/victoria_metrics_test.cpp compares it with release 1.79.5. Sources:
 #   [iter]       github.com/thanos-io/thanos, pkg/dedup/iter.go
-#   [changelog]  the same, CHANGELOG.md, v0.13.0, pull request 2548
 #   [dedup]      github.com/VictoriaMetrics/VictoriaMetrics, lib/storage/dedup.go
 #   [readme]     the same, README.md, "Deduplication"
 # The real programs cannot play this exercise, because it sets a clock.
@@ -12,7 +11,7 @@ locale: en
 level: advanced
 minutes: 15
 objectives:
-  - Explain a gap and a spike that only the merged series has
+  - Explain a gap and a dip that only the merged series has
   - Label a pair for Thanos, and for VictoriaMetrics
 runtimes: [loopback, simulated]
 seed: 7
@@ -39,7 +38,7 @@ topology:
     store:
       kind: store
       publish: {9090: 9092}
-      args: {replicas: merge, counters: corrected, dedup.minScrapeInterval: 2s}
+      args: {replicas: merge, replica-label: replica, dedup.minScrapeInterval: 2s}
     app: {kind: target, args: {requests-per-second: 10}}
 
 ready:
@@ -50,9 +49,9 @@ ready:
       - prom.query: {at: store, expr: 'count_over_time(up{job="app"}[1m])', op: ">=", value: 3}
     eventually: {within: 60s}
 
-# With a hidden fault, no event shows the clock that the button of the second upgrade sets.
+# With a setup, no event shows the clock that the button of the second upgrade sets.
 setup:
-  - args.set: {node: store, args: {counters: raw}}
+  - wait: 100ms
 
 steps:
   # [iter] dedupSeriesSet: series that are equal without the replica label are read as one.
@@ -71,7 +70,7 @@ steps:
         points: 5
         answer:
           id: upgrade
-          ask: How far apart will its samples be during the upgrade?
+          ask: How far apart will the samples of the merged series be during the upgrade?
           choices:
             half: Always 1 second, because two servers scrape
             same: Never more than 2 seconds
@@ -156,7 +155,7 @@ steps:
     kind: do
     anchor: {kind: node.started, at: prometheus-2}
     charts:
-      - &rate {title: Requests a second, at: store, expr: 'rate(app_requests_total[20s])'}
+      - {title: Requests a second, at: store, expr: 'rate(app_requests_total[20s])'}
     play:
       title: Play the upgrade
       # The merge follows replica a once b has been away. So the second restart is a change to the replica that is behind.
@@ -168,25 +167,23 @@ steps:
     solve: *second
     checks:
       - id: spike
-        title: The highest rate in the store
+        title: The lowest rate in the store
         points: 10
         all:
           - event: {kind: node.started, at: prometheus-1}
-          - prom.query: {at: store, expr: 'round(max_over_time(rate(app_requests_total[20s])[2m:2s] offset 4s))', op: ">", value: 25}
+          - prom.query: {at: store, expr: 'round(max_over_time(rate(app_requests_total[20s])[8s:1s] offset 4s))', op: "<", value: 9}
         eventually: {within: 30m}
-        pass: The store reports {{result}} requests a second. The app never had more than 10.
+        pass: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
         fail:
-          - when: {not: {config: {at: store, flag: counters, equals: raw}}}
-            say: This step needs the flag --counters=raw of the store. Set it again, and restart the store.
-          - say: The store shows no spike. Press “Try this step again”.
+          - say: The store shows no dip. Press “Try this step again”.
 
   - id: cause
     evidence: charts
     title: Find the cause
     text: |-
-      When a counter falls, `rate` assumes that it began again at 0. So it counts the whole value as new requests.
+      The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.
 
-      The merged counter fell when the store changed from replica a to replica b. Why is b lower?
+      The app keeps the counter. Each server reads it, and adds its own timestamp.
     kind: diagnose
     charts:
       - {title: The merged counter, at: store, expr: app_requests_total}
@@ -214,57 +211,58 @@ steps:
     hints:
       - {after: 60s, say: "The difference stays near 100 requests. How long does the app need for so many? Who gives a sample its time?"}
 
-  # [iter] counterErrAdjustSeriesIterator, for rate, irate, increase and resets. [changelog]: since 0.13.
+  # [iter]: the Querier removes the labels of --query.replica-label at each query.
   - id: past
-    title: Predict the correction
+    title: Predict a wrong label
     text: |-
-      Thanos has had a correction for this since release 0.13. If the new replica is lower at a change, `rate` reads it raised by the difference.
+      Thanos merges series that differ only in the label that its flag `--query.replica-label` names.
 
-      In this store the correction is switched off. Next, you switch it on.
+      A colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`.
     kind: predict
     solve:
       - answer: {id: past, value: gone}
     checks:
       - id: past
-        title: The spike of the past
+        title: The total of the past
         points: 5
         answer:
           id: past
-          ask: What will happen to the spike that is in the chart already?
+          ask: What will a dashboard with the total request rate show for the past?
           choices:
-            stays: It stays, because it is stored
-            gone: It goes away
+            stays: The same as before, because the merged series is stored
+            gone: Twice as much, because nothing is merged any more
           one_of: [stays, gone]
           truth: {choice: gone, check: corrected}
         pass: Saved. Now try it.
 
   - id: correct
     evidence: charts
-    title: Correct the counters
-    text: Open *Configuration* of **store**. Change the flag `--counters` to `corrected`, and press *Restart*. Then look at the chart again.
-    kind: repair
+    title: Name the wrong label
+    text: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
+    kind: do
+    production: thanos query --query.replica-label=replica --query.replica-label=prometheus_replica
     anchor: {kind: node.started, at: store}
-    charts: [*rate]
+    charts:
+      - {title: Total requests a second, at: store, expr: 'sum(rate(app_requests_total[20s]))'}
     solve:
-      - args.set: {node: store, args: {counters: corrected}}
+      - args.set: {node: store, args: {replica-label: prometheus_replica}}
       - restart: {node: store}
       - run_until: {check: corrected}
     checks:
       - id: corrected
-        title: The highest rate in the store
+        title: The total rate in the store
         points: 15
         all:
           - config: {at: store, flag: replicas, equals: merge, in_use: true}
-          - not: {config: {at: store, flag: counters, equals: raw}}
-          - prom.query: {at: store, expr: 'round(max_over_time(rate(app_requests_total[20s])[1h:10s]))', op: "<", value: 25}
+          - prom.query: {at: store, expr: 'round(max_over_time(sum(rate(app_requests_total[20s]))[1h:2s]))', op: ">", value: 15}
         eventually: {within: 30m}
-        pass: The highest rate is now {{result}}. The spike was never stored, because the store merges at each query. A dip remains where the spike was, so the clock still needs a repair.
+        pass: The total now reaches {{result}}, in the past too. The store merges at each query, so the right label repairs the past as well. Thanos accepts the flag several times.
         fail:
           - when: {not: {config: {at: store, flag: replicas, equals: merge}}}
             say: The store no longer merges. Set --replicas to merge, and restart it.
-          - when: {config: {at: store, flag: counters, equals: raw}}
-            say: The flag --counters is still raw. Change it, and restart the store.
-          - say: The chart still has a spike. Press “Try this step again”.
+          - when: {config: {at: store, flag: replica-label, equals: replica}}
+            say: The flag --replica-label still names replica. Change it, and restart the store.
+          - say: The store still merges the two series. Press “Try this step again”.
 
   # [readme]: the servers of a pair must have identical external_labels, so that they write the same series.
   # [dedup]: of each interval of -dedup.minScrapeInterval, the last sample of a series stays.
@@ -319,8 +317,8 @@ finish:
   text: |-
     A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
 
-    - Thanos needs a label that differs between the replicas.
+    - Thanos needs a label that differs between the replicas, named in `--query.replica-label`.
     - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
 
-    The merge and its correction imitate the source of Thanos. They were not compared with a running Thanos. The mode `dedup` was compared with VictoriaMetrics 1.79.5, sample by sample.
+    This store imitates Thanos, and was not compared with it.
 grading: {pass: 70}

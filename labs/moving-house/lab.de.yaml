@@ -101,8 +101,6 @@ texts:
     de: Ein Prometheus hat seine Datei abgelehnt und behält die alte Konfiguration. Sein Log nennt die Zeile mit dem Fehler.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     de: Port 9094 ist für Gossip zwischen Alertmanagern. Alarme gehen dort verloren. Nimm Port 9093.
-  - en: A Prometheus no longer sends alerts to alertmanager-2, which is still running. It will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
-    de: Ein Prometheus sendet alertmanager-2 keine Alarme mehr, und der läuft noch. Er meldet bald ein falsches „resolved“, wenn der andere Prometheus es auch so macht. Schreib seine Adresse zurück und lade neu.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     de: Beide Dateien sind richtig. Drücke bei beiden „Neu laden“ und warte, bis beide ihre Alarme wieder gesendet haben.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -156,7 +154,7 @@ texts:
   - en: The other two have the notification log, so they know that the webhook was notified.
     de: Die anderen zwei haben das Benachrichtigungsprotokoll und wissen daher, dass der Webhook benachrichtigt wurde.
   - en: The webhook received a notification. Try this step again, and stop only alertmanager-2.
-    de: Der Webhook hat eine Benachrichtigung erhalten. Wiederhole den Schritt, und stoppe nur alertmanager-2.
+    de: Der Webhook hat eine Benachrichtigung erhalten. Drücke „Schritt wiederholen“, und stoppe nur alertmanager-2.
   - en: Remove the old address
     de: Die alte Adresse entfernen
   - en: '**alertmanager-2** is stopped, so Prometheus no longer needs its address. Under `alerting` of **prometheus-1** and **prometheus-2**, delete the line with `alertmanager-2:9093`. Press **Reload** on both.'
@@ -198,9 +196,9 @@ texts:
   - en: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
     de: Der Alarm hatte begonnen, bevor alertmanager-3 im Cluster war. Trotzdem hat alertmanager-3 „resolved“ gesendet.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
-    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app startest.
+    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app startest.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
-    de: alertmanager-1 lief noch und hat „resolved“ gesendet. Wiederhole den Schritt und stoppe alertmanager-1, bevor du app startest.
+    de: alertmanager-1 lief noch und hat „resolved“ gesendet. Drücke „Schritt wiederholen“ und stoppe alertmanager-1, bevor du app startest.
   - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
     de: alertmanager-3 hat nicht rechtzeitig „resolved“ gesendet. Klick auf „Schritt wiederholen“.
   - en: Break the app again
@@ -212,7 +210,7 @@ texts:
   - en: It came {{elapsed}} after the stop. The move is complete.
     de: Sie kam {{elapsed}} nach dem Stopp. Der Umzug ist fertig.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
+    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right.
     de: Der Webhook hat {{count}} Benachrichtigungen von alertmanager-3 erhalten. Richtig ist genau 1.
   - en: 'Three places must know the new address: - the cluster: the new Alertmanager joins it when it starts - every Prometheus: it needs both addresses until the old Alertmanager has stopped, or the old one sends a false “resolved” - the flag `--cluster.peer` of the other Alertmanagers A DNS name in that flag is looked up again every 15 seconds, so it can move with the machine.'
@@ -232,3 +230,9 @@ texts:
     de: Der Webhook hat eine Benachrichtigung erhalten, obwohl sich bei der App nichts geändert hat. Klick auf „Schritt wiederholen“.
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
     de: alertmanager-1 ist ohne die neue Adresse gestartet. Ändere das Flag und starte ihn noch einmal neu.
+  - en: A Prometheus no longer sends alerts to alertmanager-2, which is still running. alertmanager-2 will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
+    de: Ein Prometheus sendet alertmanager-2 keine Alarme mehr, und der läuft noch. alertmanager-2 meldet bald ein falsches „resolved“, wenn der andere Prometheus es auch so macht. Schreib seine Adresse zurück und lade neu.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever server was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.

@@ -101,8 +101,6 @@ texts:
     fr: Un Prometheus a refusé son fichier et garde l'ancienne configuration. Son journal indique la ligne de l'erreur.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     fr: Le port 9094 sert au gossip entre Alertmanagers. Les alertes envoyées là sont perdues. Utilisez le port 9093.
-  - en: A Prometheus no longer sends alerts to alertmanager-2, which is still running. It will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
-    fr: Un Prometheus n'envoie plus d'alertes à alertmanager-2, qui tourne encore. Il enverra bientôt un faux « resolved » si l'autre Prometheus fait de même. Remettez son adresse et rechargez.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     fr: Les deux fichiers sont bons. Appuyez sur « Recharger » pour les deux et attendez que les deux aient renvoyé leurs alertes.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -156,7 +154,7 @@ texts:
   - en: The other two have the notification log, so they know that the webhook was notified.
     fr: Les deux autres ont le journal des notifications et savent donc que le webhook a été notifié.
   - en: The webhook received a notification. Try this step again, and stop only alertmanager-2.
-    fr: Le webhook a reçu une notification. Recommencez cette étape et arrêtez seulement alertmanager-2.
+    fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape » et arrêtez seulement alertmanager-2.
   - en: Remove the old address
     fr: Retirer l'ancienne adresse
   - en: '**alertmanager-2** is stopped, so Prometheus no longer needs its address. Under `alerting` of **prometheus-1** and **prometheus-2**, delete the line with `alertmanager-2:9093`. Press **Reload** on both.'
@@ -198,9 +196,9 @@ texts:
   - en: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
     fr: L'alerte avait commencé avant qu'alertmanager-3 rejoigne le cluster. alertmanager-3 a pourtant envoyé « resolved ».
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
-    fr: alertmanager-1 tourne et peut donc notifier le premier. Recommencez cette étape et arrêtez alertmanager-1 avant de démarrer app.
+    fr: alertmanager-1 tourne et peut donc notifier le premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
-    fr: alertmanager-1 tournait encore et a envoyé « resolved ». Recommencez cette étape et arrêtez alertmanager-1 avant de démarrer app.
+    fr: alertmanager-1 tournait encore et a envoyé « resolved ». Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
   - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
     fr: alertmanager-3 n'a pas envoyé « resolved » à temps. Cliquez sur « Recommencer cette étape ».
   - en: Break the app again
@@ -212,7 +210,7 @@ texts:
   - en: It came {{elapsed}} after the stop. The move is complete.
     fr: Elle est arrivée {{elapsed}} après l'arrêt. Le déménagement est terminé.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    fr: alertmanager-1 tourne, il peut donc notifier en premier. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
+    fr: alertmanager-1 tourne, il peut donc notifier en premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right.
     fr: Le webhook a reçu {{count}} notifications d'alertmanager-3. Il en faut exactement 1.
   - en: 'Three places must know the new address: - the cluster: the new Alertmanager joins it when it starts - every Prometheus: it needs both addresses until the old Alertmanager has stopped, or the old one sends a false “resolved” - the flag `--cluster.peer` of the other Alertmanagers A DNS name in that flag is looked up again every 15 seconds, so it can move with the machine.'
@@ -232,3 +230,9 @@ texts:
     fr: Le webhook a reçu une notification, bien que rien n'ait changé pour l'app. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
     fr: alertmanager-1 a démarré sans la nouvelle adresse. Changez l'option, puis redémarrez-le encore une fois.
+  - en: A Prometheus no longer sends alerts to alertmanager-2, which is still running. alertmanager-2 will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
+    fr: Un Prometheus n'envoie plus d'alertes à alertmanager-2, qui tourne encore. alertmanager-2 enverra bientôt un faux « resolved » si l'autre Prometheus fait de même. Remettez son adresse et rechargez.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever server was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.

@@ -217,7 +217,7 @@ steps:
                 - all:
                     - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
                     - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
-            say: A Prometheus no longer sends alerts to alertmanager-2, which is still running. It will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
+            say: A Prometheus no longer sends alerts to alertmanager-2, which is still running. alertmanager-2 will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}}
             say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
@@ -357,6 +357,11 @@ steps:
           - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}]}
             say: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
           - say: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {failures: [kill], promises: [notified, in-time, once], without: alertmanager-2}
+        pass: Each alert arrived once, whichever server was killed.
 
   - id: remembered
     title: Which peer has failed?

@@ -38,7 +38,7 @@ texts:
   - en: alertmanager-1 is running again, so the test proves nothing. Stop it, then restart alertmanager-3.
     de: alertmanager-1 läuft wieder, also zeigt der Test nichts. Stoppe ihn und starte alertmanager-3 neu.
   - en: alertmanager-2 is stopped as well, so alertmanager-3 is alone. Try this step again, and restart only alertmanager-3.
-    de: alertmanager-2 ist auch gestoppt, also ist alertmanager-3 allein. Wiederhole den Schritt, und starte nur alertmanager-3 neu.
+    de: alertmanager-2 ist auch gestoppt, also ist alertmanager-3 allein. Drücke „Schritt wiederholen“, und starte nur alertmanager-3 neu.
   - en: You restarted alertmanager-2. Now restart alertmanager-3, too.
     de: Du hast alertmanager-2 neu gestartet. Starte jetzt auch alertmanager-3 neu.
   - en: The two have not found each other.
@@ -100,9 +100,9 @@ texts:
   - en: Two notifications came, {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so neither waits.
     de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Jeder Alertmanager ist auf Position 0 seines eigenen Clusters, also wartet keiner.
   - en: alertmanager-1 is running, so the other two found each other. Try this step again, and leave alertmanager-1 stopped.
-    de: alertmanager-1 läuft, also haben die anderen zwei einander gefunden. Wiederhole den Schritt, und lass alertmanager-1 gestoppt.
+    de: alertmanager-1 läuft, also haben die anderen zwei einander gefunden. Drücke „Schritt wiederholen“, und lass alertmanager-1 gestoppt.
   - en: The two found each other, so one of them did not notify. Try this step again.
-    de: Die zwei haben einander gefunden, also hat einer nicht benachrichtigt. Wiederhole den Schritt.
+    de: Die zwei haben einander gefunden, also hat einer nicht benachrichtigt. Drücke „Schritt wiederholen“.
   - en: You stopped app-2. Start it again, then stop app-1.
     de: Du hast app-2 gestoppt. Starte sie wieder und stoppe dann app-1.
   - en: The webhook received {{count}} notifications about app-1. Press “Try this step again”.
@@ -115,8 +115,6 @@ texts:
     de: Die Flags sind jetzt vielleicht richtig. Das zeigt sich nur, wenn beide gleichzeitig aus waren. Schieß beide ab.
   - en: Give each one all addresses
     de: Jedem alle Adressen geben
-  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. **alertmanager-1** may come back some day, so keep its address. Do the same for **alertmanager-3**. Then start both.
-    de: Öffne *Konfiguration* von **alertmanager-2**. Gib ihm unter *Flags* ein `--cluster.peer` für jeden der anderen zwei, mit Port 9094. **alertmanager-1** kommt vielleicht einmal zurück, also behalte seine Adresse. Mach dasselbe bei **alertmanager-3**. Dann starte beide.
   - en: Each one knows the other's address
     de: Jeder kennt die Adresse des anderen
   - en: Whichever starts first, the other one asks it.
@@ -148,7 +146,7 @@ texts:
   - en: One notification came. {{from}} sent it {{elapsed}} after the stop, and the other Alertmanager did not repeat it.
     de: Eine Benachrichtigung kam. {{from}} sendete sie {{elapsed}} nach dem Stopp, und der andere Alertmanager wiederholte sie nicht.
   - en: alertmanager-2 is alone again. Try this step again, and leave both Alertmanagers running.
-    de: alertmanager-2 ist wieder allein. Wiederhole den Schritt, und lass beide Alertmanager laufen.
+    de: alertmanager-2 ist wieder allein. Drücke „Schritt wiederholen“, und lass beide Alertmanager laufen.
   - en: The webhook received {{count}} notifications about app-2. Exactly 1 is right.
     de: Der Webhook hat {{count}} Benachrichtigungen über app-2 erhalten. Richtig ist genau 1.
   - en: Both Alertmanagers are in the cluster
@@ -156,7 +154,7 @@ texts:
   - en: Both stayed in the cluster, so either of them could have notified.
     de: Beide blieben im Cluster, also hätte jeder von ihnen benachrichtigen können.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
-    de: Ein einzelner Alertmanager benachrichtigt nie doppelt, also zeigt das nichts. Wiederhole den Schritt, und lass beide laufen.
+    de: Ein einzelner Alertmanager benachrichtigt nie doppelt, also zeigt das nichts. Drücke „Schritt wiederholen“, und lass beide laufen.
   - en: Back to the first test
     de: Zurück zum ersten Test
   - en: At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
@@ -184,3 +182,11 @@ texts:
       In Kubernetes leistet das ein DNS-Name, der zu allen führt. Teste deine Konfiguration, indem du alle Alertmanager gleichzeitig stoppst. Ein Neustart nacheinander verdeckt den Fehler.
   - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
     de: Du hast einen Alertmanager mit seinen alten Flags gestartet. Trage die Adressen ein, schieß dann beide ab und starte sie wieder.
+  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**, so keep its address. Do the same for **alertmanager-3**. Then start both.
+    de: Öffne *Konfiguration* von **alertmanager-2**. Gib ihm unter *Flags* ein `--cluster.peer` für jeden der anderen zwei, mit Port 9094. Eine neue Maschine ersetzt vielleicht **alertmanager-1**, also behalte seine Adresse. Mach dasselbe bei **alertmanager-3**. Dann starte beide.
+  - en: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
+    de: Behalte die Adresse alertmanager-1:9094 auf beiden, und ergänze die neue in einer eigenen Zeile.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.

@@ -38,7 +38,7 @@ texts:
   - en: alertmanager-1 is running again, so the test proves nothing. Stop it, then restart alertmanager-3.
     fr: alertmanager-1 tourne de nouveau, le test ne prouve donc rien. Arrêtez-le, puis redémarrez alertmanager-3.
   - en: alertmanager-2 is stopped as well, so alertmanager-3 is alone. Try this step again, and restart only alertmanager-3.
-    fr: alertmanager-2 est arrêté aussi, alertmanager-3 est donc seul. Recommencez cette étape et redémarrez seulement alertmanager-3.
+    fr: alertmanager-2 est arrêté aussi, alertmanager-3 est donc seul. Cliquez sur « Recommencer cette étape » et redémarrez seulement alertmanager-3.
   - en: You restarted alertmanager-2. Now restart alertmanager-3, too.
     fr: Vous avez redémarré alertmanager-2. Redémarrez maintenant aussi alertmanager-3.
   - en: The two have not found each other.
@@ -100,9 +100,9 @@ texts:
   - en: Two notifications came, {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so neither waits.
     fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Chaque Alertmanager est en position 0 de son propre cluster, aucun n'attend donc.
   - en: alertmanager-1 is running, so the other two found each other. Try this step again, and leave alertmanager-1 stopped.
-    fr: alertmanager-1 tourne, les deux autres se sont donc retrouvés. Recommencez cette étape et laissez alertmanager-1 arrêté.
+    fr: alertmanager-1 tourne, les deux autres se sont donc retrouvés. Cliquez sur « Recommencer cette étape » et laissez alertmanager-1 arrêté.
   - en: The two found each other, so one of them did not notify. Try this step again.
-    fr: Les deux se sont retrouvés, l'un n'a donc pas notifié. Recommencez cette étape.
+    fr: Les deux se sont retrouvés, l'un n'a donc pas notifié. Cliquez sur « Recommencer cette étape ».
   - en: You stopped app-2. Start it again, then stop app-1.
     fr: Vous avez arrêté app-2. Redémarrez-la, puis arrêtez app-1.
   - en: The webhook received {{count}} notifications about app-1. Press “Try this step again”.
@@ -115,8 +115,6 @@ texts:
     fr: Les options sont peut-être bonnes. Pour le prouver, les deux doivent être éteints en même temps. Tuez les deux.
   - en: Give each one all addresses
     fr: Donner toutes les adresses à chacun
-  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. **alertmanager-1** may come back some day, so keep its address. Do the same for **alertmanager-3**. Then start both.
-    fr: Ouvrez *Configuration* d'**alertmanager-2**. Sous *Options*, donnez-lui un `--cluster.peer` pour chacun des deux autres, avec le port 9094. **alertmanager-1** reviendra peut-être un jour, gardez donc son adresse. Faites de même pour **alertmanager-3**. Puis démarrez les deux.
   - en: Each one knows the other's address
     fr: Chacun connaît l'adresse de l'autre
   - en: Whichever starts first, the other one asks it.
@@ -148,7 +146,7 @@ texts:
   - en: One notification came. {{from}} sent it {{elapsed}} after the stop, and the other Alertmanager did not repeat it.
     fr: Une notification est arrivée. {{from}} l'a envoyée {{elapsed}} après l'arrêt, et l'autre Alertmanager ne l'a pas répétée.
   - en: alertmanager-2 is alone again. Try this step again, and leave both Alertmanagers running.
-    fr: alertmanager-2 est de nouveau seul. Recommencez cette étape et laissez tourner les deux Alertmanagers.
+    fr: alertmanager-2 est de nouveau seul. Cliquez sur « Recommencer cette étape » et laissez tourner les deux Alertmanagers.
   - en: The webhook received {{count}} notifications about app-2. Exactly 1 is right.
     fr: Le webhook a reçu {{count}} notifications sur app-2. Il en faut exactement 1.
   - en: Both Alertmanagers are in the cluster
@@ -156,7 +154,7 @@ texts:
   - en: Both stayed in the cluster, so either of them could have notified.
     fr: Les deux sont restés dans le cluster, chacun aurait donc pu notifier.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
-    fr: Un Alertmanager seul ne notifie jamais deux fois, cela ne prouve donc rien. Recommencez cette étape et laissez tourner les deux.
+    fr: Un Alertmanager seul ne notifie jamais deux fois, cela ne prouve donc rien. Cliquez sur « Recommencer cette étape » et laissez tourner les deux.
   - en: Back to the first test
     fr: Retour au premier test
   - en: At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
@@ -184,3 +182,11 @@ texts:
       Dans Kubernetes, un nom DNS qui mène à tous fait la même chose. Pour tester votre configuration, arrêtez tous les Alertmanagers en même temps. Des redémarrages l'un après l'autre cachent l'erreur.
   - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
     fr: Vous avez démarré un Alertmanager avec ses anciennes options. Ajoutez les adresses, puis tuez les deux et redémarrez-les.
+  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**, so keep its address. Do the same for **alertmanager-3**. Then start both.
+    fr: Ouvrez *Configuration* d'**alertmanager-2**. Sous *Options*, donnez-lui un `--cluster.peer` pour chacun des deux autres, avec le port 9094. Une nouvelle machine remplacera peut-être **alertmanager-1**, gardez donc son adresse. Faites de même pour **alertmanager-3**. Puis démarrez les deux.
+  - en: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
+    fr: Gardez l'adresse alertmanager-1:9094 sur les deux, et ajoutez la nouvelle sur une ligne à part.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.

@@ -258,7 +258,7 @@ steps:
   - id: repair
     title: Give each one all addresses
     text: >-
-      Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. **alertmanager-1** may come back some day,
+      Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**,
       so keep its address. Do the same for **alertmanager-3**. Then start both.
     kind: repair
     production: >-
@@ -278,6 +278,7 @@ steps:
         all:
           - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
           - config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}
+          - config: &kept {at: [alertmanager-2, alertmanager-3], flag: cluster.peer, equals: "alertmanager-1:9094"}
         eventually: {within: 15m}
         pass: Whichever starts first, the other one asks it.
         fail:
@@ -288,6 +289,8 @@ steps:
             say: One Alertmanager has its own address as a peer. It needs the address of the other one.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
+          - when: {not: {config: *kept}}
+            say: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
           - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
             say: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
@@ -305,6 +308,11 @@ steps:
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, but its machine should be gone. Stop it.
           - say: They have not found each other. Check their flags, kill both, and start them again.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-2}, {kill: alertmanager-3}], promises: [notified, in-time, once], without: alertmanager-1}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 45s, say: "You may add the same flag several times, one row for each address."}
 

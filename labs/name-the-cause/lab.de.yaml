@@ -22,11 +22,11 @@ texts:
   - en: The webhook received “firing” {{count}} times. The first and the last were {{apart}} apart, and that is your first clue.
     de: Der Webhook hat {{count}}-mal „firing“ erhalten. Zwischen dem ersten und dem letzten lagen {{apart}}. Das ist deine erste Spur.
   - en: You changed something before you knew the cause. Try this step again, and only watch.
-    de: Du hast etwas geändert, bevor du die Ursache kanntest. Wiederhole den Schritt, und sieh nur zu.
+    de: Du hast etwas geändert, bevor du die Ursache kanntest. Drücke „Schritt wiederholen“, und sieh nur zu.
   - en: You stopped shop. Start it again, then press “Play the outage”.
     de: Du hast shop gestoppt. Starte ihn wieder, und drücke dann „Ausfall abspielen“.
   - en: 'Notifications that arrived: {{count}}. Try this step again, and press “Play the outage”.'
-    de: 'Angekommene Benachrichtigungen: {{count}}. Wiederhole den Schritt und drücke „Ausfall abspielen“.'
+    de: 'Angekommene Benachrichtigungen: {{count}}. Drücke „Schritt wiederholen“ und drücke „Ausfall abspielen“.'
   - en: The webhook receives “resolved”
     de: Der Webhook bekommt „resolved“
   - en: The app is running again, but the cause of the problem is still there.
@@ -209,3 +209,11 @@ texts:
       Beginne von vorn, und das Lab versteckt vielleicht eine andere Ursache.
   - en: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."
     de: "Flags und Dateien stehen auf der Seite *Konfiguration*. Eine getrennte Verbindung hat vielleicht keine Linie im Bild: Klicke mit rechts auf einen Knoten, um alle seine Verbindungen zu sehen."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: TooFewAddresses
+    de: TooFewAddresses
+  - en: Each Prometheus knew both Alertmanagers all the time.
+    de: Jeder Prometheus kannte die ganze Zeit beide Alertmanager.

@@ -22,11 +22,11 @@ texts:
   - en: The webhook received “firing” {{count}} times. The first and the last were {{apart}} apart, and that is your first clue.
     fr: Le webhook a reçu « firing » {{count}} fois. Le premier et le dernier étaient à {{apart}} d'intervalle, c'est votre premier indice.
   - en: You changed something before you knew the cause. Try this step again, and only watch.
-    fr: Vous avez changé quelque chose avant de connaître la cause. Recommencez cette étape et observez seulement.
+    fr: Vous avez changé quelque chose avant de connaître la cause. Cliquez sur « Recommencer cette étape » et observez seulement.
   - en: You stopped shop. Start it again, then press “Play the outage”.
     fr: Vous avez arrêté shop. Redémarrez-le, puis appuyez sur « Rejouer la panne ».
   - en: 'Notifications that arrived: {{count}}. Try this step again, and press “Play the outage”.'
-    fr: 'Notifications arrivées : {{count}}. Recommencez cette étape et appuyez sur « Rejouer la panne ».'
+    fr: 'Notifications arrivées : {{count}}. Cliquez sur « Recommencer cette étape » et appuyez sur « Rejouer la panne ».'
   - en: The webhook receives “resolved”
     fr: Le webhook reçoit « resolved »
   - en: The app is running again, but the cause of the problem is still there.
@@ -209,3 +209,11 @@ texts:
       Recommencez, et le lab cachera peut-être une autre cause.
   - en: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."
     fr: "Les options et les fichiers sont sur la page *Configuration*. Une liaison coupée n'a peut-être pas de ligne dans l'image : faites un clic droit sur un nœud pour voir toutes ses liaisons."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: TooFewAddresses
+    fr: TooFewAddresses
+  - en: Each Prometheus knew both Alertmanagers all the time.
+    fr: Chaque Prometheus a toujours connu les deux Alertmanagers.

@@ -385,6 +385,11 @@ steps:
         pass: All programs kept running, so you did not just switch something off.
         fail:
           - say: With fewer programs you get fewer notifications, but the cause is still there. Start all of them, and play the outage again.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 90s, say: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."}
 
@@ -411,10 +416,12 @@ steps:
             ProgramDown: ProgramDown
             ClusterTooSmall: ClusterTooSmall
             ConfigsDiffer: ConfigsDiffer
+            TooFewAddresses: TooFewAddresses
             none: None of the four
           is: "{{rule}}"
           wrong:
             ProgramDown: All programs were running and answered all the time.
+            TooFewAddresses: Each Prometheus knew both Alertmanagers all the time.
             ClusterTooSmall: It fires when an Alertmanager sees only 1 member. Was that so here?
             ConfigsDiffer: It compares the configurations of the two Alertmanagers. Were they different?
             none: One of them would have fired. Compare the cause with what each rule checks.

@@ -207,3 +207,13 @@ texts:
     de: Das Label bleibt, und die Alertmanager gruppieren nach Alarmnamen
   - en: How often does the phone ring, and how many alerts does it list?
     de: Wie oft klingelt das Telefon, und wie viele Alarme nennt es?
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever server was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
+  - en: The alert keeps its other labels
+    de: Der Alarm behält seine anderen Labels
+  - en: Routes and silences can still use job and severity.
+    de: Routen und Silences können job und severity weiter nutzen.
+  - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
+    de: Deine Regel entfernt auch job oder severity. Entferne nur replica, und lade beide Server neu.

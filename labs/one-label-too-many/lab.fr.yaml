@@ -207,3 +207,13 @@ texts:
     fr: Le label reste, et les Alertmanagers groupent par nom d'alerte
   - en: How often does the phone ring, and how many alerts does it list?
     fr: Combien de fois le téléphone sonne-t-il, et combien d'alertes liste-t-il ?
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever server was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
+  - en: The alert keeps its other labels
+    fr: L'alerte garde ses autres labels
+  - en: Routes and silences can still use job and severity.
+    fr: Les routes et les silences peuvent encore utiliser job et severity.
+  - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
+    fr: Votre règle retire aussi job ou severity. Retirez seulement replica, et rechargez les deux serveurs.

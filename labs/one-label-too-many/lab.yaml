@@ -279,6 +279,11 @@ steps:
         fail:
           - when: {node: {name: app, state: stopped}}
             say: The app is still stopped. Start it, because the next step stops it again.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {failures: [kill], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever server was killed.
     hints:
       - {after: 45s, say: "One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`."}
 
@@ -322,6 +327,16 @@ steps:
         pass: One app has failed, and the phone rang once.
         fail:
           - say: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
+      - id: labelled
+        title: The alert keeps its other labels
+        points: 0
+        am.alert: {at: any, match: {alertname: AppDown, job: app, severity: page}}
+        eventually: {within: 30m}
+        guard: true
+        pass: Routes and silences can still use job and severity.
+        fail:
+          - when: {am.alert: {at: any, match: {alertname: AppDown}}}
+            say: Your rule also drops job or severity. Drop only replica, and reload both servers.
 
 finish:
   text: |-

@@ -124,10 +124,10 @@ steps:
         title: Two complete series
         points: 45
         # Both at the same time: a renamed server leaves its old series behind, which can still be queried.
-        # “unless” leaves out the series without a label of its sender. That label may have any name.
+        # The next step needs the label name “replica”.
         prom.query:
           at: store
-          expr: 'count(count_over_time(up{job="app"}[10s] offset 8s) >= 4 unless count by (job, instance) (up{job="app"}))'
+          expr: 'count(count_over_time(up{job="app", replica!=""}[10s] offset 8s) >= 4)'
           op: "=="
           value: 2
         eventually: {within: 30m}
@@ -135,6 +135,11 @@ steps:
         fail:
           - when: {all: [{event: {kind: config.reloaded, match: {ok: "false"}}}, {not: {event: {kind: config.reloaded, match: {ok: "true"}}}}]}
             say: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
+          - when:
+              all:
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}
+                - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica}}
+            say: Name the label “replica” on both servers, so that one query can remove it.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true, in_use: true}}
             say: Both servers now have their own label. The store needs about 20 seconds of samples from each.
           - when:
@@ -153,7 +158,7 @@ steps:
     text: |-
       The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes.
 
-      A dashboard should show a single line, even while one of the servers is down.
+      A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
     kind: explain
     solve:
       - answer: {id: question, value: max}

@@ -43,21 +43,9 @@ texts:
     de: Er findet den Eintrag des anderen in seinem Benachrichtigungsprotokoll. Wie ist dieser Eintrag dorthin gekommen?
   - en: The entry travels by gossip. Right-click the link between the two Alertmanagers.
     de: Der Eintrag reist per Gossip. Klick mit rechts auf die Verbindung zwischen den beiden Alertmanagern.
-  - en: |-
-      An Alertmanager stays quiet only if it learns in time that its peer has notified. Two ways to prevent that:
-
-      - **Cut the link between the Alertmanagers.** The entry of the notification log never arrives.
-      - **Make the webhook answer slowly.** The first Alertmanager writes its entry only after the answer. By then, the second one has stopped waiting.
-
-      In both cases the pair prefers a duplicate to a lost notification.
-    de: |-
-      Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat. Zwei Wege, das zu verhindern:
-
-      - **Trenne die Verbindung zwischen den Alertmanagern.** Der Eintrag des Benachrichtigungsprotokolls kommt nie an.
-      - **Lass den Webhook langsam antworten.** Der erste Alertmanager schreibt seinen Eintrag erst nach der Antwort. Bis dahin wartet der zweite nicht mehr.
-
-      In beiden Fällen ist dem Paar ein Duplikat lieber als eine verlorene Benachrichtigung.
-  - en: The webhook answers slowly
-    de: Der Webhook antwortet langsam
-  - en: All links work. Watch when the entry appears in the notification log.
-    de: Alle Verbindungen funktionieren. Achte darauf, wann der Eintrag im Benachrichtigungsprotokoll erscheint.
+  - en: "**You disturbed the gossip.** The entry of the notification log did not reach the second Alertmanager in time."
+    de: "**Du hast den Gossip gestört.** Der Eintrag des Benachrichtigungsprotokolls erreichte den zweiten Alertmanager nicht rechtzeitig."
+  - en: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
+    de: "**Du hast die Antwort des Webhooks aufgehalten.** Der erste Alertmanager schreibt seinen Eintrag erst nach dieser Antwort. Da wartete der zweite schon nicht mehr."
+  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
+    de: Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat. Im Zweifel ist dem Paar ein Duplikat lieber als eine verlorene Benachrichtigung.

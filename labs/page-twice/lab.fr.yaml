@@ -43,21 +43,9 @@ texts:
     fr: Il trouve l'entrée de l'autre dans son journal des notifications. Comment cette entrée y est-elle arrivée ?
   - en: The entry travels by gossip. Right-click the link between the two Alertmanagers.
     fr: L'entrée voyage par gossip. Faites un clic droit sur la liaison entre les deux Alertmanager.
-  - en: |-
-      An Alertmanager stays quiet only if it learns in time that its peer has notified. Two ways to prevent that:
-
-      - **Cut the link between the Alertmanagers.** The entry of the notification log never arrives.
-      - **Make the webhook answer slowly.** The first Alertmanager writes its entry only after the answer. By then, the second one has stopped waiting.
-
-      In both cases the pair prefers a duplicate to a lost notification.
-    fr: |-
-      Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié. Deux façons de l'empêcher :
-
-      - **Coupez la liaison entre les Alertmanager.** L'entrée du journal des notifications n'arrive jamais.
-      - **Faites répondre le webhook lentement.** Le premier Alertmanager n'écrit son entrée qu'après la réponse. Le second a alors cessé d'attendre.
-
-      Dans les deux cas, la paire préfère un doublon à une notification perdue.
-  - en: The webhook answers slowly
-    fr: Le webhook répond lentement
-  - en: All links work. Watch when the entry appears in the notification log.
-    fr: Toutes les liaisons fonctionnent. Regardez quand l'entrée apparaît dans le journal des notifications.
+  - en: "**You disturbed the gossip.** The entry of the notification log did not reach the second Alertmanager in time."
+    fr: "**Vous avez perturbé le gossip.** L'entrée du journal des notifications n'a pas atteint le second Alertmanager à temps."
+  - en: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
+    fr: "**Vous avez retenu la réponse du webhook.** Le premier Alertmanager n'écrit son entrée qu'après cette réponse. Le second avait alors cessé d'attendre."
+  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
+    fr: Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié. Dans le doute, la paire préfère un doublon à une notification perdue.

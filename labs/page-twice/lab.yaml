@@ -88,6 +88,11 @@ steps:
       - partition: {a: alertmanager-1, b: alertmanager-2}
       - play: {}
       - run_until: {check: twice}
+    ways:
+      - when: {any: [{event: {kind: move, match: {target: alertmanager-1, other: alertmanager-2}}}, {event: {kind: move, match: {target: alertmanager-2, other: alertmanager-1}}}]}
+        say: "**You disturbed the gossip.** The entry of the notification log did not reach the second Alertmanager in time."
+      - when: {any: [{event: {kind: move, match: {target: webhook}}}, {event: {kind: move, match: {other: webhook}}}]}
+        say: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
     checks:
       - id: twice
         title: Both Alertmanagers notify the webhook
@@ -112,16 +117,6 @@ steps:
 
 finish:
   text: |-
-    An Alertmanager stays quiet only if it learns in time that its peer has notified. Two ways to prevent that:
+    An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
 
-    - **Cut the link between the Alertmanagers.** The entry of the notification log never arrives.
-    - **Make the webhook answer slowly.** The first Alertmanager writes its entry only after the answer. By then, the second one has stopped waiting.
-
-    In both cases the pair prefers a duplicate to a lost notification.
-  forks:
-    - title: The webhook answers slowly
-      do:
-        - receiver.slow: {node: webhook, by: {workshop: 20s, classroom: 5s}}
-        - stop: app
-      say: All links work. Watch when the entry appears in the notification log.
 grading: {pass: 70}

@@ -33,8 +33,6 @@ texts:
     de: Keine Benachrichtigung kam an. Welche Alertmanager bekamen eine Silence vom Skript, und welche nur per Gossip?
   - en: No notification arrived. The cluster is split, but each part had a silence.
     de: Keine Benachrichtigung kam an. Der Cluster ist geteilt, aber jeder Teil hatte eine Silence.
-  - en: No notification arrived. Each of the three still got a silence, on some way.
-    de: Keine Benachrichtigung kam an. Jeder der drei bekam auf irgendeinem Weg doch eine Silence.
   - en: No notification arrived during the maintenance.
     de: Während der Wartung kam keine Benachrichtigung an.
   - en: One Alertmanager without a silence is enough. Play the maintenance, and read the comments under *Silences*.
@@ -43,17 +41,11 @@ texts:
     de: Das Skript fragt sicherheitshalber zwei Alertmanager. Jeder der beiden gibt jede Silence weiter, die er kennt.
   - en: Only alertmanager-2 depends on gossip. It has two links to its peers.
     de: Nur alertmanager-2 ist auf Gossip angewiesen. Er hat zwei Verbindungen zu seinen Peers.
-  - en: |-
-      A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip. Two ways to get past it:
-
-      - **Cut both links of alertmanager-2.** One cut is not enough, because each peer passes silences on.
-      - **Block port 9094 on both links.** A firewall rule is enough, and the web pages still answer.
-
-      Before a maintenance, check that each Alertmanager lists the silence.
-    de: |-
-      Eine Silence hält nur, wenn **jeder** Alertmanager sie hat. Das Skript legt sie auf alertmanager-1 und alertmanager-3 an, also ist alertmanager-2 auf Gossip angewiesen. Zwei Wege an ihr vorbei:
-
-      - **Trenne beide Verbindungen von alertmanager-2.** Eine genügt nicht, denn jeder Peer gibt Silences weiter.
-      - **Sperre Port 9094 auf beiden Verbindungen.** Eine Firewall-Regel genügt, und die Webseiten antworten weiter.
-
-      Prüfe vor einer Wartung, ob jeder Alertmanager die Silence auflistet.
+  - en: "**You blocked the gossip to alertmanager-2.** A firewall rule is enough for that, and the web pages still answer."
+    de: "**Du hast den Gossip zu alertmanager-2 gesperrt.** Eine Firewall-Regel genügt dafür, und die Webseiten antworten weiter."
+  - en: "**You cut alertmanager-2 off from both peers.** One cut is not enough, because each peer passes silences on."
+    de: "**Du hast alertmanager-2 von beiden Peers getrennt.** Eine Trennung genügt nicht, denn jeder Peer gibt Silences weiter."
+  - en: No notification arrived. Each of the three still got a silence, directly or through a peer.
+    de: Keine Benachrichtigung kam an. Jeder der drei bekam doch eine Silence, direkt oder über einen Peer.
+  - en: "A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip.\n\nBefore a maintenance, check that each Alertmanager lists the silence."
+    de: "Eine Silence hält nur, wenn **jeder** Alertmanager sie hat. Das Skript legt sie auf alertmanager-1 und alertmanager-3 an, also ist alertmanager-2 auf Gossip angewiesen.\n\nPrüfe vor einer Wartung, ob jeder Alertmanager die Silence auflistet."

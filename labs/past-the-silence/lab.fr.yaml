@@ -33,8 +33,6 @@ texts:
     fr: Aucune notification n'est arrivée. Quels Alertmanager ont reçu un silence du script, et lesquels seulement par gossip ?
   - en: No notification arrived. The cluster is split, but each part had a silence.
     fr: Aucune notification n'est arrivée. Le cluster est scindé, mais chaque partie avait un silence.
-  - en: No notification arrived. Each of the three still got a silence, on some way.
-    fr: Aucune notification n'est arrivée. Chacun des trois a quand même reçu un silence, par un chemin ou un autre.
   - en: No notification arrived during the maintenance.
     fr: Aucune notification n'est arrivée pendant la maintenance.
   - en: One Alertmanager without a silence is enough. Play the maintenance, and read the comments under *Silences*.
@@ -43,17 +41,11 @@ texts:
     fr: Le script s'adresse à deux Alertmanager, par prudence. Chacun des deux transmet tous les silences qu'il connaît.
   - en: Only alertmanager-2 depends on gossip. It has two links to its peers.
     fr: Seul alertmanager-2 dépend du gossip. Il a deux liaisons vers ses pairs.
-  - en: |-
-      A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip. Two ways to get past it:
-
-      - **Cut both links of alertmanager-2.** One cut is not enough, because each peer passes silences on.
-      - **Block port 9094 on both links.** A firewall rule is enough, and the web pages still answer.
-
-      Before a maintenance, check that each Alertmanager lists the silence.
-    fr: |-
-      Un silence ne tient que si **chaque** Alertmanager l'a. Le script le crée sur alertmanager-1 et alertmanager-3, donc alertmanager-2 dépend du gossip. Deux façons de le contourner :
-
-      - **Coupez les deux liaisons d'alertmanager-2.** Une seule ne suffit pas, car chaque pair transmet les silences.
-      - **Bloquez le port 9094 sur les deux liaisons.** Une règle de pare-feu suffit, et les pages web répondent encore.
-
-      Avant une maintenance, vérifiez que chaque Alertmanager affiche le silence.
+  - en: "**You blocked the gossip to alertmanager-2.** A firewall rule is enough for that, and the web pages still answer."
+    fr: "**Vous avez bloqué le gossip vers alertmanager-2.** Une règle de pare-feu suffit, et les pages web répondent encore."
+  - en: "**You cut alertmanager-2 off from both peers.** One cut is not enough, because each peer passes silences on."
+    fr: "**Vous avez coupé alertmanager-2 de ses deux pairs.** Une coupure ne suffit pas, car chaque pair transmet les silences."
+  - en: No notification arrived. Each of the three still got a silence, directly or through a peer.
+    fr: Aucune notification n'est arrivée. Chacun des trois a quand même reçu un silence, directement ou par un pair.
+  - en: "A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip.\n\nBefore a maintenance, check that each Alertmanager lists the silence."
+    fr: "Un silence ne tient que si **chaque** Alertmanager l'a. Le script le crée sur alertmanager-1 et alertmanager-3, donc alertmanager-2 dépend du gossip.\n\nAvant une maintenance, vérifiez que chaque Alertmanager affiche le silence."

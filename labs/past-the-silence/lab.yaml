@@ -90,6 +90,11 @@ steps:
       - partition: {a: alertmanager-2, b: alertmanager-3}
       - play: {}
       - run_until: {check: through}
+    ways:
+      - when: {any: [{event: {kind: move, match: {fault: block.port}}}, {event: {kind: move, match: {fault: block.udp}}}]}
+        say: "**You blocked the gossip to alertmanager-2.** A firewall rule is enough for that, and the web pages still answer."
+      - when: {any: [{event: {kind: move, match: {fault: partition}}}, {event: {kind: move, match: {fault: link}}}]}
+        say: "**You cut alertmanager-2 off from both peers.** One cut is not enough, because each peer passes silences on."
     checks:
       - id: through
         title: The webhook is notified during the maintenance
@@ -103,7 +108,7 @@ steps:
           - when: {not: {am.cluster: {at: alertmanager-1, members: 3}}}
             say: No notification arrived. The cluster is split, but each part had a silence.
           - when: {am.silence: {at: [alertmanager-1, alertmanager-2, alertmanager-3], covers: {alertname: AppDown}, state: active}}
-            say: No notification arrived. Each of the three still got a silence, on some way.
+            say: No notification arrived. Each of the three still got a silence, directly or through a peer.
           - say: No notification arrived during the maintenance.
     hints:
       - {after: 90s, say: "One Alertmanager without a silence is enough. Play the maintenance, and read the comments under *Silences*."}
@@ -112,10 +117,8 @@ steps:
 
 finish:
   text: |-
-    A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip. Two ways to get past it:
-
-    - **Cut both links of alertmanager-2.** One cut is not enough, because each peer passes silences on.
-    - **Block port 9094 on both links.** A firewall rule is enough, and the web pages still answer.
+    A silence holds only if **every** Alertmanager has it. The script creates it on alertmanager-1 and alertmanager-3, so alertmanager-2 depends on gossip.
 
     Before a maintenance, check that each Alertmanager lists the silence.
+
 grading: {pass: 70}

@@ -35,8 +35,6 @@ texts:
     de: "{{from}} hat „resolved“ gesendet, aber die App ist noch ausgefallen."
   - en: Test the cluster
     de: Cluster testen
-  - en: All three run release 0.33, without a silence
-    de: Alle drei laufen mit Version 0.33, ohne Silence
   - en: The cluster is upgraded, and no further notification about the app arrived.
     de: Der Cluster ist aktualisiert, und über die App kam keine weitere Benachrichtigung an.
   - en: Not all three ran release 0.33 during the test.
@@ -55,15 +53,17 @@ texts:
     de: Zwei Alarme sind aktiv, aber der Webhook bekam nur einen. Warum? Und was hat ein neu gestarteter Alertmanager noch, wenn er kein Volume hat?
   - en: NoOrders is held back only while an Alertmanager has AppDown. Read in `rules.yml` how often Prometheus evaluates each of them.
     de: NoOrders wird nur zurückgehalten, solange ein Alertmanager AppDown hat. Lies in `rules.yml`, wie oft Prometheus jede der beiden Regeln auswertet.
-  - en: AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until it is ready.
-    de: AppDown kommt nur alle {{slow}}. Ergänze `--dispatch.start-delay={{delay}}`. Starte einen Alertmanager nach dem anderen neu, und warte, bis er bereit ist.
-  - en: |-
-      A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log. Two quiet ways, each one node at a time:
-
-      - **Set `--dispatch.start-delay`** longer than {{slow}}, the interval of the slowest rule. This takes 3 actions.
-      - **Silence NoOrders** first. Expire the silence when all three have AppDown again. This takes 5 actions, and needs no new flag.
-    de: |-
-      Ein neu gestarteter Alertmanager hat keine Alarme, also kann NoOrders ankommen, bevor AppDown es unterdrückt. Ohne Volume braucht er außerdem einen laufenden Peer für sein Benachrichtigungsprotokoll. Zwei leise Wege, jeweils ein Knoten nach dem anderen:
-
-      - **Setze `--dispatch.start-delay`** länger als {{slow}}, das Intervall der langsamsten Regel. Das braucht 3 Aktionen.
-      - **Lege zuerst eine Silence für NoOrders an.** Beende sie, wenn alle drei AppDown wieder haben. Das braucht 5 Aktionen und kein neues Flag.
+  - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
+    de: "**Deine Silence hat die Lücke überbrückt.** Sie hielt NoOrders zurück, bis die Alertmanager AppDown wieder hatten."
+  - en: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
+    de: "**Deine Startverzögerung hat die Lücke überbrückt.** Wähle sie im Betrieb länger als das Resend-Delay plus das Intervall der langsamsten Regel. Nimm bei Standardwerten `135s`."
+  - en: Nobody is woken, and all three run 0.33 without a silence
+    de: Niemand wird geweckt, und alle drei laufen mit 0.33 ohne Silence
+  - en: Each Alertmanager can notify alone
+    de: Jeder Alertmanager kann allein benachrichtigen
+  - en: In a copy of your cluster, each one notified while the other two were down.
+    de: In einer Kopie deines Clusters hat jeder benachrichtigt, während die anderen zwei aus waren.
+  - en: AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until its delay is over.
+    de: AppDown kommt nur alle {{slow}}. Ergänze `--dispatch.start-delay={{delay}}`. Starte einen Alertmanager nach dem anderen neu, und warte, bis seine Verzögerung vorbei ist.
+  - en: "A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log.\n\nThis lab shortens `--rules.alert.resend-delay`. Its default is 1 minute, so real alerts take longer to come back."
+    de: "Ein neu gestarteter Alertmanager hat keine Alarme, also kann NoOrders ankommen, bevor AppDown es unterdrückt. Ohne Volume braucht er außerdem einen laufenden Peer für sein Benachrichtigungsprotokoll.\n\nDieses Lab verkürzt `--rules.alert.resend-delay`. Der Standard ist 1 Minute, echte Alarme kommen also später zurück."

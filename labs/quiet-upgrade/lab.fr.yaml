@@ -35,8 +35,6 @@ texts:
     fr: "{{from}} a envoyé « resolved », mais l'app est toujours en panne."
   - en: Test the cluster
     fr: Tester le cluster
-  - en: All three run release 0.33, without a silence
-    fr: Les trois tournent en version 0.33, sans silence
   - en: The cluster is upgraded, and no further notification about the app arrived.
     fr: Le cluster est à niveau, et aucune autre notification sur l'app n'est arrivée.
   - en: Not all three ran release 0.33 during the test.
@@ -55,15 +53,17 @@ texts:
     fr: Deux alertes sont actives, mais le webhook n'en a reçu qu'une. Pourquoi ? Et que reste-t-il à un Alertmanager redémarré s'il n'a pas de volume ?
   - en: NoOrders is held back only while an Alertmanager has AppDown. Read in `rules.yml` how often Prometheus evaluates each of them.
     fr: NoOrders n'est retenue que tant qu'un Alertmanager a AppDown. Lisez dans `rules.yml` à quel rythme Prometheus évalue chacune.
-  - en: AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until it is ready.
-    fr: AppDown n'arrive que toutes les {{slow}}. Ajoutez `--dispatch.start-delay={{delay}}`. Redémarrez un Alertmanager à la fois et attendez qu'il soit prêt.
-  - en: |-
-      A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log. Two quiet ways, each one node at a time:
-
-      - **Set `--dispatch.start-delay`** longer than {{slow}}, the interval of the slowest rule. This takes 3 actions.
-      - **Silence NoOrders** first. Expire the silence when all three have AppDown again. This takes 5 actions, and needs no new flag.
-    fr: |-
-      Un Alertmanager redémarré n'a pas d'alertes, donc NoOrders peut arriver avant qu'AppDown ne l'inhibe. Sans volume, il lui faut aussi un pair en marche pour son journal des notifications. Deux façons discrètes, un nœud à la fois :
-
-      - **Réglez `--dispatch.start-delay`** au-delà de {{slow}}, l'intervalle de la règle la plus lente. Il faut 3 actions.
-      - **Mettez d'abord NoOrders sous silence.** Faites expirer ce silence quand les trois ont de nouveau AppDown. Il faut 5 actions, et aucune nouvelle option.
+  - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
+    fr: "**Votre silence a couvert le trou.** Il a retenu NoOrders jusqu'à ce que les Alertmanagers aient de nouveau AppDown."
+  - en: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
+    fr: "**Votre délai de démarrage a couvert le trou.** En production, il doit dépasser le délai de renvoi plus l'intervalle de la règle la plus lente. Avec les valeurs par défaut, prenez `135s`."
+  - en: Nobody is woken, and all three run 0.33 without a silence
+    fr: Personne n'est réveillé, et les trois tournent en 0.33 sans silence
+  - en: Each Alertmanager can notify alone
+    fr: Chaque Alertmanager peut notifier seul
+  - en: In a copy of your cluster, each one notified while the other two were down.
+    fr: Dans une copie de votre cluster, chacun a notifié pendant la panne des deux autres.
+  - en: AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until its delay is over.
+    fr: AppDown n'arrive que toutes les {{slow}}. Ajoutez `--dispatch.start-delay={{delay}}`. Redémarrez un Alertmanager à la fois et attendez la fin de son délai.
+  - en: "A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log.\n\nThis lab shortens `--rules.alert.resend-delay`. Its default is 1 minute, so real alerts take longer to come back."
+    fr: "Un Alertmanager redémarré n'a pas d'alertes, donc NoOrders peut arriver avant qu'AppDown ne l'inhibe. Sans volume, il lui faut aussi un pair en marche pour son journal des notifications.\n\nCe lab raccourcit `--rules.alert.resend-delay`. Il vaut 1 minute par défaut, donc les vraies alertes reviennent plus tard."

@@ -117,9 +117,14 @@ steps:
       - play: {}
       - run_until: {check: alive}
       - run_until: {check: upgraded}
+    ways:
+      - when: {event: {kind: silence.created}}
+        say: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
+      - when: {config: {at: any, flag: dispatch.start-delay}}
+        say: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
     checks:
       - id: upgraded
-        title: All three run release 0.33, without a silence
+        title: Nobody is woken, and all three run 0.33 without a silence
         points: 60
         all:
           - config: {at: [alertmanager-1, alertmanager-2, alertmanager-3], flag: like, equals: "0.33", in_use: true}
@@ -142,15 +147,20 @@ steps:
         pass: "{{from}} reported the canary."
         fail:
           - say: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing.
+      - id: survives
+        title: Each Alertmanager can notify alone
+        points: 0
+        drill: {trials: [{kill: [alertmanager-2, alertmanager-3]}, {kill: [alertmanager-1, alertmanager-3]}, {kill: [alertmanager-1, alertmanager-2]}], promises: [notified, in-time]}
+        pass: In a copy of your cluster, each one notified while the other two were down.
     hints:
       - {after: 2m, say: "Two alerts are firing, but the webhook got only one. Why? And what does a restarted Alertmanager still have, if it has no volume?"}
       - {after: 4m, cost: 5, say: "NoOrders is held back only while an Alertmanager has AppDown. Read in `rules.yml` how often Prometheus evaluates each of them."}
-      - {after: 6m, cost: 15, say: "AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until it is ready."}
+      - {after: 6m, cost: 15, say: "AppDown comes only every {{slow}}. Add `--dispatch.start-delay={{delay}}`. Restart one Alertmanager at a time, and wait until its delay is over."}
 
 finish:
   text: |-
-    A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log. Two quiet ways, each one node at a time:
+    A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log.
 
-    - **Set `--dispatch.start-delay`** longer than {{slow}}, the interval of the slowest rule. This takes 3 actions.
-    - **Silence NoOrders** first. Expire the silence when all three have AppDown again. This takes 5 actions, and needs no new flag.
+    This lab shortens `--rules.alert.resend-delay`. Its default is 1 minute, so real alerts take longer to come back.
+
 grading: {pass: 70}

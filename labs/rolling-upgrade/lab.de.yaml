@@ -72,15 +72,15 @@ texts:
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und starte nur alertmanager-2 neu.
   - en: app-1 is running again, so there is no alert. Try this step again.
-    de: app-1 läuft wieder, also gibt es keinen Alarm. Wiederhole den Schritt.
+    de: app-1 läuft wieder, also gibt es keinen Alarm. Drücke „Schritt wiederholen“.
   - en: You changed the file of an Alertmanager, but this step needs only a restart. Try this step again, and restart alertmanager-2 during the pause.
-    de: Du hast die Datei eines Alertmanagers geändert, aber dieser Schritt braucht nur einen Neustart. Wiederhole den Schritt, und starte alertmanager-2 während der Pause neu.
+    de: Du hast die Datei eines Alertmanagers geändert, aber dieser Schritt braucht nur einen Neustart. Drücke „Schritt wiederholen“, und starte alertmanager-2 während der Pause neu.
   - en: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
-    de: Du hast alertmanager-1 neu gestartet. Wiederhole den Schritt, und nimm alertmanager-2.
+    de: Du hast alertmanager-1 neu gestartet. Drücke „Schritt wiederholen“, und nimm alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.
-    de: Du hast auch alertmanager-1 neu gestartet. Vielleicht hat er PageSlow zuerst gesendet. Wiederhole den Schritt, und starte nur alertmanager-2 neu.
+    de: Du hast auch alertmanager-1 neu gestartet. Vielleicht hat er PageSlow zuerst gesendet. Drücke „Schritt wiederholen“, und starte nur alertmanager-2 neu.
   - en: alertmanager-2 sent no PageSlow in time. It sends one only if it is ready before AppDown arrives again. Try this step again, and restart it during the pause.
-    de: alertmanager-2 hat PageSlow nicht rechtzeitig gesendet. Das tut er nur, wenn er bereit ist, bevor AppDown wieder ankommt. Wiederhole den Schritt und starte ihn während der Pause neu.
+    de: alertmanager-2 hat PageSlow nicht rechtzeitig gesendet. Das tut er nur, wenn er bereit ist, bevor AppDown wieder ankommt. Drücke „Schritt wiederholen“ und starte ihn während der Pause neu.
   - en: AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”.
     de: AppDown ist gerade angekommen und kommt in {{slow}} wieder. Starte alertmanager-2 jetzt neu und klick dann auf „Weiter“.
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
@@ -113,8 +113,6 @@ texts:
     de: PageSlow für app-2 ist nicht auf beiden Alertmanagern unterdrückt. Klick auf „Schritt wiederholen“.
   - en: Restart alertmanager-2 safely
     de: alertmanager-2 sicher neu starten
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. This is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
-    de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. Das ist länger, als AppDown bis zum nächsten Mal braucht. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: alertmanager-2 waits long enough
     de: alertmanager-2 wartet lange genug
   - en: It notifies only after every rule has sent its alerts again.
@@ -131,24 +129,18 @@ texts:
     de: alertmanager-2 hat das Flag --dispatch.start-delay noch nicht.
   - en: No notification arrives
     de: Es kommt keine Benachrichtigung
-  - en: When alertmanager-2 was allowed to notify, it already had AppDown. So it held back PageSlow.
-    de: Als alertmanager-2 benachrichtigen durfte, hatte er AppDown schon. Also hielt er PageSlow zurück.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
     de: Ohne eine ausreichend lange Wartezeit zählt das nicht. Setze zuerst das Flag, dann starte alertmanager-2 neu.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
-    de: Eine App läuft wieder, also sind ihre Alarme vorbei. Wiederhole den Schritt, und lass beide Apps gestoppt.
+    de: Eine App läuft wieder, also sind ihre Alarme vorbei. Drücke „Schritt wiederholen“, und lass beide Apps gestoppt.
   - en: The webhook received a notification. Press “Try this step again”.
     de: Der Webhook hat eine Benachrichtigung erhalten. Klick auf „Schritt wiederholen“.
   - en: Each flag has a row of its own. Alertmanager reads its flags only when it starts.
     de: Jedes Flag hat seine eigene Zeile. Alertmanager liest seine Flags nur beim Start.
   - en: Restart alertmanager-1 safely
     de: alertmanager-1 sicher neu starten
-  - en: 'First look at **alertmanager-2**: it must be ready, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
-    de: 'Sieh dir zuerst **alertmanager-2** an: Er muss bereit sein, und beide Alertmanager müssen 2 von 2 Peers sehen. Dann mach dasselbe mit **alertmanager-1**: Füge `--dispatch.start-delay={{delay}}` hinzu und drücke **Neu starten**.'
   - en: alertmanager-1 waits long enough
     de: alertmanager-1 wartet lange genug
-  - en: Both Alertmanagers have the flag, so the next upgrade is safe as well.
-    de: Beide Alertmanager haben das Flag. Auch das nächste Upgrade ist damit sicher.
   - en: The flag is set, but alertmanager-1 is still running without it. Press “Restart”.
     de: Das Flag ist gesetzt, aber alertmanager-1 läuft noch ohne. Drücke „Neu starten“.
   - en: alertmanager-1 started without --dispatch.start-delay. Add the flag, then restart it once more.
@@ -181,14 +173,23 @@ texts:
     de: Prometheus sendet jeden Alarm an beide Alertmanager, ob sie benachrichtigen oder nicht.
   - en: Yes. But if you restart both at the same time, nobody notifies until the delay is over.
     de: Ja. Startest du aber beide gleichzeitig neu, benachrichtigt niemand, bis die Wartezeit vorbei ist.
-  - en: Restart one Alertmanager. Wait until it is ready and both see 2 members, then restart the next one. Different versions may run side by side meanwhile. Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. By default, Prometheus repeats an alert at most once a minute.
-    de: |-
-      Starte einen Alertmanager neu. Warte, bis er bereit ist und beide 2 Mitglieder sehen. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.
-
-      Alertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Prometheus wiederholt einen Alarm normalerweise höchstens einmal pro Minute.
   - en: Both Alertmanagers are stopped, so nobody can notify. Start both, then restart only alertmanager-2.
     de: Beide Alertmanager sind gestoppt, also kann niemand benachrichtigen. Starte beide und dann nur alertmanager-2 neu.
   - en: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
     de: alertmanager-2 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     de: alertmanager-1 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
+    de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. In diesem Lab ist das länger, als AppDown bis zum nächsten Mal braucht. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
+    de: AppDown kam während der Startverzögerung zurück, also hält alertmanager-2 PageSlow zurück.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: "First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**."
+    de: "Sieh dir zuerst **alertmanager-2** an: Seine Startverzögerung muss vorbei sein, und beide Alertmanager müssen 2 von 2 Peers sehen. Dann mach dasselbe mit **alertmanager-1**: Füge `--dispatch.start-delay={{delay}}` hinzu und drücke **Neu starten**."
+  - en: Both Alertmanagers now run with the flag.
+    de: Beide Alertmanager laufen jetzt mit dem Flag.
+  - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
+    de: "Wähle die Startverzögerung länger als das Resend-Delay plus das längste Regelintervall. Beide sind standardmäßig 1 Minute, nimm also `135s`.\n\nStarte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.\n\nAlertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten."

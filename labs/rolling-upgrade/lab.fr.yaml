@@ -72,15 +72,15 @@ texts:
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et redémarrez seulement alertmanager-2.
   - en: app-1 is running again, so there is no alert. Try this step again.
-    fr: app-1 tourne de nouveau, il n'y a donc pas d'alerte. Recommencez cette étape.
+    fr: app-1 tourne de nouveau, il n'y a donc pas d'alerte. Cliquez sur « Recommencer cette étape ».
   - en: You changed the file of an Alertmanager, but this step needs only a restart. Try this step again, and restart alertmanager-2 during the pause.
-    fr: Vous avez modifié le fichier d'un Alertmanager, mais cette étape ne demande qu'un redémarrage. Recommencez cette étape et redémarrez alertmanager-2 pendant la pause.
+    fr: Vous avez modifié le fichier d'un Alertmanager, mais cette étape ne demande qu'un redémarrage. Cliquez sur « Recommencer cette étape » et redémarrez alertmanager-2 pendant la pause.
   - en: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
-    fr: Vous avez redémarré alertmanager-1. Recommencez cette étape et redémarrez alertmanager-2.
+    fr: Vous avez redémarré alertmanager-1. Cliquez sur « Recommencer cette étape » et redémarrez alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.
-    fr: Vous avez aussi redémarré alertmanager-1, qui a peut-être envoyé PageSlow en premier. Recommencez cette étape et ne redémarrez qu'alertmanager-2.
+    fr: Vous avez aussi redémarré alertmanager-1, qui a peut-être envoyé PageSlow en premier. Cliquez sur « Recommencer cette étape » et ne redémarrez qu'alertmanager-2.
   - en: alertmanager-2 sent no PageSlow in time. It sends one only if it is ready before AppDown arrives again. Try this step again, and restart it during the pause.
-    fr: alertmanager-2 n'a pas envoyé PageSlow à temps. Il ne le fait que s'il est prêt avant qu'AppDown n'arrive de nouveau. Recommencez cette étape et redémarrez-le pendant la pause.
+    fr: alertmanager-2 n'a pas envoyé PageSlow à temps. Il ne le fait que s'il est prêt avant qu'AppDown n'arrive de nouveau. Cliquez sur « Recommencer cette étape » et redémarrez-le pendant la pause.
   - en: AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”.
     fr: AppDown vient d'arriver et revient dans {{slow}}. Redémarrez alertmanager-2 maintenant, puis cliquez sur « Continuer ».
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
@@ -113,8 +113,6 @@ texts:
     fr: PageSlow pour app-2 n'est pas supprimée sur les deux Alertmanagers. Cliquez sur « Recommencer cette étape ».
   - en: Restart alertmanager-2 safely
     fr: Redémarrer alertmanager-2 sans risque
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. This is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
-    fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. C'est plus long que le temps entre deux AppDown. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: alertmanager-2 waits long enough
     fr: alertmanager-2 attend assez longtemps
   - en: It notifies only after every rule has sent its alerts again.
@@ -131,24 +129,18 @@ texts:
     fr: alertmanager-2 n'a pas encore l'option --dispatch.start-delay.
   - en: No notification arrives
     fr: Aucune notification n'arrive
-  - en: When alertmanager-2 was allowed to notify, it already had AppDown. So it held back PageSlow.
-    fr: Quand alertmanager-2 a pu notifier, il avait déjà AppDown. Il a donc retenu PageSlow.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
     fr: Sans une attente assez longue, cela ne compte pas. Mettez d'abord l'option, puis redémarrez alertmanager-2.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
-    fr: Une app tourne de nouveau, ses alertes sont donc terminées. Recommencez cette étape et laissez les deux apps arrêtées.
+    fr: Une app tourne de nouveau, ses alertes sont donc terminées. Cliquez sur « Recommencer cette étape » et laissez les deux apps arrêtées.
   - en: The webhook received a notification. Press “Try this step again”.
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
   - en: Each flag has a row of its own. Alertmanager reads its flags only when it starts.
     fr: Chaque option a sa propre ligne. Alertmanager ne lit ses options qu'au démarrage.
   - en: Restart alertmanager-1 safely
     fr: Redémarrer alertmanager-1 sans risque
-  - en: 'First look at **alertmanager-2**: it must be ready, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
-    fr: 'Regardez d''abord **alertmanager-2** : il doit être prêt, et les deux Alertmanagers doivent voir 2 pairs sur 2. Faites ensuite de même avec **alertmanager-1** : ajoutez `--dispatch.start-delay={{delay}}` et appuyez sur **Redémarrer**.'
   - en: alertmanager-1 waits long enough
     fr: alertmanager-1 attend assez longtemps
-  - en: Both Alertmanagers have the flag, so the next upgrade is safe as well.
-    fr: Les deux Alertmanagers ont l'option. La prochaine mise à jour est donc sans risque, elle aussi.
   - en: The flag is set, but alertmanager-1 is still running without it. Press “Restart”.
     fr: L'option est écrite, mais alertmanager-1 tourne encore sans elle. Appuyez sur « Redémarrer ».
   - en: alertmanager-1 started without --dispatch.start-delay. Add the flag, then restart it once more.
@@ -181,14 +173,23 @@ texts:
     fr: Prometheus envoie chaque alerte aux deux Alertmanagers, qu'ils notifient ou non.
   - en: Yes. But if you restart both at the same time, nobody notifies until the delay is over.
     fr: Oui. Mais si vous redémarrez les deux en même temps, personne ne notifie avant la fin de l'attente.
-  - en: Restart one Alertmanager. Wait until it is ready and both see 2 members, then restart the next one. Different versions may run side by side meanwhile. Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. By default, Prometheus repeats an alert at most once a minute.
-    fr: |-
-      Redémarrez un Alertmanager. Attendez qu'il soit prêt et que les deux voient 2 membres, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.
-
-      Alertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, Prometheus répète une alerte au plus une fois par minute.
   - en: Both Alertmanagers are stopped, so nobody can notify. Start both, then restart only alertmanager-2.
     fr: Les deux Alertmanagers sont arrêtés, personne ne peut donc notifier. Démarrez les deux, puis redémarrez seulement alertmanager-2.
   - en: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
     fr: alertmanager-2 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     fr: alertmanager-1 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
+    fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. Dans ce lab, c'est plus long que le temps entre deux AppDown. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
+    fr: AppDown est revenue pendant le délai de démarrage, donc alertmanager-2 retient PageSlow.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: "First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**."
+    fr: "Regardez d'abord **alertmanager-2** : son délai de démarrage doit être écoulé, et les deux Alertmanagers doivent voir 2 pairs sur 2. Faites ensuite de même avec **alertmanager-1** : ajoutez `--dispatch.start-delay={{delay}}` et appuyez sur **Redémarrer**."
+  - en: Both Alertmanagers now run with the flag.
+    fr: Les deux Alertmanagers tournent maintenant avec l'option.
+  - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
+    fr: "Le délai de démarrage doit dépasser le délai de renvoi plus le plus long intervalle de règle. Chacun vaut 1 minute par défaut, prenez donc `135s`.\n\nRedémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.\n\nAlertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes."

@@ -246,7 +246,7 @@ steps:
     title: Restart alertmanager-2 safely
     text: >-
       A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*.
-      The name is `--dispatch.start-delay`, the value `{{delay}}`. This is longer than AppDown needs to come again. Press **Restart**.
+      The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**.
       No notification may arrive in the next {{quiet}}.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
@@ -281,7 +281,7 @@ steps:
           - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 150s, classroom: 20s}}
         guard: true
-        pass: When alertmanager-2 was allowed to notify, it already had AppDown. So it held back PageSlow.
+        pass: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
@@ -292,13 +292,18 @@ steps:
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
           - say: The webhook received a notification. Press “Try this step again”.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 60s, say: "Each flag has a row of its own. Alertmanager reads its flags only when it starts."}
 
   - id: upgrade-2
     title: Restart alertmanager-1 safely
     text: >-
-      First look at **alertmanager-2**: it must be ready, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**:
+      First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**:
       add `--dispatch.start-delay={{delay}}` and press **Restart**.
     kind: repair
     production: >-
@@ -314,7 +319,7 @@ steps:
         points: 5
         config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}, in_use: true}
         eventually: {within: 15m}
-        pass: Both Alertmanagers have the flag, so the next upgrade is safe as well.
+        pass: Both Alertmanagers now run with the flag.
         fail:
           - when: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
             say: The flag is set, but alertmanager-1 is still running without it. Press “Restart”.
@@ -343,6 +348,11 @@ steps:
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
           - say: The webhook received a notification. Press “Try this step again”.
+      - id: still-survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
 
   - id: cost
     title: What does the flag cost?
@@ -372,10 +382,11 @@ steps:
         pass: Yes. But if you restart both at the same time, nobody notifies until the delay is over.
 
 finish:
-  text: >-
-    Restart one Alertmanager. Wait until it is ready and both see 2 members, then restart the next one. Different versions may run side by side meanwhile.
+  text: |-
+    Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.
 
+    Restart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.
 
-    Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again.
-    By default, Prometheus repeats an alert at most once a minute.
+    Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes.
+
 grading: {pass: 70}

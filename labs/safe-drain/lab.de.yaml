@@ -51,17 +51,15 @@ texts:
     de: Ein Budget zählt die bereiten Pods, die sein Selektor erfasst. Wann nennt diese Probe ein Prometheus bereit, und wann beantwortet es Abfragen?
   - en: Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503.
     de: Vergleiche das Label in `budget.yaml` mit dem der Pods. Und während Prometheus sein Log nachspielt, beantwortet es `/-/healthy` mit 200, aber `/-/ready` mit 503.
-  - en: |-
-      The budget selected no pod, and the probe called a pod ready while it still replayed its log. Two repairs:
-
-      - **Correct the selector of the budget, and probe `/-/ready`.** This takes 2 lines.
-      - **Correct the selector, and add a `startupProbe` on `/-/ready`.** Kubernetes runs no readiness probe until that one has passed.
-
-      A long `initialDelaySeconds` also works, but only until the log has grown. On a real cluster, `kubectl get pdb` shows how many disruptions a budget allows.
-    de: |-
-      Das Budget erfasste keinen Pod, und die Probe nannte einen Pod bereit, der noch sein Log nachspielte. Zwei Reparaturen:
-
-      - **Korrigiere den Selektor des Budgets, und prüfe `/-/ready`.** Das braucht 2 Zeilen.
-      - **Korrigiere den Selektor, und ergänze eine `startupProbe` auf `/-/ready`.** Bis sie bestanden ist, führt Kubernetes keine Readiness-Probe aus.
-
-      Ein langes `initialDelaySeconds` geht auch, aber nur, bis das Log gewachsen ist. In einem echten Cluster zeigt `kubectl get pdb`, wie viele Unterbrechungen ein Budget erlaubt.
+  - en: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its replay."
+    de: "**Deine Readiness-Probe fragt `/-/ready`.** Das Budget zählt einen Pod also erst nach dem Einlesen."
+  - en: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
+    de: "**Deine Startup-Probe fragt `/-/ready`.** Bis sie bestanden ist, führt Kubernetes keine Readiness-Probe aus."
+  - en: The repair holds for a longer replay, too
+    de: Die Reparatur hält auch bei längerem Einlesen
+  - en: Kubernetes asks Prometheus whether its replay is over.
+    de: Kubernetes fragt Prometheus, ob das Einlesen fertig ist.
+  - en: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
+    de: Keine Probe fragt, ob das Einlesen fertig ist. Auch eine feste Wartezeit hilft nur, bis das Log gewachsen ist.
+  - en: "The budget selected no pod, and the probe called a pod ready while it still replayed its log.\n\nOn a real cluster, `kubectl get pdb` shows how many disruptions a budget allows."
+    de: "Das Budget erfasste keinen Pod, und die Probe nannte einen Pod bereit, der noch sein Log nachspielte.\n\nIn einem echten Cluster zeigt `kubectl get pdb`, wie viele Unterbrechungen ein Budget erlaubt."

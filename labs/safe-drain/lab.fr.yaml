@@ -51,17 +51,15 @@ texts:
     fr: Un budget compte les pods prêts que retient son sélecteur. Quand cette sonde dit-elle un Prometheus prêt, et quand répond-il aux requêtes ?
   - en: Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503.
     fr: Comparez le label de `budget.yaml` à celui des pods. Et pendant qu'il rejoue son journal, Prometheus répond 200 à `/-/healthy`, mais 503 à `/-/ready`.
-  - en: |-
-      The budget selected no pod, and the probe called a pod ready while it still replayed its log. Two repairs:
-
-      - **Correct the selector of the budget, and probe `/-/ready`.** This takes 2 lines.
-      - **Correct the selector, and add a `startupProbe` on `/-/ready`.** Kubernetes runs no readiness probe until that one has passed.
-
-      A long `initialDelaySeconds` also works, but only until the log has grown. On a real cluster, `kubectl get pdb` shows how many disruptions a budget allows.
-    fr: |-
-      Le budget ne retenait aucun pod, et la sonde disait prêt un pod qui rejouait encore son journal. Deux réparations :
-
-      - **Corrigez le sélecteur du budget, et sondez `/-/ready`.** Il faut 2 lignes.
-      - **Corrigez le sélecteur, et ajoutez une `startupProbe` sur `/-/ready`.** Kubernetes ne lance aucune sonde de disponibilité avant sa réussite.
-
-      Un long `initialDelaySeconds` marche aussi, jusqu'à ce que le journal grossisse. Sur un vrai cluster, `kubectl get pdb` montre combien de perturbations un budget autorise.
+  - en: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its replay."
+    fr: "**Votre sonde de disponibilité interroge `/-/ready`.** Le budget ne compte donc un pod qu'après sa relecture."
+  - en: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
+    fr: "**Votre sonde de démarrage interroge `/-/ready`.** Kubernetes ne lance aucune sonde de disponibilité avant sa réussite."
+  - en: The repair holds for a longer replay, too
+    fr: La réparation tient aussi pour une relecture plus longue
+  - en: Kubernetes asks Prometheus whether its replay is over.
+    fr: Kubernetes demande à Prometheus si sa relecture est finie.
+  - en: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
+    fr: Aucune sonde ne demande si la relecture est finie. Même un délai fixe ne marcherait que jusqu'à ce que le journal grossisse.
+  - en: "The budget selected no pod, and the probe called a pod ready while it still replayed its log.\n\nOn a real cluster, `kubectl get pdb` shows how many disruptions a budget allows."
+    fr: "Le budget ne retenait aucun pod, et la sonde disait prêt un pod qui rejouait encore son journal.\n\nSur un vrai cluster, `kubectl get pdb` montre combien de perturbations un budget autorise."

@@ -78,6 +78,11 @@ steps:
       - wait: 30s
       - play: {}
       - run_until: {check: served}
+    ways:
+      - when: &readiness {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.readinessProbe.httpGet.path, equals: /-/ready, in_use: true}}
+        say: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its replay."
+      - when: &startup {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.startupProbe.httpGet.path, equals: /-/ready, in_use: true}}
+        say: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
     checks:
       - id: served
         title: One Prometheus answers all the time
@@ -105,6 +110,14 @@ steps:
           - when: {event: {kind: eviction.refused}}
             say: The upgrade did not end in time, because the budget kept a pod from leaving.
           - say: The upgrade did not end in time.
+      - id: lasting
+        title: The repair holds for a longer replay, too
+        points: 0
+        any: [*readiness, *startup]
+        eventually: {within: 40s}
+        pass: Kubernetes asks Prometheus whether its replay is over.
+        fail:
+          - say: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
     hints:
       - {after: 2m, say: "Upgrade the machines, and watch the second eviction. Which object should have refused it, and which pods does that object cover?"}
       - {after: 4m, cost: 5, say: "A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?"}
@@ -112,10 +125,8 @@ steps:
 
 finish:
   text: |-
-    The budget selected no pod, and the probe called a pod ready while it still replayed its log. Two repairs:
+    The budget selected no pod, and the probe called a pod ready while it still replayed its log.
 
-    - **Correct the selector of the budget, and probe `/-/ready`.** This takes 2 lines.
-    - **Correct the selector, and add a `startupProbe` on `/-/ready`.** Kubernetes runs no readiness probe until that one has passed.
+    On a real cluster, `kubectl get pdb` shows how many disruptions a budget allows.
 
-    A long `initialDelaySeconds` also works, but only until the log has grown. On a real cluster, `kubectl get pdb` shows how many disruptions a budget allows.
 grading: {pass: 70}

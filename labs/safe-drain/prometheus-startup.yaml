@@ -35,3 +35,5 @@ spec:
             port: 9090
           periodSeconds: 2
           failureThreshold: 300
+# A real cluster also needs volumeClaimTemplates.
+# Here, the lab gives each pod its volume.

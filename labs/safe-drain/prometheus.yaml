@@ -29,3 +29,5 @@ spec:
             path: /-/healthy
             port: 9090
           periodSeconds: 2
+# A real cluster also needs volumeClaimTemplates.
+# Here, the lab gives each pod its volume.

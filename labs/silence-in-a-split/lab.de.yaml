@@ -175,3 +175,5 @@ texts:
     de: alertmanager-2 hat benachrichtigt oder hatte die Silence nicht die ganze Zeit. Klick auf „Schritt wiederholen“ und stopp nur die App.
   - en: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."
     de: "Vergleiche zwei Zeiten: wann Prometheus aufhört, „resolved“ zu schicken, und wann die Silence endet."
+  - en: A silence for AppDown is still active. Expire it.
+    de: Eine Silence für AppDown ist noch aktiv. Beende sie.

@@ -175,3 +175,5 @@ texts:
     fr: alertmanager-2 a notifié, ou n'a pas eu le silence tout le temps. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
   - en: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."
     fr: "Comparez deux moments : quand Prometheus cesse d'envoyer « resolved », et quand le silence se termine."
+  - en: A silence for AppDown is still active. Expire it.
+    fr: Un silence pour AppDown est encore actif. Faites-le expirer.

@@ -264,6 +264,7 @@ steps:
     title: Expire the silence
     text: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
     kind: do
+    evidence: {silence: AppDown}
     production: >-
       amtool --alertmanager.url=http://127.0.0.1:9093 silence expire $(amtool --alertmanager.url=http://127.0.0.1:9093 silence query -q alertname=AppDown)
     anchor: {kind: silence.expired, by: api}
@@ -283,6 +284,8 @@ steps:
             say: The app is stopped, so its alert is still firing. Start it.
           - when: {notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}}
             say: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
+          - when: {am.silence: {at: any, covers: {alertname: AppDown}, state: active}}
+            say: A silence for AppDown is still active. Expire it.
           - say: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
 
   - id: open

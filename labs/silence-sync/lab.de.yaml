@@ -105,14 +105,6 @@ texts:
     de: Auf alertmanager-2 ist die Silence noch aktiv. Klick auf „Schritt wiederholen“.
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     de: Klick auf **alertmanager-1** und öffne *Silences*. Der Knopf *Beenden* steht auf der Karte der Silence.
-  - en: |-
-      You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
-
-      When the link between them is cut, each side keeps its own list. The lists become the same again when the link is restored.
-    de: |-
-      Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.
-
-      Ist die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleichen sich die Listen an.
   - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
     de: alertmanager-1 hat den Alarm, aber seine Silence deckt ihn ab. Also benachrichtigt er nicht.
   - en: |-
@@ -145,3 +137,5 @@ texts:
     de: Eine Silence für InstanceDown ist wieder aktiv. Klick auf „Schritt wiederholen“ und sende nur den Alarm.
   - en: alertmanager-2 sent no notification in time. Press “Try this step again”.
     de: alertmanager-2 hat nicht rechtzeitig benachrichtigt. Klick auf „Schritt wiederholen“.
+  - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
+    de: "Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.\n\nIst die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleicht der nächste volle Austausch die Listen an. Standardmäßig gibt es alle 60 Sekunden einen."

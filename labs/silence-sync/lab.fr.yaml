@@ -105,14 +105,6 @@ texts:
     fr: Le silence est encore actif sur alertmanager-2. Cliquez sur « Recommencer cette étape ».
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     fr: Cliquez sur **alertmanager-1** et ouvrez *Silences*. Le bouton *Terminer* est sur la carte du silence.
-  - en: |-
-      You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
-
-      When the link between them is cut, each side keeps its own list. The lists become the same again when the link is restored.
-    fr: |-
-      Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.
-
-      Si la liaison entre eux est coupée, chaque côté garde sa propre liste. Les listes redeviennent identiques quand la liaison est rétablie.
   - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
     fr: alertmanager-1 a l'alerte, mais son silence la couvre. Il ne notifie donc pas.
   - en: |-
@@ -145,3 +137,5 @@ texts:
     fr: Un silence pour InstanceDown est de nouveau actif. Cliquez sur « Recommencer cette étape » et envoyez seulement l'alerte.
   - en: alertmanager-2 sent no notification in time. Press “Try this step again”.
     fr: alertmanager-2 n'a pas notifié à temps. Cliquez sur « Recommencer cette étape ».
+  - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
+    fr: "Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.\n\nSi la liaison entre eux est coupée, chaque côté garde sa propre liste. Une fois la liaison rétablie, le prochain échange complet les rend identiques. Par défaut, il a lieu toutes les 60 secondes."

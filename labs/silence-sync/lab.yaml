@@ -186,6 +186,7 @@ steps:
           - am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: expired}
           - am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: expired}
           - not: {am.silence: {at: any, match: {alertname: InstanceDown}, state: active}}
+          - am.equal: {nodes: [alertmanager-1, alertmanager-2], store: silences}
         eventually: {within: 5s}
         pass: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
         fail:
@@ -231,5 +232,5 @@ finish:
   text: |-
     You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 
-    When the link between them is cut, each side keeps its own list. The lists become the same again when the link is restored.
+    When the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds.
 grading: {pass: 70}

@@ -71,8 +71,6 @@ texts:
     de: Die andere App stoppen
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     de: Die Verbindung ist noch getrennt, aber jetzt wissen es beide Alertmanager. Stoppe **app-2** und vergleiche, wann die Benachrichtigungen ankommen.
-  - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
-    de: Diesmal lagen nur {{apart}} dazwischen. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
     de: Erwartet wurden 2 Benachrichtigungen über app-2, bekommen hat der Webhook {{count}}. Klick auf „Schritt wiederholen“.
   - en: Restore the link
@@ -133,3 +131,5 @@ texts:
     de: Jeder Alertmanager hat benachrichtigt, als er allein war. Hat er vorher jemanden gefragt?
   - en: Does a longer peer timeout help?
     de: Hilft ein längerer Peer-Timeout?
+  - en: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
+    de: Diesmal betrug ihr Abstand {{apart}}. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.

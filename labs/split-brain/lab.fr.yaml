@@ -71,8 +71,6 @@ texts:
     fr: Arrêter l'autre app
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     fr: La liaison est toujours coupée, mais les deux Alertmanagers le savent maintenant. Arrêtez **app-2** et comparez l'heure d'arrivée des notifications.
-  - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
-    fr: Cette fois, seulement {{apart}} les séparent. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
     fr: 2 notifications sur app-2 étaient attendues, le webhook en a reçu {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: Restore the link
@@ -133,3 +131,5 @@ texts:
     fr: Chaque Alertmanager a notifié quand il était seul. A-t-il d'abord demandé à quelqu'un ?
   - en: Does a longer peer timeout help?
     fr: Un délai des pairs plus long aide-t-il ?
+  - en: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
+    fr: Cette fois, leur écart était de {{apart}}. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.

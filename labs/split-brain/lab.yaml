@@ -175,7 +175,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 70s], classroom: [4s, 6s]}, apart: {min: 0s, max: 500ms}}
         tolerance: 2s
-        pass: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
+        pass: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
         fail:
           - say: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
 

@@ -45,26 +45,14 @@ texts:
     de: Die Server haben den Speicher noch nicht vermisst. Klick auf „Schritt wiederholen“.
   - en: Choose an alert
     de: Einen Alarm wählen
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Try these three on **prometheus-1**.
-    de: Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Probiere diese drei auf **prometheus-1**.
   - en: Failed samples
     de: Fehlgeschlagene Messwerte
   - en: Pending samples
     de: Wartende Messwerte
-  - en: Targets that are up
-    de: Erreichbare Targets
   - en: The metric
     de: Die Metrik
-  - en: Which one shows that the store is away?
-    de: Welche zeigt, dass der Speicher weg ist?
   - en: Draw it. A sample counts as failed only when Prometheus gives up, and it is still trying.
     de: Zeichne sie. Ein Messwert gilt erst als fehlgeschlagen, wenn Prometheus aufgibt, und es versucht es noch.
-  - en: The store is not a target of these servers, so it has no “up”.
-    de: Der Speicher ist kein Target dieser Server, also hat er kein „up“.
-  - en: Right. The samples wait. An alert on failed samples would miss this outage.
-    de: Richtig. Die Messwerte warten. Ein Alarm auf fehlgeschlagene Messwerte würde diesen Ausfall verpassen.
-  - en: Draw all three. Which line changes at the moment at which you stopped the store?
-    de: Zeichne alle drei. Welche Linie ändert sich in dem Moment, in dem du den Speicher gestoppt hast?
   - en: Start the store
     de: Den Speicher starten
   - en: Start **store**, and wait until both servers reach it again.
@@ -107,12 +95,8 @@ texts:
       Benutze nur **Stoppen**, **Abschießen** und **Starten**. Am Ende müssen alle Knoten wieder laufen.
   - en: Samples that only prometheus-1 has
     de: Messwerte, die nur prometheus-1 hat
-  - en: The store lacks {{result}} samples of prometheus-1. They were waiting when the server ended.
-    de: Dem Speicher fehlen {{result}} Messwerte von prometheus-1. Sie warteten, als der Server endete.
   - en: Wiping a disk does not count. Press “Try this step again”.
     de: Eine Platte zu löschen zählt nicht. Klick auf „Schritt wiederholen“.
-  - en: The store lacks fewer than 5 samples. Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
-    de: Dem Speicher fehlen weniger als 5 Messwerte. Verloren gehen kann nur, was prometheus-1 gescrapt und noch nicht gesendet hat. Fünf Scrapes dauern 10 Sekunden.
   - en: prometheus-1 kept running, so it sends all that has waited. Something more has to happen while the store is down.
     de: prometheus-1 lief weiter und sendet deshalb alles, was gewartet hat. Während der Speicher weg ist, muss noch etwas passieren.
   - en: The store has all samples of prometheus-1. Press “Try this step again”.
@@ -155,8 +139,6 @@ texts:
     de: Der Plan
   - en: With which plan do these ten minutes reach the store?
     de: Mit welchem Plan erreichen diese zehn Minuten den Speicher?
-  - en: Wait until the store is back and nothing is pending
-    de: Warten, bis der Speicher zurück ist und nichts mehr wartet
   - en: Restart one server, and the other one five minutes later
     de: Einen Server neu starten, den anderen fünf Minuten später
   - en: Restart both now, with “Stop” instead of “Kill”
@@ -169,15 +151,23 @@ texts:
     de: Richtig. Ein Paar hilft nicht, wenn beide Server während desselben Ausfalls neu starten.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     de: Frag bei jedem Plan, auf welchem Server diese zehn Minuten noch warten, wenn der Speicher zurückkommt.
-  - en: |-
-      While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on pending samples, and do not restart a server that is behind.
-
-      The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
-
-      This exercise also passes with the real Prometheus 3.5 as senders. The store imitates no particular product.
-    de: |-
-      Solange der Speicher weg ist, warten die Messwerte in jedem Prometheus. Startet der Server neu, werden sie nie gesendet. Alarmiere also auf wartende Messwerte, und starte keinen Server neu, der im Rückstand ist.
-
-      Die Dokumentation von Prometheus nennt eine weitere Grenze: Nach etwa zwei Stunden sind nicht gesendete Messwerte verloren. Das zeigt das Labor nicht.
-
-      Diese Übung gelingt auch mit dem echten Prometheus 3.5 als Absender. Der Speicher ahmt kein bestimmtes Produkt nach.
+  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare these three on **prometheus-1**. The lag is the time of its newest sample minus that of the newest sample it has sent. Pending samples are those in its send queue, which has a fixed size.
+    de: Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Vergleiche diese drei auf **prometheus-1**. Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten. Wartende Messwerte stehen in seiner Warteschlange, die eine feste Größe hat.
+  - en: Which one keeps growing during an outage of an hour?
+    de: Welche wächst bei einem Ausfall von einer Stunde immer weiter?
+  - en: Lag in seconds
+    de: Rückstand in Sekunden
+  - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
+    de: Der Wert wächst hier, aber nur, bis die Warteschlange voll ist. Unter Last ist er auch hoch, wenn der Speicher läuft.
+  - en: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
+    de: Richtig. Der Rückstand wächst, solange der Ausfall dauert. Alarmiere also, wenn er 120 Sekunden übersteigt. Ein Alarm auf fehlgeschlagene Messwerte würde diesen Ausfall verpassen.
+  - en: Two lines grow. Which one has an upper limit?
+    de: Zwei Linien steigen. Welche hat eine Obergrenze?
+  - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
+    de: Dem Speicher fehlen Messwerte, die prometheus-1 hat. Sie warteten, als der Server endete.
+  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
+    de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Verloren gehen kann nur, was prometheus-1 gescrapt und noch nicht gesendet hat. Fünf Scrapes dauern 10 Sekunden.
+  - en: Wait until the store is back and the servers have caught up
+    de: Warten, bis der Speicher zurück ist und die Server aufgeholt haben
+  - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."
+    de: "Solange der Speicher weg ist, warten die Messwerte in jedem Prometheus. Startet der Server neu, werden sie nie gesendet. Alarmiere also auf den Remote-Write-Rückstand, und starte keinen Server neu, der im Rückstand ist.\n\nDie Dokumentation von Prometheus nennt eine weitere Grenze: Nach etwa zwei Stunden sind nicht gesendete Messwerte verloren. Das zeigt das Labor nicht."

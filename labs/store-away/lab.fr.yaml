@@ -45,26 +45,14 @@ texts:
     fr: Le stockage n'a pas encore manqué aux serveurs. Cliquez sur « Recommencer cette étape ».
   - en: Choose an alert
     fr: Choisir une alerte
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Try these three on **prometheus-1**.
-    fr: "Personne n'a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Essayez ces trois-là sur **prometheus-1**."
   - en: Failed samples
     fr: Échantillons en échec
   - en: Pending samples
     fr: Échantillons en attente
-  - en: Targets that are up
-    fr: Cibles joignables
   - en: The metric
     fr: La métrique
-  - en: Which one shows that the store is away?
-    fr: Laquelle montre que le stockage est absent ?
   - en: Draw it. A sample counts as failed only when Prometheus gives up, and it is still trying.
     fr: Tracez-la. Un échantillon n'est en échec que si Prometheus abandonne, et il essaie encore.
-  - en: The store is not a target of these servers, so it has no “up”.
-    fr: "Le stockage n'est pas une cible de ces serveurs : il n'a donc pas de « up »."
-  - en: Right. The samples wait. An alert on failed samples would miss this outage.
-    fr: Exact. Les échantillons attendent. Une alerte sur les échantillons en échec manquerait cette panne.
-  - en: Draw all three. Which line changes at the moment at which you stopped the store?
-    fr: Tracez les trois. Quelle ligne change au moment où vous avez arrêté le stockage ?
   - en: Start the store
     fr: Démarrer le stockage
   - en: Start **store**, and wait until both servers reach it again.
@@ -107,12 +95,8 @@ texts:
       N'utilisez que **Arrêter**, **Tuer** et **Démarrer**. À la fin, tous les nœuds doivent être de nouveau en marche.
   - en: Samples that only prometheus-1 has
     fr: Échantillons que seul prometheus-1 possède
-  - en: The store lacks {{result}} samples of prometheus-1. They were waiting when the server ended.
-    fr: Il manque au stockage {{result}} échantillons de prometheus-1. Ils attendaient quand le serveur s'est arrêté.
   - en: Wiping a disk does not count. Press “Try this step again”.
     fr: Effacer un disque ne compte pas. Cliquez sur « Recommencer cette étape ».
-  - en: The store lacks fewer than 5 samples. Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
-    fr: Il manque moins de 5 échantillons au stockage. Seul ce que prometheus-1 a collecté sans l'avoir encore envoyé peut se perdre. Cinq collectes prennent 10 secondes.
   - en: prometheus-1 kept running, so it sends all that has waited. Something more has to happen while the store is down.
     fr: prometheus-1 est resté en marche, et envoie donc tout ce qui attendait. Il doit se passer autre chose pendant la panne du stockage.
   - en: The store has all samples of prometheus-1. Press “Try this step again”.
@@ -155,8 +139,6 @@ texts:
     fr: Le plan
   - en: With which plan do these ten minutes reach the store?
     fr: Avec quel plan ces dix minutes arrivent-elles au stockage ?
-  - en: Wait until the store is back and nothing is pending
-    fr: Attendre que le stockage revienne et que plus rien n'attende
   - en: Restart one server, and the other one five minutes later
     fr: Redémarrer un serveur, et l'autre cinq minutes plus tard
   - en: Restart both now, with “Stop” instead of “Kill”
@@ -169,15 +151,23 @@ texts:
     fr: Exact. Une paire n'aide pas si les deux serveurs redémarrent pendant la même panne.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     fr: Pour chaque plan, demandez-vous sur quel serveur ces dix minutes attendent encore au retour du stockage.
-  - en: |-
-      While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on pending samples, and do not restart a server that is behind.
-
-      The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
-
-      This exercise also passes with the real Prometheus 3.5 as senders. The store imitates no particular product.
-    fr: |-
-      Pendant l'absence du stockage, les échantillons attendent dans chaque Prometheus. Si le serveur redémarre, ils ne sont jamais envoyés. Alertez donc sur les échantillons en attente, et ne redémarrez pas un serveur en retard.
-
-      La documentation de Prometheus cite une autre limite : après environ deux heures, les échantillons non envoyés sont perdus. Le labo ne le montre pas.
-
-      Cet exercice réussit aussi avec le vrai Prometheus 3.5 comme expéditeur. Le stockage n'imite aucun produit en particulier.
+  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare these three on **prometheus-1**. The lag is the time of its newest sample minus that of the newest sample it has sent. Pending samples are those in its send queue, which has a fixed size.
+    fr: "Personne n'a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Comparez ces trois-là sur **prometheus-1**. Le retard est l'heure de son dernier échantillon moins celle du dernier envoyé. Les échantillons en attente sont dans sa file d'envoi, de taille fixe."
+  - en: Which one keeps growing during an outage of an hour?
+    fr: Laquelle ne cesse de croître pendant une panne d'une heure ?
+  - en: Lag in seconds
+    fr: Retard en secondes
+  - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
+    fr: La valeur croît ici, mais seulement jusqu'à remplir la file. Et sur un serveur chargé, elle est élevée même si le stockage fonctionne.
+  - en: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
+    fr: "Exact. Le retard croît tant que dure la panne : alertez donc quand il dépasse 120 secondes. Une alerte sur les échantillons en échec manquerait cette panne."
+  - en: Two lines grow. Which one has an upper limit?
+    fr: Deux lignes montent. Laquelle a un plafond ?
+  - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
+    fr: Il manque au stockage des échantillons que prometheus-1 possède. Ils attendaient quand le serveur s'est arrêté.
+  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
+    fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seul ce que prometheus-1 a collecté sans l'avoir encore envoyé peut se perdre. Cinq collectes prennent 10 secondes.
+  - en: Wait until the store is back and the servers have caught up
+    fr: Attendre que le stockage revienne et que les serveurs rattrapent leur retard
+  - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."
+    fr: "Pendant l'absence du stockage, les échantillons attendent dans chaque Prometheus. Si le serveur redémarre, ils ne sont jamais envoyés. Alertez donc sur le retard de remote write, et ne redémarrez pas un serveur en retard.\n\nLa documentation de Prometheus cite une autre limite : après environ deux heures, les échantillons non envoyés sont perdus. Le labo ne le montre pas."

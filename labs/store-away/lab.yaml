@@ -88,7 +88,7 @@ steps:
       - id: waiting
         title: The servers without their store
         points: 10
-        metric: {at: [prometheus-1, prometheus-2], name: prometheus_remote_storage_samples_pending, op: ">=", value: 80}
+        metric: {at: [prometheus-1, prometheus-2], name: prometheus_remote_storage_samples_pending, op: ">=", value: 92}
         eventually: {within: 30m}
         pass: Both keep scraping, and both keep trying to send.
         fail:
@@ -96,29 +96,31 @@ steps:
 
   - id: signal
     title: Choose an alert
-    text: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Try these three on **prometheus-1**.
+    text: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare these three on **prometheus-1**. The lag is the time of its newest sample minus that of the newest sample it has sent. Pending samples are those in its send queue, which has a fixed size.
     kind: observe
+    evidence: charts
+    production: promtool query instant http://127.0.0.1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
     charts:
       - {title: Failed samples, at: prometheus-1, expr: prometheus_remote_storage_samples_failed_total}
       - {title: Pending samples, at: prometheus-1, expr: prometheus_remote_storage_samples_pending}
-      - {title: Targets that are up, at: prometheus-1, expr: sum(up)}
+      - {title: Lag in seconds, at: prometheus-1, expr: 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right () (prometheus_remote_storage_queue_highest_sent_timestamp_seconds > 0)'}
     solve:
-      - answer: {id: signal, value: pending}
+      - answer: {id: signal, value: lag}
     checks:
       - id: signal
         title: The metric
         points: 15
         answer:
           id: signal
-          ask: Which one shows that the store is away?
-          choices: {failed: Failed samples, pending: Pending samples, up: Targets that are up}
-          is: pending
+          ask: Which one keeps growing during an outage of an hour?
+          choices: {failed: Failed samples, pending: Pending samples, lag: Lag in seconds}
+          is: lag
           wrong:
             failed: Draw it. A sample counts as failed only when Prometheus gives up, and it is still trying.
-            up: The store is not a target of these servers, so it has no “up”.
-        pass: Right. The samples wait. An alert on failed samples would miss this outage.
+            pending: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
+        pass: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
     hints:
-      - {after: 45s, say: "Draw all three. Which line changes at the moment at which you stopped the store?"}
+      - {after: 45s, say: "Two lines grow. Which one has an upper limit?"}
 
   - id: back
     title: Start the store
@@ -193,7 +195,7 @@ steps:
           - node: {name: [prometheus-1, prometheus-2, app], state: running}
           - not: {event: {kind: node.wiped}}
         eventually: {within: 30m}
-        pass: The store lacks {{result}} samples of prometheus-1. They were waiting when the server ended.
+        pass: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
         fail:
           - when: {event: {kind: node.wiped}}
             say: Wiping a disk does not count. Press “Try this step again”.
@@ -202,7 +204,7 @@ steps:
                 - event: {kind: node.started, at: prometheus-1}
                 - node: {name: [prometheus-1, store], state: running}
                 - prom.query: {at: store, expr: 'app:samples:count{replica="a"} - count_over_time(up[6h]) and count_over_time(up[4s]) and count_over_time(app:samples:count[3s])', op: "<", value: 5}
-            say: The store lacks fewer than 5 samples. Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
+            say: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
           - when:
               all:
                 - event: {kind: node.started, at: store}
@@ -257,7 +259,7 @@ steps:
           id: plan
           ask: With which plan do these ten minutes reach the store?
           choices:
-            wait: Wait until the store is back and nothing is pending
+            wait: Wait until the store is back and the servers have caught up
             turns: Restart one server, and the other one five minutes later
             gently: Restart both now, with “Stop” instead of “Kill”
           is: wait
@@ -271,9 +273,7 @@ steps:
 # [tuning]: after more than two hours the write-ahead log is compacted, and what was not sent is lost.
 finish:
   text: |-
-    While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on pending samples, and do not restart a server that is behind.
+    While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 
     The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
-
-    This exercise also passes with the real Prometheus 3.5 as senders. The store imitates no particular product.
 grading: {pass: 70}

@@ -23,5 +23,5 @@ scrape_configs:
     - localhost:9090
   metric_relabel_configs:
   - source_labels: [__name__]
-    regex: prometheus_remote_storage_samples_(pending|failed_total)
+    regex: prometheus_remote_storage_(samples_(pending|failed_total)|highest_timestamp_in_seconds|queue_highest_sent_timestamp_seconds)
     action: keep

@@ -89,14 +89,6 @@ texts:
     de: Port 9094 steht zweimal im StatefulSet, aber nur einmal in der Policy.
   - en: Repair the policy
     de: Die Policy reparieren
-  - en: |-
-      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
-
-      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
-    de: |-
-      Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Anwenden*, um sie anzuwenden.
-
-      Die Policy muss streng bleiben. Prometheus darf nur Port 9093 erreichen und **app** gar keinen Port.
   - en: The policy allows what is needed, and no more
     de: Die Policy erlaubt das Nötige und nicht mehr
   - en: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
@@ -173,15 +165,9 @@ texts:
     de: Der Webhook zeigt alles, was er empfängt. Für diese Alarme hat alertmanager-1 nichts gesendet.
   - en: Right. Each starts that exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it stays quiet.
     de: Richtig. Jeder beginnt diesen Austausch alle {{exchange}}. Fällt einer in die {{turn}}, die alertmanager-1 wartet, bleibt er still.
-  - en: |-
-      - Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.
-      - Without UDP the cluster looks healthy, because its pings fall back to TCP.
-      - Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.
-
-      `halab check` finds such a policy in your manifests.
-    de: |-
-      - Alertmanager braucht Port 9094 für TCP und UDP. In einer NetworkPolicy heißt ein Port ohne Protokoll nur TCP.
-      - Ohne UDP wirkt der Cluster gesund, weil seine Pings auf TCP ausweichen.
-      - Einträge reisen dann nur mit dem vollen Austausch, standardmäßig alle 60 Sekunden. Duplikate kommen also oft, aber nicht immer.
-
-      `halab check` findet eine solche Policy in deinen Manifesten.
+  - en: "Change `policy.yaml` so that all gossip gets through, and press *Apply*.\n\nThe policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use."
+    de: "Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Anwenden*, um sie anzuwenden.\n\nDie Policy muss streng bleiben. Prometheus darf nur Port 9093 erreichen und **app** gar keinen Port. Öffne keinen Port, den Alertmanager nicht nutzt."
+  - en: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
+    de: Die Alertmanager dürfen jetzt Ports erreichen, die sie nicht brauchen. Öffne zwischen ihnen nur Port 9094.
+  - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
+    de: "- Alertmanager braucht Port 9094 für TCP und UDP. In einer NetworkPolicy heißt ein Port ohne Protokoll nur TCP.\n- Ohne UDP wirkt der Cluster gesund, weil seine Pings auf TCP ausweichen.\n- Einträge reisen dann nur mit dem vollen Austausch, standardmäßig alle 60 Sekunden. Duplikate kommen also oft, aber nicht immer.\n\nOhne UDP wächst `alertmanager_cluster_pings_seconds_count` nicht mehr oder fehlt. `halab check` findet eine solche Policy in deinen Manifesten."

@@ -89,14 +89,6 @@ texts:
     fr: Le port 9094 figure deux fois dans le StatefulSet, mais une seule fois dans la politique.
   - en: Repair the policy
     fr: Réparer la politique
-  - en: |-
-      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
-
-      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
-    fr: |-
-      Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Appliquer* pour l'appliquer.
-
-      La politique doit rester stricte. Prometheus ne peut atteindre que le port 9093, et **app** aucun port.
   - en: The policy allows what is needed, and no more
     fr: La politique autorise le nécessaire, et pas plus
   - en: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
@@ -173,15 +165,9 @@ texts:
     fr: Le webhook montre tout ce qu'il reçoit. Pour ces alertes, alertmanager-1 n'a rien envoyé.
   - en: Right. Each starts that exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it stays quiet.
     fr: Exact. Chacun lance cet échange toutes les {{exchange}}. Si l'un tombe dans les {{turn}} d'attente d'alertmanager-1, celui-ci se tait.
-  - en: |-
-      - Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.
-      - Without UDP the cluster looks healthy, because its pings fall back to TCP.
-      - Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.
-
-      `halab check` finds such a policy in your manifests.
-    fr: |-
-      - Alertmanager a besoin du port 9094 en TCP et en UDP. Dans une NetworkPolicy, un port sans protocole signifie TCP seulement.
-      - Sans UDP, le cluster semble sain, car ses pings se rabattent sur TCP.
-      - Les entrées ne voyagent alors qu'avec l'échange complet, par défaut toutes les 60 secondes. Les doublons sont donc fréquents, mais pas systématiques.
-
-      `halab check` trouve une telle politique dans vos manifestes.
+  - en: "Change `policy.yaml` so that all gossip gets through, and press *Apply*.\n\nThe policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use."
+    fr: "Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Appliquer* pour l'appliquer.\n\nLa politique doit rester stricte. Prometheus ne peut atteindre que le port 9093, et **app** aucun port. N'ouvrez aucun port qu'Alertmanager n'utilise pas."
+  - en: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
+    fr: Les Alertmanagers peuvent maintenant atteindre des ports inutiles. N'ouvrez que le port 9094 entre eux.
+  - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
+    fr: "- Alertmanager a besoin du port 9094 en TCP et en UDP. Dans une NetworkPolicy, un port sans protocole signifie TCP seulement.\n- Sans UDP, le cluster semble sain, car ses pings se rabattent sur TCP.\n- Les entrées ne voyagent alors qu'avec l'échange complet, par défaut toutes les 60 secondes. Les doublons sont donc fréquents, mais pas systématiques.\n\nSans UDP, `alertmanager_cluster_pings_seconds_count` cesse de croître ou manque. `halab check` trouve une telle politique dans vos manifestes."

@@ -51,7 +51,7 @@ topology:
       localhost: own
       publish: {9090: 9090}
     alertmanager-0: {kind: alertmanager, machine: worker-a, localhost: own, args: {cluster.peer-name: alertmanager-0}, publish: {9093: 9093}}
-    alertmanager-1: {kind: alertmanager, machine: worker-b, localhost: own, args: {cluster.peer-name: alertmanager-1}, publish: {9093: 9094}}
+    alertmanager-1: {kind: alertmanager, machine: worker-b, localhost: own, args: {cluster.peer-name: alertmanager-1}, publish: {9093: 9193}}
     webhook: {kind: receiver, publish: {8080: 8080}}
     kubernetes:
       kind: kubernetes
@@ -174,8 +174,9 @@ steps:
     text: |-
       Change `policy.yaml` so that all gossip gets through, and press *Apply*.
 
-      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all.
+      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
     kind: repair
+    production: kubectl apply -f policy.yaml && kubectl describe networkpolicy
     solve:
       - config.set: {node: kubernetes, file: /manifests/policy.yaml, source: policy-solved.yaml}
       - reload: {node: kubernetes}
@@ -186,17 +187,17 @@ steps:
         points: 25
         all:
           - any: &gossip
-              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "TCP 9094, UDP 9094"}}
-              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "TCP 9093, TCP 9094, UDP 9094"}}
+              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "TCP 9094, UDP 9094", surplus: false}}
+              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "TCP 9093, TCP 9094, UDP 9094", surplus: false}}
           - any:
-              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: alertmanager-0}, is: {open: "TCP 9094, UDP 9094"}}
-              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: alertmanager-0}, is: {open: "TCP 9093, TCP 9094, UDP 9094"}}
+              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: alertmanager-0}, is: {open: "TCP 9094, UDP 9094", surplus: false}}
+              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: alertmanager-0}, is: {open: "TCP 9093, TCP 9094, UDP 9094", surplus: false}}
           - all: &alerts
-              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: prometheus-0}, is: {open: "TCP 9093"}}
-              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: prometheus-0}, is: {open: "TCP 9093"}}
+              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: prometheus-0}, is: {open: "TCP 9093", surplus: false}}
+              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: prometheus-0}, is: {open: "TCP 9093", surplus: false}}
           - all: &closed
-              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: app}, is: {open: "-"}}
-              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: app}, is: {open: "-"}}
+              - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: app}, is: {open: "-", surplus: false}}
+              - newest: {kind: pod.ingress, at: alertmanager-1, match: {from: app}, is: {open: "-", surplus: false}}
         eventually: {within: 30m}
         pass: The Alertmanagers reach each other by TCP and UDP, and no pod had to restart.
         fail:
@@ -209,6 +210,8 @@ steps:
             say: Prometheus has to reach TCP port 9093 of both Alertmanagers, and no other port. Check the rule for Prometheus.
           - when: {newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "UDP 9094"}}}
             say: Now UDP passes, but TCP does not. The Alertmanagers need TCP to join each other, so list the port twice.
+          - when: {newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {surplus: true}}}
+            say: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
           - say: Port 9094 is not open between the Alertmanagers for both TCP and UDP yet.
     hints:
       - {after: 45s, say: "An entry of `ports` can have a `protocol`, as in the StatefulSet. One entry has one protocol."}
@@ -225,6 +228,7 @@ steps:
     title: Test your policy
     text: One good notification would prove little, because some were fine before. Press *Send five alerts* again.
     kind: do
+    production: curl -fsS http://127.0.0.1:9093/metrics | grep alertmanager_cluster_pings_seconds_count
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Proof1}}
     play:
       title: Send five alerts
@@ -306,5 +310,5 @@ finish:
     - Without UDP the cluster looks healthy, because its pings fall back to TCP.
     - Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.
 
-    `halab check` finds such a policy in your manifests.
+    Without UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests.
 grading: {pass: 70}

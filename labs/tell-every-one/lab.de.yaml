@@ -61,8 +61,6 @@ texts:
     de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Later than necessary
     de: Später als nötig
-  - en: Alertmanager always waits {{group_wait}} for further alerts. This time the webhook had to wait another {{turn}}.
-    de: Alertmanager wartet immer {{group_wait}} auf weitere Alarme. Diesmal musste der Webhook noch einmal {{turn}} warten.
   - en: Where the time went
     de: Wo die Zeit blieb
   - en: Why did it take another {{turn}}?
@@ -107,8 +105,6 @@ texts:
       Erfährt der Webhook trotzdem von app-2?
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
-    de: "{{from}} benachrichtigte {{elapsed}} nach dem Absturz. Er musste warten, bis prometheus-1 den Alarm noch einmal schickte, was alle {{repeated}} geschieht."
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
     de: Du hast den Alertmanager ohne den Alarm weggenommen. Klick auf „Schritt wiederholen“ und schieß den ab, den der Schritt dann nennt.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'
@@ -211,3 +207,11 @@ texts:
     de: Die Karte jedes Alertmanagers zeigt seine Position. Welcher der beiden hatte den Alarm?
   - en: On these pages people create silences. Does it matter which Alertmanager gets one?
     de: Auf diesen Seiten legt man Silences an. Spielt es eine Rolle, welcher Alertmanager eine bekommt?
+  - en: In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
+    de: In diesem Lab wartet eine neue Gruppe {{group_wait}} auf weitere Alarme (`group_wait`). Diesmal musste der Webhook noch einmal {{turn}} warten.
+  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, at least {{repeated}} after the first time. The alert was older than group_wait by then, so that wait was skipped."
+    de: "{{from}} benachrichtigte {{elapsed}} nach dem Absturz. Er musste warten, bis prometheus-1 den Alarm noch einmal schickte, mindestens {{repeated}} nach dem ersten Mal. Da war der Alarm älter als group_wait, also entfiel diese Wartezeit."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.

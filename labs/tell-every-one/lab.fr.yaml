@@ -61,8 +61,6 @@ texts:
     fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Later than necessary
     fr: Plus tard que nécessaire
-  - en: Alertmanager always waits {{group_wait}} for further alerts. This time the webhook had to wait another {{turn}}.
-    fr: Alertmanager attend toujours {{group_wait}} d'éventuelles autres alertes. Cette fois, le webhook a dû attendre {{turn}} de plus.
   - en: Where the time went
     fr: Où est passé le temps
   - en: Why did it take another {{turn}}?
@@ -107,8 +105,6 @@ texts:
       Le webhook apprend-il quand même la panne d'app-2 ?
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
-    fr: "{{from}} a notifié {{elapsed}} après le plantage. Il a dû attendre que prometheus-1 renvoie l'alerte, ce qui arrive toutes les {{repeated}}."
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
     fr: Vous avez retiré l'Alertmanager qui n'a pas l'alerte. Cliquez sur « Recommencer cette étape » et tuez celui que l'étape nomme alors.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'
@@ -211,3 +207,11 @@ texts:
     fr: La carte de chaque Alertmanager montre sa position. Lequel des deux avait l'alerte ?
   - en: On these pages people create silences. Does it matter which Alertmanager gets one?
     fr: Sur ces pages, on crée des silences. Importe-t-il quel Alertmanager en reçoit un ?
+  - en: In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
+    fr: Dans ce lab, un nouveau groupe attend d'autres alertes pendant {{group_wait}} (`group_wait`). Cette fois, le webhook a dû attendre {{turn}} de plus.
+  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, at least {{repeated}} after the first time. The alert was older than group_wait by then, so that wait was skipped."
+    fr: "{{from}} a notifié {{elapsed}} après le plantage. Il a dû attendre que prometheus-1 renvoie l'alerte, au moins {{repeated}} après la première fois. L'âge de l'alerte dépassait alors group_wait, donc cette attente a été sautée."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: Each alert arrived once, whichever Alertmanager was killed.
+    fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.

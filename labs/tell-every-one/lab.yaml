@@ -133,7 +133,7 @@ steps:
   - id: late
     title: Later than necessary
     text: |-
-      Alertmanager always waits {{group_wait}} for further alerts. This time the webhook had to wait another {{turn}}.
+      In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
     kind: explain
     solve:
       - answer: {id: late, value: position}
@@ -164,6 +164,7 @@ steps:
 
       Watch where the new alert goes. The older alert about app-1 does not matter any more.
     kind: do
+    evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
     solve:
       - stop: {node: app-2}
@@ -188,6 +189,7 @@ steps:
 
       Does the webhook still learn about app-2?
     kind: do
+    evidence: {alert: app-2}
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopped, at: holder} # a kill, too
     solve:
@@ -200,7 +202,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         eventually: {within: {workshop: 80s, classroom: 17s}}
         tolerance: 2s
-        pass: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
+        pass: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, at least {{repeated}} after the first time. The alert was older than group_wait by then, so that wait was skipped."
         fail:
           - when:
               all:
@@ -269,6 +271,11 @@ steps:
                       - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}
             say: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then press “Reload”.
           - say: The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then press “Reload”.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 40s, say: "The list is called `targets`. It has one line for each address. The first one is `- alertmanager-1:9093`."}
 
@@ -281,6 +288,7 @@ steps:
       2. Wait until its panel says “ready, 2 of 2 peers”.
       3. Click **app-3**, then **Stop**.
     kind: do
+    evidence: {alert: app-3}
     anchor: {kind: node.stopped, at: app-3}
     solve:
       - start: {node: holder}

@@ -185,18 +185,6 @@ texts:
     de: Ja. alertmanager-2 wusste noch nichts vom Absturz. Also wartete er {{turn}} darauf, dass alertmanager-1 benachrichtigt, und schickte die Benachrichtigung erst dann selbst.
   - en: Click the third and the fifth bar at the top of the window. They show both notifications again.
     de: Klick oben im Fenster auf den dritten und den fünften Balken. Sie zeigen beide Benachrichtigungen noch einmal.
-  - en: |-
-      All three happen in practice, and the notifications tell you which one it was:
-
-      - **Stopped**, for example by an upgrade: one notification, on time.
-      - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
-      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
-    de: |-
-      Alle drei Fälle kommen in der Praxis vor, und die Benachrichtigungen verraten dir, welcher es war:
-
-      - **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.
-      - **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.
-      - **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und meist ein Duplikat, sobald er weiterläuft.
   - en: Compare the stop and the crash
     de: Stopp und Absturz vergleichen
   - en: |-
@@ -217,8 +205,6 @@ texts:
     de: Anhalten vorbereiten
   - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     de: "Zuletzt kommt ein eingefrorener Alertmanager. Klick auf *Anhalten vorbereiten*: Das Lab startet **alertmanager-1**, lässt ihn bereit werden und stoppt **app-3**."
-  - en: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
-    de: "Duplikate von alertmanager-1: {{count}}. Nach dem Anhalten ist sein Flush überfällig, und der Protokolleintrag seines Peers ist noch ungelesen. Meist kommt der Flush zuerst. Liest er zuerst den Eintrag, schickt er nichts."
   - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
     de: "Duplikate von alertmanager-1: {{count}}. Klick auf „Schritt wiederholen“."
   - en: alertmanager-1 decides about the alert
@@ -229,3 +215,7 @@ texts:
     de: alertmanager-1 hat weder benachrichtigt noch rechtzeitig den Eintrag gefunden. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
   - en: alertmanager-1 sent a false “resolved”, because an alert had run out during the long pause. Press “Try this step again” and resume it sooner.
     de: alertmanager-1 schickte ein falsches „resolved“, weil ein Alarm während der langen Pause abgelaufen war. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
+  - en: "Duplicates from alertmanager-1: {{count}}. Its wait ran out while it was frozen, so it usually sends before it reads its peer's log entry. If it reads the entry first, it sends nothing."
+    de: "Duplikate von alertmanager-1: {{count}}. Seine Wartezeit lief ab, während er eingefroren war. Meist sendet er also, bevor er den Protokolleintrag seines Peers liest. Liest er zuerst den Eintrag, schickt er nichts."
+  - en: "All three happen in practice:\n\n- **Stopped**, for example by an upgrade: one notification, on time.\n- **Crashed**, for example when memory runs out: one notification, {{turn}} late.\n- **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.\n\nThis lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late."
+    de: "Alle drei Fälle kommen in der Praxis vor:\n\n- **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.\n- **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.\n- **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und meist ein Duplikat, sobald er weiterläuft.\n\nDieses Lab verlangsamt die Ausfallerkennung. Standardmäßig bemerkt der Peer einen Absturz nach etwa 6 Sekunden. Nur eine Benachrichtigung, die in dieser Zeit fällig ist, kommt zu spät."

@@ -185,18 +185,6 @@ texts:
     fr: Oui. alertmanager-2 ignorait encore le plantage. Il a donc attendu {{turn}} qu'alertmanager-1 notifie, et n'a envoyé la notification lui-même qu'ensuite.
   - en: Click the third and the fifth bar at the top of the window. They show both notifications again.
     fr: Cliquez sur la troisième et la cinquième barre en haut de la fenêtre. Elles montrent encore une fois les deux notifications.
-  - en: |-
-      All three happen in practice, and the notifications tell you which one it was:
-
-      - **Stopped**, for example by an upgrade: one notification, on time.
-      - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
-      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
-    fr: |-
-      Les trois cas existent en pratique, et les notifications vous disent lequel s'est produit :
-
-      - **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.
-      - **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.
-      - **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et le plus souvent un doublon quand il reprend.
   - en: Compare the stop and the crash
     fr: Comparer l'arrêt et le plantage
   - en: |-
@@ -217,8 +205,6 @@ texts:
     fr: Préparer la pause
   - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     fr: "Le dernier essai est un Alertmanager figé. Cliquez sur *Préparer la pause* : le lab démarre **alertmanager-1**, lui laisse le temps d'être prêt et arrête **app-3**."
-  - en: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
-    fr: "Doublons d'alertmanager-1 : {{count}}. Après une pause, son flush est en retard, et l'entrée de journal de son pair n'est pas encore lue. Le plus souvent, le flush passe en premier. S'il lit d'abord l'entrée, il n'envoie rien."
   - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
     fr: "Doublons d'alertmanager-1 : {{count}}. Cliquez sur « Recommencer cette étape »."
   - en: alertmanager-1 decides about the alert
@@ -229,3 +215,7 @@ texts:
     fr: alertmanager-1 n'a ni notifié ni trouvé l'entrée à temps. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
   - en: alertmanager-1 sent a false “resolved”, because an alert had run out during the long pause. Press “Try this step again” and resume it sooner.
     fr: alertmanager-1 a envoyé un faux « resolved », car une alerte avait expiré pendant la longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
+  - en: "Duplicates from alertmanager-1: {{count}}. Its wait ran out while it was frozen, so it usually sends before it reads its peer's log entry. If it reads the entry first, it sends nothing."
+    fr: "Doublons d'alertmanager-1 : {{count}}. Son attente a expiré pendant qu'il était figé. Il envoie donc en général avant de lire l'entrée de journal de son pair. S'il lit d'abord l'entrée, il n'envoie rien."
+  - en: "All three happen in practice:\n\n- **Stopped**, for example by an upgrade: one notification, on time.\n- **Crashed**, for example when memory runs out: one notification, {{turn}} late.\n- **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.\n\nThis lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late."
+    fr: "Les trois cas existent en pratique :\n\n- **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.\n- **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.\n- **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et le plus souvent un doublon quand il reprend.\n\nCe lab ralentit la détection des pannes. Par défaut, le pair remarque un plantage après environ 6 secondes. Seule une notification due pendant ce temps arrive en retard."

@@ -327,7 +327,7 @@ steps:
         points: 0
         notification: &duplicate {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
         count: {min: 0, max: 1, window: {workshop: [0s, 20s], classroom: [0s, 7500ms]}}
-        pass: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
+        pass: "Duplicates from alertmanager-1: {{count}}. Its wait ran out while it was frozen, so it usually sends before it reads its peer's log entry. If it reads the entry first, it sends nothing."
         fail:
           - say: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
       - id: z3
@@ -383,9 +383,11 @@ steps:
 
 finish:
   text: |-
-    All three happen in practice, and the notifications tell you which one it was:
+    All three happen in practice:
 
     - **Stopped**, for example by an upgrade: one notification, on time.
     - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
     - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
+
+    This lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late.
 grading: {pass: 70}

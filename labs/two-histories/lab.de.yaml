@@ -40,7 +40,7 @@ texts:
   - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
     de: Kein Scrape von prometheus-2 ist rechtzeitig fehlgeschlagen. Klick auf „Schritt wiederholen“.
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
-    de: prometheus-1 wurde zu früh gestartet und hat den Ausfall vielleicht gesehen. Wiederhole den Schritt und lass prometheus-1 gestoppt.
+    de: prometheus-1 wurde zu früh gestartet und hat den Ausfall vielleicht gesehen. Drücke „Schritt wiederholen“ und lass prometheus-1 gestoppt.
   - en: Start the server again
     de: Den Server wieder starten
   - en: The app is stopped. Start it.
@@ -137,14 +137,6 @@ texts:
     de: prometheus-1 scrapte {{elapsed}} nach dem Start wieder, und das Loch in seinem Streifen bleibt. Prometheus-Server tauschen keine Messwerte aus.
   - en: Predict the chart
     de: Die Grafik vorhersagen
-  - en: |-
-      On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
-
-      Next, you draw `up` from the samples of **prometheus-1**.
-    de: |-
-      In der Bereitschaft siehst du Grafiken, keine Streifen. Die Metrik `up` ist 1, wenn ein Scrape gelang, und 0, wenn er scheiterte.
-
-      Als Nächstes zeichnest du `up` aus den Messwerten von **prometheus-1**.
   - en: The chart of prometheus-1
     de: Die Grafik von prometheus-1
   - en: What will the chart show right after prometheus-1 stopped?
@@ -157,14 +149,6 @@ texts:
     de: Eine Linie bei 1
   - en: Draw both histories
     de: Beide Verläufe zeichnen
-  - en: |-
-      1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
-      3. Draw the same chart on **prometheus-2**.
-    de: |-
-      1. Klick auf **prometheus-1**, öffne *Ausdruck* und wähle *Grafik*.
-      2. Setz das Feld *letzte* auf `{{range}}`. Gib `up` als Ausdruck ein und drück Enter.
-      3. Zeichne dieselbe Grafik auf **prometheus-2**.
   - en: What does the chart of prometheus-1 show right after it stopped?
     de: Was zeigt die Grafik von prometheus-1 gleich nach seinem Stopp?
   - en: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
@@ -235,11 +219,15 @@ texts:
       Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Cluster*.
   - en: prometheus-1 does not record it
     de: prometheus-1 zeichnet ihn nicht auf
-  - en: It has made no failed scrape.
-    de: Er hat keinen gescheiterten Scrape gemacht.
   - en: The app is back
     de: Die App ist zurück
   - en: The crosses in the strip of prometheus-2 are its failed scrapes.
     de: Die Kreuze im Streifen von prometheus-2 sind seine gescheiterten Scrapes.
   - en: A chart shows what a query answers for each moment. That need not be a sample of that moment.
     de: Eine Grafik zeigt, was eine Abfrage für jeden Moment antwortet. Das muss kein Messwert dieses Moments sein.
+  - en: It did not record this failure.
+    de: Er hat diesen Ausfall nicht aufgezeichnet.
+  - en: "On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.\n\nNext, you draw the metric `up` from the samples of **prometheus-1**."
+    de: "In der Bereitschaft siehst du Grafiken, keine Streifen. Die Metrik `up` ist 1, wenn ein Scrape gelang, und 0, wenn er scheiterte.\n\nAls Nächstes zeichnest du die Metrik `up` aus den Messwerten von **prometheus-1**."
+  - en: "1. Click **prometheus-1**, open *Expression*, and choose *Chart*.\n2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.\n3. Draw the same chart on **prometheus-2**."
+    de: "1. Klick auf **prometheus-1**, öffne *Ausdruck* und wähle *Grafik*.\n2. Setz das Feld *letzte* auf `{{range}}`. Gib den Metriknamen `up` ein und drück Enter.\n3. Zeichne dieselbe Grafik auf **prometheus-2**."

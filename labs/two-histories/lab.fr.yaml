@@ -40,7 +40,7 @@ texts:
   - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
     fr: Aucune collecte de prometheus-2 n'a échoué à temps. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
-    fr: prometheus-1 a été démarré trop tôt et a peut-être vu la panne. Recommencez cette étape et laissez prometheus-1 arrêté.
+    fr: prometheus-1 a été démarré trop tôt et a peut-être vu la panne. Cliquez sur « Recommencer cette étape » et laissez prometheus-1 arrêté.
   - en: Start the server again
     fr: Relancer le serveur
   - en: The app is stopped. Start it.
@@ -137,14 +137,6 @@ texts:
     fr: prometheus-1 a collecté de nouveau {{elapsed}} après le démarrage, et le trou dans sa bande reste. Les serveurs Prometheus n'échangent pas d'échantillons.
   - en: Predict the chart
     fr: Prédire le graphique
-  - en: |-
-      On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
-
-      Next, you draw `up` from the samples of **prometheus-1**.
-    fr: |-
-      D'astreinte, vous voyez des graphiques, pas des bandes. La métrique `up` vaut 1 si une collecte a réussi, et 0 si elle a échoué.
-
-      Ensuite, vous tracez `up` à partir des échantillons de **prometheus-1**.
   - en: The chart of prometheus-1
     fr: Le graphique de prometheus-1
   - en: What will the chart show right after prometheus-1 stopped?
@@ -157,14 +149,6 @@ texts:
     fr: Une ligne à 1
   - en: Draw both histories
     fr: Tracer les deux historiques
-  - en: |-
-      1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
-      3. Draw the same chart on **prometheus-2**.
-    fr: |-
-      1. Cliquez sur **prometheus-1**, ouvrez *Expression* et choisissez *Graphique*.
-      2. Mettez le champ *dernières* à `{{range}}`. Tapez `up` comme expression, et appuyez sur Entrée.
-      3. Tracez le même graphique sur **prometheus-2**.
   - en: What does the chart of prometheus-1 show right after it stopped?
     fr: Que montre le graphique de prometheus-1 juste après son arrêt ?
   - en: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
@@ -235,11 +219,15 @@ texts:
       Le second serveur double les collectes. Pour voir ce que cela coûte, cliquez sur *Détails*, puis sur le fond de l'image, et ouvrez *Cluster*.
   - en: prometheus-1 does not record it
     fr: prometheus-1 ne l'enregistre pas
-  - en: It has made no failed scrape.
-    fr: Il n'a fait aucune collecte échouée.
   - en: The app is back
     fr: L'app est de retour
   - en: The crosses in the strip of prometheus-2 are its failed scrapes.
     fr: Les croix dans la bande de prometheus-2 sont ses collectes échouées.
   - en: A chart shows what a query answers for each moment. That need not be a sample of that moment.
     fr: Un graphique montre ce qu'une requête répond pour chaque instant. Ce n'est pas forcément un échantillon de cet instant.
+  - en: It did not record this failure.
+    fr: Il n'a pas enregistré cette panne.
+  - en: "On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.\n\nNext, you draw the metric `up` from the samples of **prometheus-1**."
+    fr: "D'astreinte, vous voyez des graphiques, pas des bandes. La métrique `up` vaut 1 si une collecte a réussi, et 0 si elle a échoué.\n\nEnsuite, vous tracez la métrique `up` à partir des échantillons de **prometheus-1**."
+  - en: "1. Click **prometheus-1**, open *Expression*, and choose *Chart*.\n2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.\n3. Draw the same chart on **prometheus-2**."
+    fr: "1. Cliquez sur **prometheus-1**, ouvrez *Expression* et choisissez *Graphique*.\n2. Mettez le champ *dernières* à `{{range}}`. Tapez le nom de métrique `up`, et appuyez sur Entrée.\n3. Tracez le même graphique sur **prometheus-2**."

@@ -136,7 +136,7 @@ steps:
         event: {kind: target.down, at: prometheus-1}
         never: {until: {workshop: 20s, classroom: 2s}}
         guard: true
-        pass: It has made no failed scrape.
+        pass: It did not record this failure.
         fail:
           - say: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
       - id: c4
@@ -182,7 +182,7 @@ steps:
     text: |-
       On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
 
-      Next, you draw `up` from the samples of **prometheus-1**.
+      Next, you draw the metric `up` from the samples of **prometheus-1**.
     kind: predict
     solve:
       - answer: {id: chart, value: one}
@@ -202,7 +202,7 @@ steps:
     title: Draw both histories
     text: |-
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
+      2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     kind: observe
     production: promtool query instant http://127.0.0.1:9090 'min_over_time(up{job="app"}[{{range}}])'

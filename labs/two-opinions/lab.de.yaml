@@ -53,8 +53,6 @@ texts:
     de: Als Nächstes stellst du die Verbindung von **prometheus-1** wieder her. Die von **prometheus-2** bleibt getrennt.
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: What will the webhook receive in the next half minute?
-    de: Was bekommt der Webhook in der nächsten halben Minute?
   - en: Nothing
     de: Nichts
   - en: “Resolved”
@@ -70,9 +68,9 @@ texts:
   - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. More notifications may follow.
     de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1. Weitere Benachrichtigungen können folgen.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
-    de: Du hast die Verbindung von prometheus-2 wiederhergestellt. Wiederhole den Schritt und stelle nur die Verbindung von prometheus-1 wieder her.
+    de: Du hast die Verbindung von prometheus-2 wiederhergestellt. Drücke „Schritt wiederholen“ und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
-    de: prometheus-2 erreicht die App auch, also sind sich die Server einig. Wiederhole den Schritt und stelle nur die Verbindung von prometheus-1 wieder her.
+    de: prometheus-2 erreicht die App auch, also sind sich die Server einig. Drücke „Schritt wiederholen“ und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: The webhook did not receive “resolved”.
     de: Der Webhook hat kein „resolved“ bekommen.
   - en: The alert of prometheus-2
@@ -169,3 +167,5 @@ texts:
     de: Du hast die App gestoppt und wieder gestartet. Klicke auf „Schritt wiederholen“ und trenne nur die Verbindung.
   - en: You stopped the app. Press “Try this step again”, and cut its link to prometheus-2 instead.
     de: Du hast die App gestoppt. Klicke auf „Schritt wiederholen“ und trenne stattdessen ihre Verbindung zu prometheus-2.
+  - en: What will the webhook receive next?
+    de: Was bekommt der Webhook als Nächstes?

@@ -53,8 +53,6 @@ texts:
     fr: Ensuite, vous rétablissez la liaison de **prometheus-1**. Celle de **prometheus-2** reste coupée.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: What will the webhook receive in the next half minute?
-    fr: Que recevra le webhook dans la demi-minute qui suit ?
   - en: Nothing
     fr: Rien
   - en: “Resolved”
@@ -70,9 +68,9 @@ texts:
   - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. More notifications may follow.
     fr: « Resolved » est arrivé après {{elapsed}}, alors que l'alerte de prometheus-2 est firing. Alertmanager croit le dernier rapport, qui venait de prometheus-1. D'autres notifications peuvent suivre.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
-    fr: Vous avez rétabli la liaison de prometheus-2. Recommencez cette étape et ne rétablissez que la liaison de prometheus-1.
+    fr: Vous avez rétabli la liaison de prometheus-2. Cliquez sur « Recommencer cette étape » et ne rétablissez que la liaison de prometheus-1.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
-    fr: prometheus-2 atteint l'app aussi, les serveurs sont donc d'accord. Recommencez cette étape et ne rétablissez que la liaison de prometheus-1.
+    fr: prometheus-2 atteint l'app aussi, les serveurs sont donc d'accord. Cliquez sur « Recommencer cette étape » et ne rétablissez que la liaison de prometheus-1.
   - en: The webhook did not receive “resolved”.
     fr: Le webhook n'a pas reçu « resolved ».
   - en: The alert of prometheus-2
@@ -169,3 +167,5 @@ texts:
     fr: Vous avez arrêté l'app, puis l'avez redémarrée. Cliquez sur « Recommencer cette étape » et coupez seulement la liaison.
   - en: You stopped the app. Press “Try this step again”, and cut its link to prometheus-2 instead.
     fr: Vous avez arrêté l'app. Cliquez sur « Recommencer cette étape » et coupez plutôt sa liaison avec prometheus-2.
+  - en: What will the webhook receive next?
+    fr: Que recevra ensuite le webhook ?

@@ -165,7 +165,7 @@ steps:
         points: 5
         answer:
           id: guess
-          ask: What will the webhook receive in the next half minute?
+          ask: What will the webhook receive next?
           choices:
             none: Nothing
             resolved: “Resolved”

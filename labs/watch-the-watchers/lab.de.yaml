@@ -17,18 +17,6 @@ texts:
     de: Jeder Alertmanager veröffentlicht, wie viele Mitglieder er sieht. Diese Zahl ist jetzt zu klein.
   - en: Write four rules
     de: Vier Regeln schreiben
-  - en: |-
-      A broken pair keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, on its page *Configuration*, but their expressions are never true.
-
-      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
-
-      **app** is switched off on purpose. The rules are not about it, so they must not fire.
-    de: |-
-      Ein kaputtes Paar arbeitet weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, auf seiner Seite *Konfiguration*, aber ihre Ausdrücke sind nie wahr.
-
-      Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.
-
-      **app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern.
   - en: Four expressions
     de: Vier Ausdrücke
   - en: prometheus-1 uses your four expressions.
@@ -233,5 +221,13 @@ texts:
     de: Du hast die Verbindung wiederhergestellt, bevor die Alertmanager die Trennung bemerkt haben. Trenne sie noch einmal und lass sie getrennt.
   - en: No new alert fires
     de: Kein neuer Alarm feuert
-  - en: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
-    de: Eine Regel feuert, obwohl nichts kaputt ist. Die Seite „Alarme“ zeigt, welche. Korrigiere sie und lade neu.
+  - en: "When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.\n\nReplace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.\n\n**app** is switched off on purpose. The rules are not about it, so they must not fire."
+    de: "Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, aber ihre Ausdrücke sind nie wahr.\n\nErsetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.\n\n**app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern."
+  - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
+    de: Eine Regel hat gefeuert, obwohl nichts kaputt ist. Zeigt die Seite „Alarme“ sie noch, korrigiere sie und lade neu.
+  - en: Your rules report failures in a copy of the cluster
+    de: Deine Regeln melden Ausfälle in einer Kopie des Clusters
+  - en: Your rules reported both failures.
+    de: Deine Regeln haben beide Ausfälle gemeldet.
+  - en: prometheus-2 reported the loss of its peer.
+    de: prometheus-2 hat den Verlust seines Peers gemeldet.

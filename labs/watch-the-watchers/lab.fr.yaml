@@ -17,18 +17,6 @@ texts:
     fr: Chaque Alertmanager publie le nombre de membres qu'il voit. Ce nombre est maintenant trop petit.
   - en: Write four rules
     fr: Écrire quatre règles
-  - en: |-
-      A broken pair keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, on its page *Configuration*, but their expressions are never true.
-
-      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
-
-      **app** is switched off on purpose. The rules are not about it, so they must not fire.
-    fr: |-
-      Une paire cassée continue de fonctionner, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, sur sa page *Configuration*, mais leurs expressions ne sont jamais vraies.
-
-      Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.
-
-      **app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher.
   - en: Four expressions
     fr: Quatre expressions
   - en: prometheus-1 uses your four expressions.
@@ -233,5 +221,13 @@ texts:
     fr: Vous avez rétabli la liaison avant que les Alertmanagers remarquent la coupure. Coupez-la de nouveau et laissez-la coupée.
   - en: No new alert fires
     fr: Aucune nouvelle alerte
-  - en: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
-    fr: Une règle se déclenche alors que rien n'est en panne. La page « Alertes » montre laquelle. Corrigez-la et rechargez.
+  - en: "When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.\n\nReplace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.\n\n**app** is switched off on purpose. The rules are not about it, so they must not fire."
+    fr: "Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, mais leurs expressions ne sont jamais vraies.\n\nRemplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.\n\n**app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher."
+  - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
+    fr: Une règle s'est déclenchée alors que rien n'est en panne. Si la page « Alertes » la montre encore, corrigez-la et rechargez.
+  - en: Your rules report failures in a copy of the cluster
+    fr: Vos règles signalent les pannes dans une copie du cluster
+  - en: Your rules reported both failures.
+    fr: Vos règles ont signalé les deux pannes.
+  - en: prometheus-2 reported the loss of its peer.
+    fr: prometheus-2 a signalé la perte de son pair.

@@ -77,7 +77,7 @@ steps:
   - id: write
     title: Write four rules
     text: |-
-      A broken pair keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, on its page *Configuration*, but their expressions are never true.
+      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
@@ -117,7 +117,7 @@ steps:
           - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {not: {event: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}}}]}
             say: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
           - when: {prom.alert: {at: prometheus-1, state: firing}}
-            say: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
+            say: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
           - say: A rule is firing. It stops after the next evaluation if the new expressions are right.
       - id: c2
         title: No new alert fires
@@ -139,6 +139,11 @@ steps:
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
             say: At least one rule still has the old expression. Complete it, and reload.
           - say: A rule fired although nothing is broken. Check its expression, and reload.
+      - id: reports
+        title: Your rules report failures in a copy of the cluster
+        points: 0
+        drill: {trials: [{kill: prometheus-2}, {cut: [alertmanager-1, alertmanager-2]}], promises: [noticed]}
+        pass: Your rules reported both failures.
     hints:
       - {after: 60s, say: "Every program describes its state on `/metrics`. For an Alertmanager, look for `cluster` and `config`. For a Prometheus, look for `notifications`."}
       - {after: 90s, say: "Try your expressions on the page *Expression* of **prometheus-1**. `alertmanager_cluster_members` returns one number for each Alertmanager."}
@@ -174,6 +179,11 @@ steps:
           - when: {all: [{event: {kind: node.started, at: prometheus-2}}, {not: {event: {kind: config.reloaded, at: prometheus-2, match: {ok: "true"}}}}]}
             say: prometheus-2 read the rules when it started. Press “Reload” once, so that they are checked.
           - say: prometheus-2 has not read the new rules yet. Press “Reload”.
+      - id: reports-too
+        title: Your rules report failures in a copy of the cluster
+        points: 0
+        drill: {trials: [{kill: prometheus-1}], promises: [noticed]}
+        pass: prometheus-2 reported the loss of its peer.
 
   - id: death
     title: A program crashes

@@ -39,8 +39,6 @@ texts:
     de: Ja. Ein Alarm gilt als resolved, wenn Prometheus ihn vier Resend-Delays lang nicht geschickt hat, hier viermal {{resend}}.
   - en: The heartbeat is back
     de: Der Heartbeat ist wieder da
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
-    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Seit Version 3.12 findet Prometheus seine Alertmanager sofort.
   - en: No heartbeat has arrived. Press “Try this step again”.
     de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
@@ -109,18 +107,6 @@ texts:
     de: Ja. Eine Erinnerung wartet auf den nächsten Flush, also kommt alle {{beat}} ein Heartbeat.
   - en: Each entry on the phone has its time. Subtract two of them, and look for the result below `route`.
     de: Jeder Eintrag am Telefon hat seine Zeit. Zieh zwei voneinander ab und such das Ergebnis unter `route`.
-  - en: |-
-      You will break this monitoring in two ways. What does the webhook receive then?
-
-      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
-      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
-      - Alertmanager flushes the group every {{beat}}.
-    de: |-
-      Du wirst dieses Monitoring auf zwei Arten kaputt machen. Was bekommt der Webhook dann?
-
-      - Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.
-      - Alertmanager hält einen Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.
-      - Alertmanager flusht die Gruppe alle {{beat}}.
   - en: Without Prometheus
     de: Ohne Prometheus
   - en: Both Prometheus servers fail. What arrives?
@@ -149,18 +135,8 @@ texts:
       Du wählst, welche. Lass den Webhook laufen.
   - en: The heartbeat goes on
     de: Der Heartbeat geht weiter
-  - en: The heartbeat went on. The other Prometheus has the same rule, so one is enough.
-    de: Der Heartbeat ging weiter. Der andere Prometheus hat dieselbe Regel, also genügt einer.
-  - en: You stopped both Prometheus servers, so nobody sends the alert. Press “Try this step again”.
-    de: Du hast beide Prometheus-Server gestoppt, also schickt niemand den Alarm. Klick auf „Schritt wiederholen“.
-  - en: You stopped both Alertmanagers, so nobody notifies. Press “Try this step again”.
-    de: Du hast beide Alertmanager gestoppt, also benachrichtigt niemand. Klick auf „Schritt wiederholen“.
-  - en: "Heartbeats since a Prometheus stopped: {{count}}. There should be three or four. Press “Try this step again”."
-    de: "Heartbeats seit dem Stopp eines Prometheus: {{count}}. Es sollten drei oder vier sein. Klick auf „Schritt wiederholen“."
   - en: No further server can be spared
     de: Kein weiterer Server ist entbehrlich
-  - en: Half of the monitoring is down, and the heartbeat does not show it. It proves only that one server of each kind works.
-    de: Das halbe Monitoring ist weg, und der Heartbeat zeigt es nicht. Er beweist nur, dass von jeder Art ein Server läuft.
   - en: One server is stopped. You can stop more.
     de: Ein Server ist gestoppt. Du kannst mehr stoppen.
   - en: A heartbeat needs a server that evaluates the rule, and a server that notifies.
@@ -197,8 +173,6 @@ texts:
       Ein Dienst von außen schlägt Alarm, wenn ein Heartbeat zu spät kommt. Aber der Absturz eines Alertmanagers soll niemanden wecken. Wie sehr kann er einen Heartbeat verspäten?
 
       Lies am Telefon ab, welcher Alertmanager die Heartbeats schickt. Klick auf ihn und dann auf **Abschießen**. Vergleiche die Zeiten der nächsten Heartbeats.
-  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The phone shows the gap to the one before."
-    de: "{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Das Telefon zeigt den Abstand zum vorigen."
   - en: Stop the last Alertmanager
     de: Den letzten Alertmanager stoppen
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
@@ -215,3 +189,17 @@ texts:
     de: Ja. In unseren Tests war die längste Lücke nach dem Absturz eines Alertmanagers etwas länger als zwei Abstände. Drei lassen eine Reserve.
   - en: Some more heartbeats, then a “resolved” notification
     de: Noch ein paar Heartbeats, dann eine Benachrichtigung „resolved“
+  - en: "You will break this monitoring in two ways. What does the webhook receive then?\n\n- Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.\n- Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.\n- Alertmanager flushes the group every {{beat}}. It reports a change at the next flush."
+    de: "Du wirst dieses Monitoring auf zwei Arten kaputt machen. Was bekommt der Webhook dann?\n\n- Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.\n- Alertmanager hält einen Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.\n- Alertmanager flusht die Gruppe alle {{beat}}. Eine Änderung meldet er beim nächsten Flush."
+  - en: Heartbeats keep arriving. The other Prometheus has the same rule, so one is enough.
+    de: Die Heartbeats kommen weiter an. Der andere Prometheus hat dieselbe Regel, also genügt einer.
+  - en: You stopped both Prometheus servers, so nobody sends the alert. Start one of them.
+    de: Du hast beide Prometheus-Server gestoppt, also schickt niemand den Alarm. Starte einen von ihnen.
+  - en: You stopped both Alertmanagers, so nobody notifies. Start one of them.
+    de: Du hast beide Alertmanager gestoppt, also benachrichtigt niemand. Starte einen von ihnen.
+  - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
+    de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
+    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Version 3.5. Ab 3.12 entfällt diese Wartezeit.
+  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
+    de: "{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Die ganze Lücke ist länger, denn sie begann beim Heartbeat davor."

@@ -39,8 +39,6 @@ texts:
     fr: Oui. Une alerte est resolved quand Prometheus ne l'a pas envoyée pendant quatre délais de renvoi, ici quatre fois {{resend}}.
   - en: The heartbeat is back
     fr: Le signal de vie est revenu
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
-    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Depuis la version 3.12, Prometheus trouve ses Alertmanagers aussitôt.
   - en: No heartbeat has arrived. Press “Try this step again”.
     fr: Aucun signal de vie n'est arrivé. Cliquez sur « Recommencer cette étape ».
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
@@ -109,18 +107,6 @@ texts:
     fr: Oui. Un rappel attend le prochain flush, il y a donc un signal de vie toutes les {{beat}}.
   - en: Each entry on the phone has its time. Subtract two of them, and look for the result below `route`.
     fr: Chaque entrée du téléphone a son heure. Faites la différence entre deux, et cherchez le résultat sous `route`.
-  - en: |-
-      You will break this monitoring in two ways. What does the webhook receive then?
-
-      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
-      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
-      - Alertmanager flushes the group every {{beat}}.
-    fr: |-
-      Vous allez casser cette supervision de deux façons. Que reçoit alors le webhook ?
-
-      - Prometheus renvoie une alerte active toutes les {{resend}}. C'est le *délai de renvoi*.
-      - Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée. Cela fait quatre délais de renvoi.
-      - Alertmanager fait un flush du groupe toutes les {{beat}}.
   - en: Without Prometheus
     fr: Sans Prometheus
   - en: Both Prometheus servers fail. What arrives?
@@ -149,18 +135,8 @@ texts:
       À vous de choisir lesquels. Laissez le webhook en marche.
   - en: The heartbeat goes on
     fr: Le signal de vie continue
-  - en: The heartbeat went on. The other Prometheus has the same rule, so one is enough.
-    fr: Le signal de vie a continué. L'autre Prometheus a la même règle, un seul suffit donc.
-  - en: You stopped both Prometheus servers, so nobody sends the alert. Press “Try this step again”.
-    fr: Vous avez arrêté les deux serveurs Prometheus, personne n'envoie donc l'alerte. Cliquez sur « Recommencer cette étape ».
-  - en: You stopped both Alertmanagers, so nobody notifies. Press “Try this step again”.
-    fr: Vous avez arrêté les deux Alertmanagers, personne ne notifie donc. Cliquez sur « Recommencer cette étape ».
-  - en: "Heartbeats since a Prometheus stopped: {{count}}. There should be three or four. Press “Try this step again”."
-    fr: "Signaux de vie depuis l'arrêt d'un Prometheus : {{count}}. Il en faudrait trois ou quatre. Cliquez sur « Recommencer cette étape »."
   - en: No further server can be spared
     fr: Aucun autre serveur n'est superflu
-  - en: Half of the monitoring is down, and the heartbeat does not show it. It proves only that one server of each kind works.
-    fr: La moitié de la supervision est arrêtée, et le signal de vie ne le montre pas. Il prouve seulement qu'un serveur de chaque sorte marche.
   - en: One server is stopped. You can stop more.
     fr: Un serveur est arrêté. Vous pouvez en arrêter plus.
   - en: A heartbeat needs a server that evaluates the rule, and a server that notifies.
@@ -197,8 +173,6 @@ texts:
       Un service extérieur donne l'alarme quand un signal de vie est en retard. Mais le plantage d'un seul Alertmanager ne doit réveiller personne. De combien peut-il retarder un signal ?
 
       Lisez sur le téléphone quel Alertmanager envoie les signaux. Cliquez dessus, puis sur **Tuer**. Comparez les heures des signaux suivants.
-  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The phone shows the gap to the one before."
-    fr: "{{from}} a envoyé le signal suivant {{elapsed}} après la disparition de son pair. Le téléphone montre l'écart avec le précédent."
   - en: Stop the last Alertmanager
     fr: Arrêter le dernier Alertmanager
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
@@ -215,3 +189,17 @@ texts:
     fr: Oui. Dans nos essais, le plus long écart après le plantage d'un Alertmanager dépassait un peu deux intervalles. Trois laissent une marge.
   - en: Some more heartbeats, then a “resolved” notification
     fr: Encore quelques signaux, puis une notification « resolved »
+  - en: "You will break this monitoring in two ways. What does the webhook receive then?\n\n- Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.\n- Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.\n- Alertmanager flushes the group every {{beat}}. It reports a change at the next flush."
+    fr: "Vous allez casser cette supervision de deux façons. Que reçoit alors le webhook ?\n\n- Prometheus renvoie une alerte active toutes les {{resend}}. C'est le *délai de renvoi*.\n- Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée. Cela fait quatre délais de renvoi.\n- Alertmanager fait un flush du groupe toutes les {{beat}}. Il signale un changement au flush suivant."
+  - en: Heartbeats keep arriving. The other Prometheus has the same rule, so one is enough.
+    fr: Le signal de vie continue d'arriver. L'autre Prometheus a la même règle, un seul suffit donc.
+  - en: You stopped both Prometheus servers, so nobody sends the alert. Start one of them.
+    fr: Vous avez arrêté les deux serveurs Prometheus, personne n'envoie donc l'alerte. Démarrez l'un d'eux.
+  - en: You stopped both Alertmanagers, so nobody notifies. Start one of them.
+    fr: Vous avez arrêté les deux Alertmanagers, personne ne notifie donc. Démarrez l'un d'eux.
+  - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
+    fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
+    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a la version 3.5. À partir de 3.12, cette attente disparaît.
+  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
+    fr: "{{from}} a envoyé le signal suivant {{elapsed}} après la disparition de son pair. L'écart total est plus long, car il a commencé au signal précédent."

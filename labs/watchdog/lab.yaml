@@ -106,7 +106,7 @@ steps:
 
       - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
-      - Alertmanager flushes the group every {{beat}}.
+      - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
     kind: predict
     solve:
       - answer: {id: senders, value: resolved}
@@ -144,7 +144,7 @@ steps:
       Your goal: **Stop** as many of the four servers as you can, and keep the heartbeat going.
 
       You choose which ones. Leave the webhook running.
-    kind: do
+    kind: goal
     production: systemctl stop prometheus
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
@@ -160,13 +160,12 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         count: {min: 3, max: 4, window: {workshop: [0s, 3m], classroom: [0s, 12s]}}
         tolerance: {workshop: 5s, classroom: 1s}
-        pass: The heartbeat went on. The other Prometheus has the same rule, so one is enough.
+        pass: Heartbeats keep arriving. The other Prometheus has the same rule, so one is enough.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
-            say: You stopped both Prometheus servers, so nobody sends the alert. Press “Try this step again”.
+            say: You stopped both Prometheus servers, so nobody sends the alert. Start one of them.
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
-            say: You stopped both Alertmanagers, so nobody notifies. Press “Try this step again”.
-          - say: "Heartbeats since a Prometheus stopped: {{count}}. There should be three or four. Press “Try this step again”."
+            say: You stopped both Alertmanagers, so nobody notifies. Start one of them.
       - id: most
         title: No further server can be spared
         points: 0
@@ -174,7 +173,7 @@ steps:
           - any: [{node: {name: prometheus-1, state: stopped}}, {node: {name: prometheus-2, state: stopped}}]
           - any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]
           - node: {name: [alertmanager-1, alertmanager-2], state: stopped, exactly: 1} # the holder
-        pass: Half of the monitoring is down, and the heartbeat does not show it. It proves only that one server of each kind works.
+        pass: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2, alertmanager-1, alertmanager-2], state: stopped, exactly: 1}}
             say: One server is stopped. You can stop more.
@@ -250,7 +249,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 20s}}
         tolerance: 3s
-        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
+        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
         fail:
           - say: No heartbeat has arrived. Press “Try this step again”.
       - id: c7
@@ -285,7 +284,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The phone shows the gap to the one before."
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.

@@ -21,18 +21,6 @@ texts:
     fr: La première notification est arrivée. À partir de maintenant, Alertmanager traite le groupe toutes les {{group_interval}}.
   - en: Predict
     fr: Prédire
-  - en: |-
-      Two apps will fail, and Alertmanager puts both alerts into one group. Use one item of this list for each question:
-
-      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
-      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder is due after {{repeat}}.
-    fr: |-
-      Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Utilisez un point de cette liste pour chaque question :
-
-      1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
-      2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
-      3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}.
   - en: The first notification
     fr: La première notification
   - en: Seconds from the first failure to the first notification
@@ -141,3 +129,5 @@ texts:
     fr: Regardez les épingles dans le récit sous l'image. Chaque épingle est un flush.
   - en: When is the second app reported with another group interval?
     fr: Quand la deuxième app est-elle signalée avec un autre intervalle de groupe ?
+  - en: "Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:\n\n1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.\n2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.\n3. After that nothing changes. A reminder is due after {{repeat}}, and waits for a flush."
+    fr: "Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Calculez les trois durées à partir de cette liste :\n\n1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.\n2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.\n3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}, et attend un flush."

@@ -81,11 +81,11 @@ steps:
   - id: predict
     title: Predict
     text: |-
-      Two apps will fail, and Alertmanager puts both alerts into one group. Use one item of this list for each question:
+      Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder is due after {{repeat}}.
+      3. After that nothing changes. A reminder is due after {{repeat}}, and waits for a flush.
     kind: predict
     solve:
       - answer: {id: first, value: "{{first_after}}"}

@@ -370,10 +370,6 @@
         <translation>%1 in %2 aus 1 Messwert</translation>
     </message>
     <message>
-        <source>%1 in %2 from %3 samples</source>
-        <translation>%1 in %2 aus %3 Messwerten</translation>
-    </message>
-    <message>
         <source>Evaluated in %1</source>
         <translation>Ausgewertet in %1</translation>
     </message>
@@ -520,6 +516,10 @@
     <message>
         <source>How many seconds each process has been running</source>
         <translation>Seit wie vielen Sekunden jeder Prozess läuft</translation>
+    </message>
+    <message>
+        <source>%1 in %2, %3 sample reads</source>
+        <translation>%1 in %2, %3 Zugriffe auf Messwerte</translation>
     </message>
 </context>
 <context>
@@ -1184,6 +1184,10 @@
         <source>Apply</source>
         <translation>Anwenden</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Diese Challenge erlaubt das nicht.</translation>
+    </message>
 </context>
 <context>
     <name>FileCompletions</name>
@@ -1203,8 +1207,8 @@
         <translation>%1 ist der Gossip-Port. Alarme, die dorthin gehen, sind verloren.</translation>
     </message>
     <message>
-        <source>At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation.</source>
-        <translation>An dieser Stelle kennt dieses Modell von Kubernetes nur: %1. Prüfe die Schreibweise und die Einrückung.</translation>
+        <source>At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation. A real cluster may accept more fields.</source>
+        <translation>An dieser Stelle kennt dieses Modell von Kubernetes nur: %1. Prüfe die Schreibweise und die Einrückung. Ein echter Cluster nimmt vielleicht mehr Felder an.</translation>
     </message>
 </context>
 <context>
@@ -5329,10 +5333,6 @@
         <translation>Nur ein laufender Alertmanager kann weitergeben, was er gesendet hat.</translation>
     </message>
     <message>
-        <source>The two saw each other, in a cluster of %1</source>
-        <translation>Die beiden sahen einander, in einem Cluster mit %1 Alertmanagern</translation>
-    </message>
-    <message>
         <source>whether the Alertmanagers saw each other</source>
         <translation>ob die Alertmanager einander sahen</translation>
     </message>
@@ -6557,10 +6557,6 @@
         <translation>Bisher %1.</translation>
     </message>
     <message>
-        <source>%1 so far, which is right. Another one would be too many.</source>
-        <translation>Bisher %1, und das ist richtig. Eine weitere wäre zu viel.</translation>
-    </message>
-    <message>
         <source>They came %1 apart. Expected: %2 to %3.</source>
         <translation>Zwischen ihnen lagen %1. Erwartet: %2 bis %3.</translation>
     </message>
@@ -6910,10 +6906,6 @@
         <translation>Fall „%1“: %2</translation>
     </message>
     <message>
-        <source>Further findings: %1.</source>
-        <translation>Weitere Befunde: %1.</translation>
-    </message>
-    <message>
         <source>%1, but this step does not ask for that.</source>
         <comment>app-2 is stopped</comment>
         <translation>%1, aber dieser Schritt verlangt das nicht.</translation>
@@ -7069,18 +7061,6 @@
     <message>
         <source>group wait</source>
         <translation>Wartezeit der Gruppe</translation>
-    </message>
-    <message>
-        <source>alert still firing</source>
-        <translation>Alarm noch aktiv</translation>
-    </message>
-    <message>
-        <source>earlier flushes</source>
-        <translation>frühere Flushes</translation>
-    </message>
-    <message>
-        <source>group interval</source>
-        <translation>Gruppenintervall</translation>
     </message>
     <message>
         <source>start delay</source>
@@ -7698,10 +7678,6 @@
         <translation>konnte nicht benachrichtigen: {error}</translation>
     </message>
     <message>
-        <source>could not notify {to}</source>
-        <translation>konnte {to} nicht benachrichtigen</translation>
-    </message>
-    <message>
         <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
         <translation>bekommt eine Benachrichtigung[ ({status})] von {from}[: {alertname}][ ({instances})][: {title}]</translation>
     </message>
@@ -7970,11 +7946,6 @@
     <message>
         <source>tries again</source>
         <translation>versucht es erneut</translation>
-    </message>
-    <message>
-        <source>%1, tries again</source>
-        <comment>could not notify webhook</comment>
-        <translation>%1, versucht es wieder</translation>
     </message>
     <message>
         <source>notifies</source>
@@ -8731,6 +8702,83 @@
         <source>2 or more machines</source>
         <translation>ab 2 Maschinen</translation>
     </message>
+    <message>
+        <source>Both still listed each other as peers</source>
+        <translation>Beide führten einander noch als Peers</translation>
+    </message>
+    <message>
+        <source>Both still listed each other as peers, in a cluster of %1</source>
+        <translation>Beide führten einander noch als Peers, in einem Cluster mit %1 Alertmanagern</translation>
+    </message>
+    <message>
+        <source>This is still running. Wait until it has ended.</source>
+        <translation>Das läuft noch. Warte, bis es zu Ende ist.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. Restart it.</source>
+        <translation>%1 läuft noch mit den alten Flags. Starte ihn neu.</translation>
+    </message>
+    <message>
+        <source>%1 has not loaded its changed file. Reload it.</source>
+        <translation>%1 hat seine geänderte Datei nicht geladen. Lade ihn neu.</translation>
+    </message>
+    <message>
+        <source>Your solution is none of the %1 known ways.</source>
+        <translation>Deine Lösung ist keiner der %1 bekannten Wege.</translation>
+    </message>
+    <message>
+        <source>You found 1 of %1 known ways.</source>
+        <translation>Du hast 1 von %1 bekannten Wegen gefunden.</translation>
+    </message>
+    <message>
+        <source>Without any failure</source>
+        <translation>Ohne jeden Ausfall</translation>
+    </message>
+    <message>
+        <source>No alert reports this failure.</source>
+        <translation>Kein Alarm meldet diesen Ausfall.</translation>
+    </message>
+    <message>
+        <source>Failed trials: %1 of %2.</source>
+        <translation>Gescheiterte Läufe: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Try this step again</source>
+        <translation>Schritt wiederholen</translation>
+    </message>
+    <message>
+        <source>Press “Try this step again”.</source>
+        <translation>Drücke „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>Press “Undo” to try another action.</source>
+        <translation>Drücke „Rückgängig“, um eine andere Aktion zu probieren.</translation>
+    </message>
+    <message>
+        <source>until the last firing flush</source>
+        <translation>bis zum letzten Flush mit firing</translation>
+    </message>
+    <message>
+        <source>until the previous flush</source>
+        <translation>bis zum vorigen Flush</translation>
+    </message>
+    <message>
+        <source>until the next flush</source>
+        <translation>bis zum nächsten Flush</translation>
+    </message>
+    <message>
+        <source>not confirmed by {to}</source>
+        <translation>von {to} nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>the drill has tried: {title}</source>
+        <translation>der Ausfalltest hat probiert: {title}</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>not confirmed by webhook</comment>
+        <translation>%1, versucht es wieder</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -8942,10 +8990,6 @@
         <translation>Hier stellst du ein, was %1 auf einen Scrape antwortet und wie schnell. Konfigurationsdateien hat er nicht.</translation>
     </message>
     <message>
-        <source>Here you set how %1 handles samples from two replicas. It has no configuration files.</source>
-        <translation>Hier stellst du ein, wie %1 mit Messwerten von zwei Replikaten umgeht. Konfigurationsdateien hat er nicht.</translation>
-    </message>
-    <message>
         <source>Here you choose the servers to which %1 distributes requests. It has no configuration files.</source>
         <translation>Hier wählst du die Server, auf die %1 Anfragen verteilt. Konfigurationsdateien hat er nicht.</translation>
     </message>
@@ -8960,6 +9004,10 @@
     <message>
         <source>Kubernetes</source>
         <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>Here you set how %1 handles samples from two replicas. It has no file that you can edit.</source>
+        <translation>Hier stellst du ein, wie %1 mit Messwerten von zwei Replikaten umgeht. Er hat keine Datei, die du bearbeiten kannst.</translation>
     </message>
 </context>
 <context>
@@ -9667,10 +9715,6 @@
         <translation>Ein Anführungszeichen wird geöffnet, aber nie geschlossen.</translation>
     </message>
     <message>
-        <source>A key here or nearby has no colon and space after it.</source>
-        <translation>Hier oder in der Nähe fehlen nach einem Schlüssel Doppelpunkt und Leerzeichen.</translation>
-    </message>
-    <message>
         <source>A line here or nearby does not fit the lines above it. Check indentation and dashes.</source>
         <translation>Eine Zeile hier oder in der Nähe passt nicht zu den Zeilen darüber. Prüf Einrückung und Striche.</translation>
     </message>
@@ -9689,6 +9733,10 @@
     <message>
         <source>%1 needs a value.</source>
         <translation>%1 braucht einen Wert.</translation>
+    </message>
+    <message>
+        <source>Here or above, a key lacks its colon, or a colon or dash lacks the space after it.</source>
+        <translation>Hier oder weiter oben fehlt ein Doppelpunkt nach einem Schlüssel oder ein Leerzeichen nach Doppelpunkt oder Strich.</translation>
     </message>
 </context>
 <context>
@@ -10681,6 +10729,13 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>StepCard</name>
+    <message>
+        <source>See the result of your prediction above.</source>
+        <translation>Das Ergebnis deiner Vorhersage steht oben.</translation>
+    </message>
+</context>
+<context>
     <name>Story</name>
     <message>
         <source>flush</source>
@@ -11316,12 +11371,12 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
 <context>
     <name>halab::app::ChapterCard</name>
     <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 von %2 geschafft</translation>
-    </message>
-    <message>
         <source>%1 min</source>
         <translation>%1 Min.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 exercises done</source>
+        <translation>%1 von %2 Übungen geschafft</translation>
     </message>
 </context>
 <context>
@@ -13224,8 +13279,16 @@ ausgefallen für %2</translation>
         <translation>Diesen Schritt mit dieser Änderung noch einmal spielen. Dein Ergebnis bleibt.</translation>
     </message>
     <message>
-        <source>The lab replayed some steps when you came back. Their times and names are those of the replay.</source>
-        <translation>Das Lab hat einige Schritte nachgespielt, als du zurückkamst. Ihre Zeiten und Namen stammen aus dem Nachspielen.</translation>
+        <source>★ Challenge won!</source>
+        <translation>★ Challenge gewonnen!</translation>
+    </message>
+    <message>
+        <source>With your earlier wins, you have found %1 of %2.</source>
+        <translation>Mit deinen früheren Siegen hast du %1 von %2 gefunden.</translation>
+    </message>
+    <message>
+        <source>The lab replayed some steps. Their times and names are those of the replay.</source>
+        <translation>Das Lab hat einige Schritte nachgespielt. Ihre Zeiten und Namen stammen aus dem Nachspielen.</translation>
     </message>
 </context>
 <context>
@@ -13724,6 +13787,10 @@ ausgefallen für %2</translation>
         <source>Challenges: %1 of %2</source>
         <translation>Challenges: %1 von %2</translation>
     </message>
+    <message>
+        <source>You have finished “%1”.</source>
+        <translation>Du hast „%1“ abgeschlossen.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::InspectorHeader</name>
@@ -13878,6 +13945,10 @@ ausgefallen für %2</translation>
         <source>No such event occurred in the next 30 minutes of lab time.</source>
         <translation>In den nächsten 30 Minuten Lab-Zeit trat kein solches Ereignis ein.</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Diese Challenge erlaubt das nicht.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabDrill</name>
@@ -13892,6 +13963,10 @@ ausgefallen für %2</translation>
     <message>
         <source>Each run starts the cluster again, with its current files and flags. The faults, alerts and silences that you made in the window are left out.</source>
         <translation>Jeder Lauf startet den Cluster neu, mit seinen jetzigen Dateien und Flags. Die Störungen, Alarme und Silences, die du im Fenster erzeugt hast, fehlen dabei.</translation>
+    </message>
+    <message>
+        <source>The trial is being recorded. It opens in a few seconds.</source>
+        <translation>Der Lauf wird aufgezeichnet. Er öffnet sich in wenigen Sekunden.</translation>
     </message>
 </context>
 <context>
@@ -15080,6 +15155,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Inspect</source>
         <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Diese Challenge erlaubt das nicht.</translation>
     </message>
 </context>
 <context>
@@ -17024,6 +17103,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Go back to live first</source>
         <translation>Geh zuerst zurück zu live</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Diese Challenge erlaubt das nicht.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SliderBox</name>
@@ -17101,6 +17184,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>%1 of %2 points</source>
         <translation>%1 von %2 Punkten</translation>
     </message>
+    <message>
+        <source>1 step</source>
+        <translation>1 Schritt</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepCard</name>
@@ -17131,6 +17218,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>CHALLENGE</source>
         <translation>CHALLENGE</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Take back your last action. This costs nothing.</source>
+        <translation>Nimm deine letzte Aktion zurück. Das kostet nichts.</translation>
     </message>
 </context>
 <context>
@@ -17213,16 +17308,16 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StepSummaryView</name>
     <message>
-        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
-        <translation>Das Lab hat diesen Schritt nachgespielt, als du zurückkamst. Seine Zeiten und Namen stammen aus dem Nachspielen.</translation>
-    </message>
-    <message>
         <source>The lab did this step</source>
         <translation>Das Lab hat diesen Schritt ausgeführt</translation>
     </message>
     <message>
         <source>The lab only had to wait.</source>
         <translation>Das Lab musste nur warten.</translation>
+    </message>
+    <message>
+        <source>The lab replayed this step. Its times and names are those of the replay.</source>
+        <translation>Das Lab hat diesen Schritt nachgespielt. Seine Zeiten und Namen stammen aus dem Nachspielen.</translation>
     </message>
 </context>
 <context>
@@ -17788,14 +17883,6 @@ Zum Ansehen klicken</translation>
         <translation>Legende des Bildes</translation>
     </message>
     <message>
-        <source>Replay the last 5 seconds</source>
-        <translation>Letzte 5 Sekunden wiederholen</translation>
-    </message>
-    <message>
-        <source>The picture shows them again. The lab keeps running.</source>
-        <translation>Das Bild zeigt sie noch einmal. Das Lab läuft weiter.</translation>
-    </message>
-    <message>
         <source>scrape</source>
         <translation>Scrape</translation>
     </message>
@@ -17826,6 +17913,14 @@ Zum Ansehen klicken</translation>
     <message>
         <source>// time left out</source>
         <translation>// Zeit ausgelassen</translation>
+    </message>
+    <message>
+        <source>Replay the last action</source>
+        <translation>Letzte Aktion noch einmal zeigen</translation>
+    </message>
+    <message>
+        <source>The picture shows its effects again. The lab keeps running.</source>
+        <translation>Das Bild zeigt ihre Folgen noch einmal. Das Lab läuft weiter.</translation>
     </message>
 </context>
 <context>
@@ -17945,6 +18040,17 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
         <translation>%1 allein, %2 in einer Klasse. Erledigt: %3 von %4.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TrialList</name>
+    <message>
+        <source>Watch</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Watch: %1</source>
+        <translation>Ansehen: %1</translation>
     </message>
 </context>
 <context>

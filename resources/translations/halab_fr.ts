@@ -370,10 +370,6 @@
         <translation>%1 en %2 à partir de 1 mesure</translation>
     </message>
     <message>
-        <source>%1 in %2 from %3 samples</source>
-        <translation>%1 en %2 à partir de %3 mesures</translation>
-    </message>
-    <message>
         <source>Evaluated in %1</source>
         <translation>Évalué en %1</translation>
     </message>
@@ -520,6 +516,10 @@
     <message>
         <source>How many seconds each process has been running</source>
         <translation>Depuis combien de secondes chaque processus tourne</translation>
+    </message>
+    <message>
+        <source>%1 in %2, %3 sample reads</source>
+        <translation>%1 en %2, %3 lectures de mesures</translation>
     </message>
 </context>
 <context>
@@ -1184,6 +1184,10 @@
         <source>Apply</source>
         <translation>Appliquer</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Ce défi ne le permet pas.</translation>
+    </message>
 </context>
 <context>
     <name>FileCompletions</name>
@@ -1203,8 +1207,8 @@
         <translation>%1 est le port de gossip. Les alertes qui y sont envoyées sont perdues.</translation>
     </message>
     <message>
-        <source>At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation.</source>
-        <translation>À cet endroit, ce modèle de Kubernetes ne connaît que : %1. Vérifiez l&apos;orthographe et l&apos;indentation.</translation>
+        <source>At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation. A real cluster may accept more fields.</source>
+        <translation>À cet endroit, ce modèle de Kubernetes ne connaît que : %1. Vérifiez l&apos;orthographe et l&apos;indentation. Un vrai cluster peut accepter plus de champs.</translation>
     </message>
 </context>
 <context>
@@ -5329,10 +5333,6 @@
         <translation>Seul un Alertmanager en marche peut transmettre ce qu&apos;il a envoyé.</translation>
     </message>
     <message>
-        <source>The two saw each other, in a cluster of %1</source>
-        <translation>Les deux se voyaient, dans un cluster de %1</translation>
-    </message>
-    <message>
         <source>whether the Alertmanagers saw each other</source>
         <translation>si les Alertmanagers se voyaient</translation>
     </message>
@@ -6557,10 +6557,6 @@
         <translation>%1 jusqu&apos;ici.</translation>
     </message>
     <message>
-        <source>%1 so far, which is right. Another one would be too many.</source>
-        <translation>%1 jusqu&apos;ici, c&apos;est juste. Une de plus serait de trop.</translation>
-    </message>
-    <message>
         <source>They came %1 apart. Expected: %2 to %3.</source>
         <translation>Elles sont arrivées à %1 d&apos;intervalle. Attendu : %2 à %3.</translation>
     </message>
@@ -6910,10 +6906,6 @@
         <translation>Cas « %1 » : %2</translation>
     </message>
     <message>
-        <source>Further findings: %1.</source>
-        <translation>Autres constats : %1.</translation>
-    </message>
-    <message>
         <source>%1, but this step does not ask for that.</source>
         <comment>app-2 is stopped</comment>
         <translation>%1, mais cette étape ne le demande pas.</translation>
@@ -7069,18 +7061,6 @@
     <message>
         <source>group wait</source>
         <translation>attente du groupe</translation>
-    </message>
-    <message>
-        <source>alert still firing</source>
-        <translation>alerte encore active</translation>
-    </message>
-    <message>
-        <source>earlier flushes</source>
-        <translation>flushs précédents</translation>
-    </message>
-    <message>
-        <source>group interval</source>
-        <translation>intervalle de groupe</translation>
     </message>
     <message>
         <source>start delay</source>
@@ -7698,10 +7678,6 @@
         <translation>n&apos;a pas pu notifier : {error}</translation>
     </message>
     <message>
-        <source>could not notify {to}</source>
-        <translation>n&apos;a pas pu notifier {to}</translation>
-    </message>
-    <message>
         <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
         <translation>reçoit une notification[ ({status})] de {from}[ : {alertname}][ ({instances})][ : {title}]</translation>
     </message>
@@ -7970,11 +7946,6 @@
     <message>
         <source>tries again</source>
         <translation>réessaie</translation>
-    </message>
-    <message>
-        <source>%1, tries again</source>
-        <comment>could not notify webhook</comment>
-        <translation>%1, réessaie</translation>
     </message>
     <message>
         <source>notifies</source>
@@ -8731,6 +8702,83 @@
         <source>2 or more machines</source>
         <translation>2 machines ou plus</translation>
     </message>
+    <message>
+        <source>Both still listed each other as peers</source>
+        <translation>Les deux se listaient encore comme pairs</translation>
+    </message>
+    <message>
+        <source>Both still listed each other as peers, in a cluster of %1</source>
+        <translation>Les deux se listaient encore comme pairs, dans un cluster de %1</translation>
+    </message>
+    <message>
+        <source>This is still running. Wait until it has ended.</source>
+        <translation>C&apos;est encore en cours. Attendez la fin.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. Restart it.</source>
+        <translation>%1 tourne encore avec ses anciennes options. Redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>%1 has not loaded its changed file. Reload it.</source>
+        <translation>%1 n&apos;a pas chargé son fichier modifié. Rechargez-le.</translation>
+    </message>
+    <message>
+        <source>Your solution is none of the %1 known ways.</source>
+        <translation>Votre solution n&apos;est aucune des %1 solutions connues.</translation>
+    </message>
+    <message>
+        <source>You found 1 of %1 known ways.</source>
+        <translation>Vous avez trouvé 1 des %1 solutions connues.</translation>
+    </message>
+    <message>
+        <source>Without any failure</source>
+        <translation>Sans aucune panne</translation>
+    </message>
+    <message>
+        <source>No alert reports this failure.</source>
+        <translation>Aucune alerte ne signale cette panne.</translation>
+    </message>
+    <message>
+        <source>Failed trials: %1 of %2.</source>
+        <translation>Essais échoués : %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Try this step again</source>
+        <translation>Recommencer cette étape</translation>
+    </message>
+    <message>
+        <source>Press “Try this step again”.</source>
+        <translation>Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>Press “Undo” to try another action.</source>
+        <translation>Cliquez sur « Annuler » pour essayer une autre action.</translation>
+    </message>
+    <message>
+        <source>until the last firing flush</source>
+        <translation>jusqu&apos;au dernier flush firing</translation>
+    </message>
+    <message>
+        <source>until the previous flush</source>
+        <translation>jusqu&apos;au flush précédent</translation>
+    </message>
+    <message>
+        <source>until the next flush</source>
+        <translation>jusqu&apos;au prochain flush</translation>
+    </message>
+    <message>
+        <source>not confirmed by {to}</source>
+        <translation>non confirmée par {to}</translation>
+    </message>
+    <message>
+        <source>the drill has tried: {title}</source>
+        <translation>le test de pannes a essayé : {title}</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>not confirmed by webhook</comment>
+        <translation>%1, réessaie</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -8942,10 +8990,6 @@
         <translation>Réglez ici ce que %1 répond à une collecte, et à quelle vitesse. Il n&apos;a pas de fichiers de configuration.</translation>
     </message>
     <message>
-        <source>Here you set how %1 handles samples from two replicas. It has no configuration files.</source>
-        <translation>Réglez ici comment %1 traite les mesures de deux réplicas. Il n&apos;a pas de fichiers de configuration.</translation>
-    </message>
-    <message>
         <source>Here you choose the servers to which %1 distributes requests. It has no configuration files.</source>
         <translation>Choisissez ici les serveurs entre lesquels %1 répartit les requêtes. Il n&apos;a pas de fichiers de configuration.</translation>
     </message>
@@ -8960,6 +9004,10 @@
     <message>
         <source>Kubernetes</source>
         <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>Here you set how %1 handles samples from two replicas. It has no file that you can edit.</source>
+        <translation>Réglez ici comment %1 traite les mesures de deux réplicas. Il n&apos;a aucun fichier modifiable.</translation>
     </message>
 </context>
 <context>
@@ -9667,10 +9715,6 @@
         <translation>Un guillemet est ouvert, mais jamais fermé.</translation>
     </message>
     <message>
-        <source>A key here or nearby has no colon and space after it.</source>
-        <translation>Ici ou à proximité, une clé n&apos;est pas suivie d&apos;un deux-points et d&apos;une espace.</translation>
-    </message>
-    <message>
         <source>A line here or nearby does not fit the lines above it. Check indentation and dashes.</source>
         <translation>Ici ou à proximité, une ligne ne s&apos;accorde pas avec celles du dessus. Vérifiez l&apos;indentation et les tirets.</translation>
     </message>
@@ -9689,6 +9733,10 @@
     <message>
         <source>%1 needs a value.</source>
         <translation>%1 a besoin d&apos;une valeur.</translation>
+    </message>
+    <message>
+        <source>Here or above, a key lacks its colon, or a colon or dash lacks the space after it.</source>
+        <translation>Ici ou plus haut, il manque un deux-points après une clé, ou une espace après un deux-points ou un tiret.</translation>
     </message>
 </context>
 <context>
@@ -10681,6 +10729,13 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>StepCard</name>
+    <message>
+        <source>See the result of your prediction above.</source>
+        <translation>Le résultat de votre prédiction est plus haut.</translation>
+    </message>
+</context>
+<context>
     <name>Story</name>
     <message>
         <source>flush</source>
@@ -11316,12 +11371,12 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
 <context>
     <name>halab::app::ChapterCard</name>
     <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 sur %2 terminés</translation>
-    </message>
-    <message>
         <source>%1 min</source>
         <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 of %2 exercises done</source>
+        <translation>%1 sur %2 exercices terminés</translation>
     </message>
 </context>
 <context>
@@ -13224,8 +13279,16 @@ arrêté pendant %2</translation>
         <translation>Rejouer cette étape avec ce changement. Votre résultat est conservé.</translation>
     </message>
     <message>
-        <source>The lab replayed some steps when you came back. Their times and names are those of the replay.</source>
-        <translation>Le lab a rejoué certaines étapes à votre retour. Leurs durées et leurs noms sont ceux de la reprise.</translation>
+        <source>★ Challenge won!</source>
+        <translation>★ Défi réussi !</translation>
+    </message>
+    <message>
+        <source>With your earlier wins, you have found %1 of %2.</source>
+        <translation>Avec vos victoires précédentes, vous en avez trouvé %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>The lab replayed some steps. Their times and names are those of the replay.</source>
+        <translation>Le lab a rejoué certaines étapes. Leurs durées et leurs noms sont ceux de la reprise.</translation>
     </message>
 </context>
 <context>
@@ -13724,6 +13787,10 @@ arrêté pendant %2</translation>
         <source>Challenges: %1 of %2</source>
         <translation>Défis : %1 sur %2</translation>
     </message>
+    <message>
+        <source>You have finished “%1”.</source>
+        <translation>Vous avez terminé « %1 ».</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::InspectorHeader</name>
@@ -13878,6 +13945,10 @@ arrêté pendant %2</translation>
         <source>No such event occurred in the next 30 minutes of lab time.</source>
         <translation>Aucun événement de ce type ne s&apos;est produit dans les 30 minutes suivantes du temps du lab.</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Ce défi ne le permet pas.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabDrill</name>
@@ -13892,6 +13963,10 @@ arrêté pendant %2</translation>
     <message>
         <source>Each run starts the cluster again, with its current files and flags. The faults, alerts and silences that you made in the window are left out.</source>
         <translation>Chaque exécution redémarre le cluster avec ses fichiers et options actuels. Les pannes, alertes et silences créés dans la fenêtre n&apos;en font pas partie.</translation>
+    </message>
+    <message>
+        <source>The trial is being recorded. It opens in a few seconds.</source>
+        <translation>L&apos;essai est en cours d&apos;enregistrement. Il s&apos;ouvre dans quelques secondes.</translation>
     </message>
 </context>
 <context>
@@ -15080,6 +15155,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Inspect</source>
         <translation>Inspecter</translation>
+    </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Ce défi ne le permet pas.</translation>
     </message>
 </context>
 <context>
@@ -17024,6 +17103,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Go back to live first</source>
         <translation>Revenez d&apos;abord au direct</translation>
     </message>
+    <message>
+        <source>This challenge does not allow that.</source>
+        <translation>Ce défi ne le permet pas.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SliderBox</name>
@@ -17101,6 +17184,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>%1 of %2 points</source>
         <translation>%1 points sur %2</translation>
     </message>
+    <message>
+        <source>1 step</source>
+        <translation>1 étape</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepCard</name>
@@ -17131,6 +17218,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>CHALLENGE</source>
         <translation>DÉFI</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Take back your last action. This costs nothing.</source>
+        <translation>Annulez votre dernière action. Cela ne coûte rien.</translation>
     </message>
 </context>
 <context>
@@ -17213,16 +17308,16 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StepSummaryView</name>
     <message>
-        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
-        <translation>Le lab a rejoué cette étape à votre retour. Ses durées et ses noms sont ceux de la reprise.</translation>
-    </message>
-    <message>
         <source>The lab did this step</source>
         <translation>Le lab a fait cette étape</translation>
     </message>
     <message>
         <source>The lab only had to wait.</source>
         <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
+    </message>
+    <message>
+        <source>The lab replayed this step. Its times and names are those of the replay.</source>
+        <translation>Le lab a rejoué cette étape. Ses durées et ses noms sont ceux de la reprise.</translation>
     </message>
 </context>
 <context>
@@ -17788,14 +17883,6 @@ Cliquez pour revoir</translation>
         <translation>Légende de l&apos;image</translation>
     </message>
     <message>
-        <source>Replay the last 5 seconds</source>
-        <translation>Rejouer les 5 dernières secondes</translation>
-    </message>
-    <message>
-        <source>The picture shows them again. The lab keeps running.</source>
-        <translation>L&apos;image les montre à nouveau. Le lab continue de tourner.</translation>
-    </message>
-    <message>
         <source>scrape</source>
         <translation>collecte</translation>
     </message>
@@ -17826,6 +17913,14 @@ Cliquez pour revoir</translation>
     <message>
         <source>// time left out</source>
         <translation>// temps omis</translation>
+    </message>
+    <message>
+        <source>Replay the last action</source>
+        <translation>Revoir la dernière action</translation>
+    </message>
+    <message>
+        <source>The picture shows its effects again. The lab keeps running.</source>
+        <translation>L&apos;image montre à nouveau ses effets. Le lab continue de tourner.</translation>
     </message>
 </context>
 <context>
@@ -17945,6 +18040,17 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
         <translation>%1 en autonomie, %2 en classe. Terminés : %3 sur %4.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TrialList</name>
+    <message>
+        <source>Watch</source>
+        <translation>Voir</translation>
+    </message>
+    <message>
+        <source>Watch: %1</source>
+        <translation>Voir : %1</translation>
     </message>
 </context>
 <context>

@@ -159,7 +159,7 @@ private Q_SLOTS:
         addRow("an open bracket", "rule_files: [a\nglobal: {}\n", "',' or ']'", "A closing ] or a comma");
         addRow("an open brace", "global: {scrape_interval: 1s\n", "',' or '}'", "A closing } or a comma");
         addRow("an open quote", "rule_files: [\"a]\n", "end of stream", "never closed");
-        addRow("no colon", "global:\n  scrape_interval: 1s\n  scrape_timeout 1s\nrule_files: []\n", "':'", "no colon");
+        addRow("no colon", "global:\n  scrape_interval: 1s\n  scrape_timeout 1s\nrule_files: []\n", "':'", "its colon");
         addRow("too far left", "global:\n  scrape_interval: 1s\n scrape_timeout: 1s\n", "expected key", "indentation");
         addRow("too far right", "global:\n  scrape_interval: 1s\n   scrape_timeout: 1s\n", "mapping values",
             "indentation");

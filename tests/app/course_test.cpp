@@ -197,7 +197,8 @@ private Q_SLOTS:
         QCOMPARE(student.find<QLabel>(QStringLiteral("done"))->text(), QStringLiteral("24 of 30 done"));
         QCOMPARE(student.find<QLabel>(QStringLiteral("points"))->text(), QStringLiteral("2,400 of 3,000 points"));
         const auto labels = rowOf(student, "page-twice")->parentWidget()->findChildren<QLabel*>();
-        QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) { return label->text() == u"4 of 4 done"; }));
+        QVERIFY(
+            std::ranges::any_of(labels, [](const QLabel* label) { return label->text() == u"4 of 4 exercises done"; }));
         QCOMPARE(lab.window().labOpener().nextExercise()->id,
             QStringLiteral("fewest-lines")); // not back to the first chapter
         const auto labelsAfterOpening = [&](const char* id) {
@@ -220,7 +221,7 @@ private Q_SLOTS:
         const CourseFolder course;
         course.addRemainingLabs();
         const auto oneHourTrack =
-            QStringLiteral("silence-sync lose-one-prometheus page-twice tell-every-one one-label-too-many split-brain");
+            QStringLiteral("silence-sync lose-one-prometheus page-twice tell-every-one split-brain two-histories");
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);
         saveFinishedProgress(QStringLiteral("lose-one-prometheus"), 100);
         {
@@ -272,7 +273,7 @@ private Q_SLOTS:
         };
         QTest::keyClick(trackBox, Qt::Key_Down);
         QVERIFY2(planned().startsWith(u"silence-sync:5 lose-one-prometheus:10 "), qPrintable(planned()));
-        QVERIFY2(planned().endsWith(u" split-brain:11") && !planned().contains(u"ghost"), qPrintable(planned()));
+        QVERIFY2(planned().endsWith(u" two-histories:10") && !planned().contains(u"ghost"), qPrintable(planned()));
         QTest::keyClick(trackBox, Qt::Key_End);
         QCOMPARE(trackBox->currentText(), QStringLiteral("Two days, day 2"));
         QVERIFY2(planned().startsWith(u"silence-sync:5 rolling-upgrade:19 "), qPrintable(planned()));

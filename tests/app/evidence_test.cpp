@@ -124,7 +124,7 @@ private Q_SLOTS:
         test::LabWindow lab({1366, 768});
         test::Student student(lab.window());
         lab.open("elected-replica");
-        QVERIFY(student.find("stepStory") && !student.find("tab:evidence"));
+        QVERIFY(student.find("tab:evidence") && !student.find("laneChart")); // it shows the log
         QVERIFY2(student.getsStepSolved(), student.story());
         student.click(student.find("nextStep"));
         QVERIFY(student.waitFor([&] { return student.find("laneChart") != nullptr; }));

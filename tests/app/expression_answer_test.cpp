@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(scalar->series[0].values, QStringList{"+Inf"});
         const auto stats = answerOf("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{},'values':[[1,'1'],[2,'2']]}],"
                                     "'stats':{'timings':{'evalTotalTime':0.00042},'samples':{'totalQueryableSamples':12345,'peakSamples':7}}}}");
-        QCOMPARE(summaryText(*stats), QStringLiteral("1 series in 0.4 ms from 12,345 samples"));
+        QCOMPARE(summaryText(*stats), QStringLiteral("1 series in 0.4 ms, 12,345 sample reads"));
         QVERIFY2(detailText(*stats).contains(QStringLiteral("result: 2\n")) &&
                 detailText(*stats).contains(QStringLiteral("at once: 7\n")),
             qPrintable(detailText(*stats)));

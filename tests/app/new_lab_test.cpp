@@ -67,6 +67,16 @@ class NewLabTest : public QObject {
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
+    void lintRejectsUnknownEvent()
+    {
+        QCOMPARE(runHalab({"new", "typo"}).exitCode, 0);
+        QFile file(m_folder->filePath("data/halab/own-labs/typo/lab.yaml"));
+        const auto text = read(file.fileName()).replace("kind: node.stopped", "kind: zone.off");
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) > 0 && file.flush());
+        const auto linted = runHalab({"lint", "typo"});
+        QVERIFY2(linted.exitCode == 1 && linted.out.contains("{fault: zone.off}"), linted.combinedOutput.constData());
+    }
+
     void newLabPassesAndIsFoundByName()
     {
         const auto created = runHalab({"new", "first-steps"});

@@ -17,6 +17,8 @@
 //     flag --name value         sets a flag of the node whose configuration is open
 //     file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path
 //     chart up 1h               charts an expression over this range on the open Expression page
+//     do {skew: {node: app, by: 1h}}         injects a fault that needs a value, written as in lab.yaml
+//     text                      prints the open file
 //     picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
@@ -25,6 +27,7 @@
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/inspector/query/query_page.h"
 #include "gui/views/topology/sentence_banner.h"
+#include "lab/loading/loading.h"
 
 #include <QAbstractButton>
 #include <QDialog>
@@ -59,6 +62,24 @@ public:
             reportNewTexts();
         }
         return std::exchange(m_transcript, {});
+    }
+
+    /// Like play(), but lab time stands still between two calls. Also lists the guide's buttons.
+    QString playAndFreeze(const QString& line)
+    {
+        if (std::exchange(m_isFrozen, false))
+            m_lab->window().controller().setPaused(false);
+        auto transcript = play(line);
+        if (!m_lab)
+            return transcript;
+        for (const auto* button : m_lab->page().guide()->findChildren<QAbstractButton*>())
+            if (button->isVisible() && button->isEnabled())
+                transcript +=
+                    QStringLiteral(" [%1]").arg(button->text().isEmpty() ? button->accessibleName() : button->text());
+        m_isFrozen = !m_lab->window().controller().isPaused();
+        if (m_isFrozen)
+            m_lab->window().controller().setPaused(true);
+        return transcript + u'\n';
     }
 
 private:
@@ -102,6 +123,10 @@ private:
             chooseFile(arguments[0], arguments[1]);
         else if (verb == u"chart" && arguments.size() >= 2)
             drawChart(rest.section(u' ', 0, -2), arguments.last());
+        else if (verb == u"do")
+            performAction(rest);
+        else if (verb == u"text")
+            m_transcript += configuration().editor()->text();
         else if (verb == u"pictures")
             saveScreenshots(rest);
         else if (verb == u"picture")
@@ -110,6 +135,17 @@ private:
             chooseFromLinkMenu(arguments[0], arguments[1], capitalized(verb));
         else
             chooseFromNodeMenu(rest, capitalized(verb));
+    }
+
+    void performAction(const QString& text)
+    {
+        halab::lab::Reading reading("script");
+        std::vector<halab::lab::Action> actions;
+        if (const auto list = yaml::load("[" + text.toStdString() + "]", "script"))
+            halab::lab::loading::actions(*list, actions, reading);
+        if (actions.empty() || !reading.complaints.empty())
+            return reportError(QStringLiteral("this is no action"));
+        m_lab->window().controller().perform(actions.front().command);
     }
 
     static QString capitalized(const QString& word) { return word.left(1).toUpper() + word.mid(1); }
@@ -397,6 +433,7 @@ private:
     std::unique_ptr<Student> m_student;
     QStringList m_previousTexts; ///< texts that were visible after the previous command
     QString m_transcript;
+    bool m_isFrozen = false;
 };
 
 } // namespace halab::test

@@ -1,6 +1,6 @@
 // Lets lab authors see what students read when they make mistakes. HALAB_SCRIPT=FILE executes the file's commands in
 // the window and prints the guide's new text after each. See script_player.h for the commands. Without HALAB_SCRIPT, a
-// short example runs.
+// short example runs. HALAB_SCRIPT=- reads the commands from standard input.
 
 #include "app/script_player.h"
 #include "support/registry.h"
@@ -8,6 +8,7 @@
 #include <QFile>
 
 #include <cstdio>
+#include <iostream>
 
 using halab::test::LabWindow;
 
@@ -26,6 +27,10 @@ private Q_SLOTS:
         if (script.fileName().isEmpty()) {
             QTest::newRow("an example") << QStringList{
                 "open silence-sync", "page alertmanager-2 silences", "silence AppDown", "stop webhook"};
+            return;
+        }
+        if (script.fileName() == u"-") {
+            QTest::newRow("standard input") << QStringList();
             return;
         }
         QVERIFY2(script.open(QIODevice::ReadOnly), qPrintable(script.errorString()));
@@ -49,6 +54,8 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, lines);
         halab::test::ScriptPlayer player;
+        for (std::string line; lines.isEmpty() && std::getline(std::cin, line);)
+            std::cout << player.playAndFreeze(QString::fromStdString(line)).toStdString() << "(ready)" << std::endl;
         for (const auto& line : std::as_const(lines)) {
             const auto transcript = player.play(line);
             std::fputs(qPrintable(transcript), stdout);

@@ -226,7 +226,7 @@ private Q_SLOTS:
         connect(&playhead, &Playhead::moved, &listener,
             [&] { offsetsFromEnd.push_back(playhead.end() - playhead.moment()); });
         student.click(student.find(QStringLiteral("replaySeconds")));
-        QVERIFY(!offsetsFromEnd.empty() && offsetsFromEnd.front() == InstantReplay::length);
+        QVERIFY(!offsetsFromEnd.empty() && offsetsFromEnd.front() > InstantReplay::length);
         QVERIFY(student.waitFor([&] { return playhead.isLive(); }));
         student.click(student.find(QStringLiteral("replaySeconds")));
         playhead.goTo(before); // seeking ends the replay

@@ -47,7 +47,7 @@ private Q_SLOTS:
             QTest::newRow(name) << exercise << step << least << most;
         };
         row("the gap at a failover", "elected-replica", "why", 14, 20);
-        row("the spike", "merged-replicas", "correct", 30, 200);
+        row("the merged total", "merged-replicas", "correct", 9, 11);
     }
     void chartButtonPlotsExpectedPeak()
     {

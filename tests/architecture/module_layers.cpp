@@ -28,7 +28,7 @@ const std::vector<ModuleLayers>& layeredModules()
             {{"topology", "timeline", "events", "accessibility"}, {"lanes"}, {"story", "sequence"}, {"evidence"}}},
         {"app/gui/inspector/", "gui/inspector/",
             {{"pages", "expression"}, {"configuration", "query"}, {"figures"}, {"panel"}}},
-        {"app/gui/learn/", "gui/learn/", {{"guide", "course"}, {"report"}}},
+        {"app/gui/learn/", "gui/learn/", {{"course"}, {"guide"}, {"report"}}},
         {"app/gui/workspace/", "gui/workspace/", {{"panes"}, {"runs", "recordings"}}},
         {"app/gui/teach/", "gui/teach/", {{"present"}, {"classroom"}}},
         {"app/gui/operate/", "gui/operate/", {{"cluster", "drill", "export", "watching", "sharing"}}},

@@ -255,7 +255,7 @@ private Q_SLOTS:
         m_session->world().runUntil([] { return false; }, 10s);
         const auto* judge = m_session->runner().judge("c3");
         QVERIFY(judge->verdict() != ExerciseVerdict::Pass);
-        QVERIFY2(judge->text().find("not all are in use") != std::string::npos, judge->text().c_str());
+        QVERIFY2(judge->text().find("not all changes are in use") != std::string::npos, judge->text().c_str());
     }
 
     /// Verifies that the exercise step "trial" can be repeated after failing. Once the lint step has passed, removes

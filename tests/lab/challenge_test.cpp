@@ -266,13 +266,13 @@ private Q_SLOTS:
     {
         const lt::StudentRun run(challengeSessionOptions(lt::sourceFolder() + "/labs/fewest-lines"));
         QVERIFY(run->play());
-        QVERIFY(run.runUntil([&] { return run.stepView(0).checks.front().progress > 0; }, 1min));
-        QCOMPARE(run.stepView(0).checks.front().verdict, ExerciseVerdict::Unknown);
+        QVERIFY(run.runUntil([&] { return run.stepView(0).checks.back().progress > 0; }, 1min));
+        QCOMPARE(run.stepView(0).checks.back().verdict, ExerciseVerdict::Unknown);
         const halab::lab::LabCommand edit{
             .fault = "args.set", .node = "alertmanager-1", .otherNode = {}, .flags = {{"cluster.peer", {}}}};
         QVERIFY(run->perform(edit, halab::lab::Actor::Student));
-        QCOMPARE(run.stepView(0).checks.front().verdict, ExerciseVerdict::Fail);
-        QVERIFY(run.stepView(0).checks.front().text.ends_with("Run it again."));
+        QCOMPARE(run.stepView(0).checks.back().verdict, ExerciseVerdict::Fail);
+        QVERIFY(run.stepView(0).checks.back().text.ends_with("Run it again."));
     }
 };
 

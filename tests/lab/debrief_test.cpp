@@ -136,10 +136,10 @@ private Q_SLOTS:
         QTest::newRow("a new group") << "lose-one-prometheus"
                                      << "c5"
                                      << "group wait"
-                                     << "group interval";
+                                     << "until the next flush";
         QTest::newRow("a group that was flushed before") << "lose-one-prometheus"
                                                          << "c8"
-                                                         << "group interval"
+                                                         << "until the next flush"
                                                          << "group wait";
         QTest::newRow("an alert that a new Prometheus sends to nobody") << "watchdog"
                                                                         << "c4"

@@ -79,7 +79,7 @@ private Q_SLOTS:
         row("wrong type", "points: 60", "points: many", "lab/lab.yaml:27:17", "“points” of a check must be a number, not “many”");
         row("a number that is a text", "points: 60", "points: '60'", "lab/lab.yaml:27:17", "must be a number");
         row("twice", "kind: do\n", "kind: do\n    kind: quiz\n", "lab/lab.yaml:23:5", "the key “kind” of a step appears twice");
-        row("not one of", "kind: quiz", "kind: riddle", "lab/lab.yaml:40:11", "“kind” of a step is “riddle”; it must be one of: do, observe");
+        row("not one of", "kind: quiz", "kind: riddle", "lab/lab.yaml:40:11", "“kind” of a step is “riddle”; it must be one of: do, goal, observe");
         row("nothing that the picture has", "seed: 7", "picture: [phone, logs]", "lab/lab.yaml:5:10", "“picture” cannot show “logs”; it can show: samples, log,");
         row("evidence without charts", "kind: do\n", "kind: do\n    evidence: charts\n", "lab/lab.yaml:23:15", "the step has no “charts”");
         row("the log of an unknown node", "kind: do\n", "kind: do\n    evidence: {log: x}\n", "lab/lab.yaml:23:15", "there is no node “x”");

@@ -151,7 +151,7 @@ private Q_SLOTS:
         Judge judge(check);
         judge.update(anchor(), 0, world);
         QVERIFY(judge.isRightSoFar());
-        QCOMPARE(judge.text(), std::string("1 so far, which is right. Another one would be too many."));
+        QCOMPARE(judge.text(), std::string("1 so far."));
         QCOMPARE(judge.left(world.now()), 17s);
         QCOMPARE(judge.points(), 0);
         auto another = judge;

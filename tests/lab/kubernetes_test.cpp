@@ -204,7 +204,7 @@ private Q_SLOTS:
         addRow("the back-off ends", statefulSetYaml(), "kill p-0; wait 30s; kill p-0; wait 620s; kill p-0; wait 1s",
             "started", "0 p-0 started by Kubernetes, 40 p-0 started by Kubernetes, 650 p-0 started by Kubernetes");
         addRow("healthy answers", statefulSetYaml(ready + ", livenessProbe: {HEALTHY, periodSeconds: 1}"),
-            "kill p-0; wait 30s", "killing|pod.ready", "21 p-0 ready");
+            "kill p-0; wait 30s", "killing|pod.ready", "20 p-0 ready");
         addRow("a startup probe protects",
             statefulSetYaml("startupProbe: {READY, periodSeconds: 7}, livenessProbe: {READY, periodSeconds: 1}"),
             "kill p-0; wait 30s", "killing|pod.ready", "21 p-0 ready");
@@ -249,7 +249,7 @@ private Q_SLOTS:
         addRow("restarts need no API", statefulSetYaml(), "stop kubernetes; kill p-0; wait 1s", "started",
             "0 p-0 started by Kubernetes");
         addRow("a rolling update", statefulSetYaml(ready), "change; wait 60s", "replaced",
-            "0 p-1 rolling update, 21 p-0 rolling update");
+            "0 p-1 rolling update, 20 p-0 rolling update");
         addRow("which does not wait without a probe", statefulSetYaml(), "change; wait 60s", "replaced",
             "0 p-1 rolling update, 0 p-0 rolling update");
         addRow("and halts at a broken pod", statefulSetYaml(ready + ", livenessProbe: {READY, periodSeconds: 1}"),

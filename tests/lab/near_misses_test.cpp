@@ -107,6 +107,8 @@ QString guideText(const Session& session)
     if (guide.currentStep >= 0) {
         for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks)
             out += check.text + '\n';
+        for (const auto& trial : guide.steps.at(std::size_t(guide.currentStep)).trials)
+            out += trial.finding.empty() ? "" : trial.title + ": " + trial.finding + '\n';
     }
     return QString::fromStdString(out);
 }
@@ -276,8 +278,9 @@ private Q_SLOTS:
         std::string missing;
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
-                if (!check.guard && !check.skipHeadless && check.predicate->questions().empty() &&
-                    !covered.contains(check.id))
+                // repair_mutants_test.cpp covers the checks that need a drill.
+                if (!check.guard && !check.skipHeadless && !check.predicate->requiredDrill() &&
+                    check.predicate->questions().empty() && !covered.contains(check.id))
                     missing += " " + check.id;
             }
         }

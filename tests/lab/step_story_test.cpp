@@ -410,7 +410,7 @@ private Q_SLOTS:
                      blocks, std::vector{GroupWait, Notification, Retry, Notification}, {}, &StoryBlock::kind),
             qPrintable(fixture.storyText()));
         QVERIFY(blocks[1].isFailed && !blocks[3].isFailed);
-        QCOMPARE(blocks[2].text, std::string("could not notify pager, tries again"));
+        QCOMPARE(blocks[2].text, std::string("not confirmed by pager, tries again"));
         QVERIFY(blocks[2].from == blocks[1].to && blocks[2].to == blocks[3].from);
     }
 
@@ -466,7 +466,7 @@ private Q_SLOTS:
         row("three-ways-to-leave", "wake", "firing from alertmanager-2|duplicate from alertmanager-1");
         row("when-will-it-ring", "reminder", "flush|flush|flush|flush|reminder from");
         row("tell-every-one", "crash", "group waited|killed by the lab: it loses|sends the alert again|firing from");
-        row("ill-pager", "back", "could not notify webhook, tries again|started by|firing from");
+        row("ill-pager", "back", "not confirmed by webhook, tries again|started by|firing from");
         row("watchdog", "one", "heartbeat from|heartbeat from");
         row("false-all-clear", "restart", "false “resolved” from|firing from");
         row("ghost", "play", "firing from alertmanager-1|resolved from|out of date from alertmanager-3");

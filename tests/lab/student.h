@@ -102,6 +102,18 @@ public:
     /// Restarts the step as the “Try this step again” button does. Returns an error message, or an empty string.
     std::string tryAgain() { return restartStep(halab::lab::choosePassableStart(*m_session)); }
 
+    /// Sends `request` to the controller, and waits until the step has started again.
+    bool restartWith(void (halab::lab::LessonController::*request)())
+    {
+        m_restartCount = 0;
+        (m_controller.*request)();
+        m_controller.processRequests();
+        const bool isReady = runUntil(
+            [this] { return m_session->runner().isReady() && !m_session->isResuming(); }, std::chrono::minutes{30});
+        m_controller.processRequests();
+        return isReady && m_restartCount == 1;
+    }
+
     /// Runs the step's solution from the current state, without a restart. Returns true if the step passes.
     bool applySolution() const
     {

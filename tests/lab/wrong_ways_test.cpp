@@ -238,7 +238,7 @@ private Q_SLOTS:
         row("two-opinions", "heal", "heal prometheus-1 app; heal prometheus-2 app; wait 15",
             "prometheus-2 can reach the app too");
         row("ghost", "play", "stop alertmanager-3; wait 1; play; wait 15", "One Alertmanager is not running");
-        row("ghost", "repair", "play; wait 15", "Compare the group_interval with the time");
+        row("ghost", "repair", "play; wait 15", "group_interval must be longer");
         row("ghost", "repair",
             "set alertmanager-1 /etc/alertmanager/config.yml route.group_interval 13s; reload alertmanager-1; wait 30; "
             "play; wait 15",
@@ -255,11 +255,11 @@ private Q_SLOTS:
         row("name-each-other", "repair",
             "start alertmanager-2; start alertmanager-3; flag alertmanager-2 cluster.peer=alertmanager-3:9094; "
             "flag alertmanager-3 cluster.peer=alertmanager-2:9094; wait 2",
-            "they are not in use yet");
+            "Keep the address alertmanager-1");
         row("moving-house", "servers",
             "set prometheus-1 /etc/prometheus/prometheus.yml alerting.alertmanagers.0.static_configs.0.targets.1 "
             "alertmanager-3:9093; reload prometheus-1; wait 2",
-            "It will soon send a false");
+            "will soon send a false");
         row("moving-house", "ring", "stop app; start alertmanager-1; wait 20", "alertmanager-1 is running");
         row("rolling-upgrade", "restart", "wait 8; restart alertmanager-2; wait 14",
             "only if it is ready before AppDown arrives again");

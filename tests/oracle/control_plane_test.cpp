@@ -178,16 +178,33 @@ class ControlPlaneTest : public QObject {
         }
     }
 
+    const QString m_programs = halab::test::upstreamReleasesDir() + "/kubernetes/bin",
+                  m_tests = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests";
+
 private Q_SLOTS:
+    void initTestCase()
+    {
+        if (!QFile::exists(m_programs + "/kube-apiserver"))
+            QSKIP("no Kubernetes control plane");
+        if (halab::test::run("unshare", {"--map-root-user", "--net", "true"}).code != 0)
+            QSKIP("needs user namespaces");
+    }
+
+    void acceptsTheManifestsOfTheCourse()
+    {
+        const auto result = halab::test::run("env",
+            {"NODES=0", m_tests + "/support/control_plane.sh", m_programs, "sh", "-ec",
+                R"(grep -rl '^apiVersion:' "$HALAB_SOURCE_DIR/labs" | )"
+                "xargs -d '\\n' -n 1 kubectl apply --dry-run=server --validate=strict -f"},
+            15 * halab::test::hangLimit);
+        QVERIFY2(result.code == 0, result.err.constData());
+        QVERIFY(result.out.count("created") >= 12);
+    }
+
     void agreesWithTheModel()
     {
         using namespace halab;
-        const auto programs = test::upstreamReleasesDir() + "/kubernetes/bin",
-                   tests = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests";
-        if (!QFile::exists(programs + "/kube-apiserver"))
-            QSKIP("no Kubernetes control plane");
-        if (test::run("unshare", {"--map-root-user", "--net", "true"}).code != 0)
-            QSKIP("needs user namespaces");
+
         m_random.seed(qEnvironmentVariable("HALAB_SEED", "1").toUInt());
         generateNodes();
         for (int i = qEnvironmentVariable("HALAB_CASES", "12").toInt(); i > 0; --i) {
@@ -198,7 +215,7 @@ private Q_SLOTS:
         for (const auto& [name, text] : m_files)
             test::writeFile(folder.filePath(name.c_str()), text.c_str());
         const auto result = test::run("env",
-            {"NODES=1", tests + "/support/control_plane.sh", programs, tests + "/oracle/ask_control_plane.sh",
+            {"NODES=1", m_tests + "/support/control_plane.sh", m_programs, m_tests + "/oracle/ask_control_plane.sh",
                 folder.path()},
             15 * test::hangLimit);
         QVERIFY2(result.code == 0, result.err.constData());

@@ -33,6 +33,8 @@ const QMap<QString, QRegularExpression> stubbedPrograms{
     {"docker", QRegularExpression("^(start|stop) \\S+$")},
     {"scp", QRegularExpression("^rules.yml prometheus-2:/\\S+/$")},
     {"ssh", QRegularExpression("^prometheus-2 systemctl reload prometheus$")},
+    {"kubectl", QRegularExpression("^(apply -f|describe|get|drain|uncordon|rollout status) ")},
+    {"thanos", QRegularExpression("^query( --query.replica-label=\\w+)+$")},
     {"sleep", QRegularExpression("^\\d+$")},
 };
 
@@ -55,6 +57,13 @@ const QMap<QString, QString> stubOnlyCommands{
         "Debian's unit starts again what was killed, until it is stopped"},
     {"systemctl stop prometheus-alertmanager; sleep 300; systemctl start prometheus-alertmanager",
         "takes five minutes of a service's time"},
+    {"kubectl describe pod prometheus-1", "needs a cluster"},
+    {"kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus", "needs a cluster"},
+    {"kubectl drain worker-a --ignore-daemonsets && kubectl uncordon worker-a", "needs a cluster"},
+    {"kubectl get pods -l app=prometheus -o wide", "needs a cluster"},
+    {"kubectl apply -f budget.yaml && kubectl get pdb", "needs a cluster"},
+    {"kubectl apply -f policy.yaml && kubectl describe networkpolicy", "needs a cluster"},
+    {"thanos query --query.replica-label=replica --query.replica-label=prometheus_replica", "Debian has no Thanos"},
     {"docker stop prometheus-2", "containers"},
     {"docker start {{stopped}}", "containers"},
     {"scp rules.yml prometheus-2:/etc/prometheus/ && ssh prometheus-2 systemctl reload prometheus", "another machine"},
@@ -105,6 +114,9 @@ class ProductionTest : public QObject {
         {"two-histories/ask", &ProductionTest::verifyQueriesOneServer},
         {"two-opinions/ask", &ProductionTest::verifyQueriesBothServers},
         {"rolling-upgrade/upgrade-2", &ProductionTest::verifyRestartsOnlyWithPeer},
+        {"elected-replica/blind", &ProductionTest::verifyQueriesOneServer},
+        {"store-away/signal", &ProductionTest::verifyPrintsRemoteWriteLag},
+        {"tcp-is-not-enough/proof", &ProductionTest::verifyCountsUdpPings},
         {"ghost/play", &ProductionTest::verifyPostsShortLivedAlert},
         {"build-a-pair/build", &ProductionTest::verifyChecksConfigFolder},
     };
@@ -376,6 +388,17 @@ class ProductionTest : public QObject {
             result.out.constData());
     }
 
+    void verifyPrintsRemoteWriteLag(const QString& command)
+    {
+        static const QRegularExpression seconds("remote_name=.* => -?\\d{1,2} @");
+        QVERIFY(eventually([&] { return seconds.match(runInShell(command).out).hasMatch(); }));
+    }
+
+    void verifyCountsUdpPings(const QString& command)
+    {
+        QVERIFY(eventually([&] { return runInShell(command).out.contains("_count{peer="); }));
+    }
+
     void verifyChecksConfigFolder(const QString& command)
     {
         const auto result = runInShell(command);
@@ -436,7 +459,7 @@ private Q_SLOTS:
         writeConfig("prometheus.yml",
             "global: {scrape_interval: 1s}\nrule_files: [rules.yml]\n"
             "scrape_configs: [{job_name: app, static_configs: [{targets: ['" +
-                app +
+                app + "']}]}, {job_name: itself, static_configs: [{targets: ['" + local(m_prometheusPorts[0]).toUtf8() +
                 "']}]}]\n"
                 "remote_write: [{url: 'http://" +
                 store + "/api/v1/write'}]\n");

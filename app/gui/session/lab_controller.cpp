@@ -259,6 +259,8 @@ void LabController::perform(const lab::LabCommand& command)
 
 void LabController::perform(const lab::LabCommand& command, QObject* context, std::function<void()> done)
 {
+    if (snapshot() && !snapshot()->guide.moveRules().allows(command))
+        return Q_EMIT refused(tr("This challenge does not allow that."));
     callLater(m_worker, [this, command, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         if (m_worker->perform(command))
             postToGui(done);
@@ -436,6 +438,11 @@ void LabController::play()
 void LabController::tryStepAgain()
 {
     callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::retryStep); });
+}
+
+void LabController::undoMove()
+{
+    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::undoMove); });
 }
 
 void LabController::replayFinishedSteps()

@@ -103,6 +103,8 @@ public:
     /// Falls back to replayFinishedSteps() if that state cannot be restored, or if the step cannot be passed from it.
     /// If the fallback would overwrite the student's earlier edits, only emits retryWouldDiscardEdits().
     void tryStepAgain();
+    /// Takes back the last move of a challenge.
+    void undoMove();
     /// Restarts the current step after replaying the reference solutions of the finished steps. Their points are kept.
     void replayFinishedSteps();
     /// Plays the reference solution of the current step, restarting the step first if the student has already acted in

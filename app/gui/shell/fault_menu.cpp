@@ -52,6 +52,14 @@ std::pair<QString, QString> faultWording(
         isPod && equivalent.startsWith(u"systemctl") ? QString() : equivalent};
 }
 
+void disableIfForbidden(QAction& action, const lab::Snapshot& snapshot, const lab::LabCommand& command)
+{
+    if (snapshot.guide.moveRules().allows(command))
+        return;
+    action.setEnabled(false);
+    action.setToolTip(FaultText::tr("This challenge does not allow that."));
+}
+
 QIcon faultMenuIcon(Symbol symbol) { return symbolIcon(symbol, Theme::instance().colors().text); }
 
 /// Returns `label` with "&" inserted before its first letter that is not in `taken`. Adds that letter to `taken`.
@@ -85,6 +93,7 @@ void addFaultActions(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabC
             withUniqueMnemonic(sanitizeLabel(label), usedMnemonics) + equivalentCommand);
         action->setObjectName(sanitizeText(fault.label));
         action->setToolTip(sanitizeText(I18n::tr(fault.tooltip.data())));
+        disableIfForbidden(*action, snapshot, command);
         QObject::connect(action, &QAction::triggered, &menu, [&menu, &fault, needsValue, perform, command] {
             if (!needsValue)
                 return perform(command);
@@ -111,11 +120,12 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
             ((isForward || isBackward) && (link.degraded || link.isOneWay || !link.blockedTraffic.empty()));
     }
     const auto addEntry = [&](const QString& text, Symbol symbol, const std::vector<lab::LabCommand>& commands) {
-        QObject::connect(menu.addAction(faultMenuIcon(symbol), sanitizeLabel(text)), &QAction::triggered, &menu,
-            [perform, commands] {
-                for (const auto& command : commands)
-                    perform(command);
-            });
+        auto* action = menu.addAction(faultMenuIcon(symbol), sanitizeLabel(text));
+        disableIfForbidden(*action, snapshot, commands.front());
+        QObject::connect(action, &QAction::triggered, &menu, [perform, commands] {
+            for (const auto& command : commands)
+                perform(command);
+        });
     };
     const auto oneWay = [&](const std::string& from, const std::string& to, const LinkFaults& faults) {
         return lab::LabCommand{.fault = "link", .node = from, .otherNode = to, .link = faults};

@@ -54,6 +54,19 @@ QString HomePage::level() const { return m_levelTabs->current() == u"all" ? QStr
 
 QStringList HomePage::trackLabIds() const { return m_trackSelector->selectedLabIds(); }
 
+QString HomePage::trackEndingAfter(const QString& labId) const
+{
+    const auto track = m_trackSelector->selectedTrack();
+    const auto ids = track.labIds();
+    const auto isOpen = [&](const LabInfo& lab) { // a challenge may be skipped
+        return ids.contains(lab.id) && lab.id != labId && !LabProgress::load(lab.id).finished &&
+            (!lab.isChallenge || lab.id == ids.last());
+    };
+    if (!ids.contains(labId) || std::ranges::any_of(m_labs, isOpen))
+        return {};
+    return QStringLiteral("**%1** %2").arg(tr("You have finished “%1”.").arg(track.title), track.ending);
+}
+
 void HomePage::setCourse(const CourseInfo& course)
 {
     m_course = course;

@@ -47,6 +47,8 @@ public:
     QString level() const;
     /// Returns the lab IDs of the selected course track, or an empty list for the whole course.
     QStringList trackLabIds() const;
+    /// Returns the closing text of the selected track if `labId` is its last open lab, otherwise an empty string.
+    QString trackEndingAfter(const QString& labId) const;
 
 Q_SIGNALS:
     void openRequested(const QString& labId, const QString& timing);

@@ -4,9 +4,11 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/node_changes.h"
+#include "gui/operate/drill/async_drill_runner.h"
 #include "gui/operate/drill/drill_page.h"
 #include "gui/operate/watching/watch_page.h"
 #include "gui/session/lab_controller.h"
@@ -18,6 +20,7 @@
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "host/world.h"
+#include "lab/runner/drill_action_runner.h"
 
 #include <algorithm>
 #include <utility>
@@ -31,6 +34,26 @@ LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs
     , m_runs(runs)
 {
     connect(pages.lab(), &LabPage::drillRequested, this, &LabDrill::show);
+    connect(pages.lab()->guide(), &GuidePanel::watchTrialRequested, this, &LabDrill::watchTrial);
+}
+
+void LabDrill::watchTrial(int step, int trial)
+{
+    const auto snapshot = m_controller.snapshot();
+    const auto trials = snapshot && step < std::ssize(snapshot->guide.steps)
+        ? snapshot->guide.steps[std::size_t(step)].trialRuns
+        : nullptr;
+    if (!trials || trial >= std::ssize(trials->runs))
+        return;
+    const auto& run = trials->runs[std::size_t(trial)];
+    delete std::exchange(m_trialRecorder, new AsyncDrillRunner(this));
+    connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
+    connect(m_trialRecorder, &AsyncDrillRunner::recorded, this, [this, run](const QByteArray& recording) {
+        if (m_pages.isInLab())
+            openFindingRecording(recording, run, std::nullopt);
+    });
+    Q_EMIT m_controller.notice(tr("The trial is being recorded. It opens in a few seconds."));
+    m_trialRecorder->record(trials->scenario, run);
 }
 
 DrillPage* LabDrill::page()
@@ -39,7 +62,11 @@ DrillPage* LabDrill::page()
         return m_page;
     m_page = m_pages.addOverlay<DrillPage>();
     m_pages.setStackable(m_page);
-    connect(m_page, &DrillPage::recordingReady, this, &LabDrill::openFindingRecording);
+    connect(m_page, &DrillPage::recordingReady, this,
+        [this](const auto& recording, const auto& finding, const auto& cause) {
+            if (m_pages.currentWidget() == m_page)
+                openFindingRecording(recording, finding, cause);
+        });
     connect(m_page, &DrillPage::copyLinkRequested, this, &LabDrill::linkRequested);
     connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
         if (m_pages.currentWidget() == m_page)
@@ -121,8 +148,6 @@ bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill
 void LabDrill::openFindingRecording(
     const QByteArray& recording, const lab::drill::DrillFinding& finding, const std::optional<deploy::RootCause>& cause)
 {
-    if (m_pages.currentWidget() != m_page)
-        return;
     auto folder = TemporaryLabFolder::make();
     const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();
     const auto written = folder ? makeMachineHost()->host().disk().replace(path.toStdString(), recording.toStdString())

@@ -10,6 +10,7 @@
 
 namespace halab::app {
 
+class AsyncDrillRunner;
 class DrillPage;
 class LabController;
 class RunFiles;
@@ -42,10 +43,14 @@ private:
     void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding,
         const std::optional<deploy::RootCause>& cause);
 
+    /// Records one trial of an exercise step's drill, and opens the recording.
+    void watchTrial(int step, int trial);
+
     LabController& m_controller;
     WindowPages& m_pages;
     RunFiles& m_runs;
     DrillPage* m_page = nullptr;
+    AsyncDrillRunner* m_trialRecorder = nullptr;
     /// The temporary folder with the recording of the drill run that the user is viewing.
     std::shared_ptr<TemporaryLabFolder> m_folder;
 };

@@ -167,7 +167,9 @@ void LabOpener::startAndShowLab(const LabInfo& lab, const lab::SessionOptions& o
             m_pages.lab()->begin(lab, m_list.countInCategory(lab));
         }
         show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
-        const auto nextLab = nextExercise();
+        const auto ending = m_pages.home()->trackEndingAfter(lab.id);
+        m_pages.lab()->guide()->setTrackEnding(ending);
+        const auto nextLab = ending.isEmpty() ? nextExercise() : std::nullopt;
         m_pages.lab()->guide()->setNextExercise(nextLab && nextLab->id != lab.id ? nextLab->title : QString());
     });
 }

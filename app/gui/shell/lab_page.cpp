@@ -9,6 +9,7 @@
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/learn/course/found_ways.h"
 #include "gui/learn/course/saved_runs.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
@@ -164,6 +165,7 @@ void LabPage::connectGuide()
     connect(m_guide, &GuidePanel::homeRequested, this, &LabPage::backRequested);
     connect(m_guide, &GuidePanel::topologyFocusRequested, m_run, &RunPanes::focusCanvas);
     connect(m_guide, &GuidePanel::hintRequested, &m_controller, &LabController::showHint);
+    connect(m_guide, &GuidePanel::undoRequested, &m_controller, &LabController::undoMove);
     connect(m_guide, &GuidePanel::retryStepRequested, &m_controller, &LabController::tryStepAgain);
     connect(&m_controller, &LabController::retryWouldDiscardEdits, this, [this] {
         askConfirmation(this, tr("Try this step again?"),
@@ -371,6 +373,7 @@ void LabPage::saveProgress(const lab::GuideView& guide)
         if (!SavedRuns::save(m_lab.id, guide, m_snapshot->timing, m_snapshot->seed, m_hasStartedOver))
             progress.step = LabProgress::load(m_lab.id).step;
         progress.save(m_lab.id);
+        saveFoundWay(guide);
     }
 }
 

@@ -60,6 +60,9 @@ private:
                 "info", "tsdb", "WAL segment loaded", {{"segment", segment}, {"maxSegment", m_segmentCount}});
             if (segment < m_segmentCount)
                 scheduleSegmentLoad(segment + 1);
+            if (segment == m_segmentCount - 1)
+                m_host.trace().log("info", "halab",
+                    "HA Lab plays this long replay. The short replay that follows it reads the lab's real log.");
         });
     }
 

@@ -3,6 +3,7 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "exercise/vocabulary.h"
+#include "lab/checks/peer_waits.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/evidence/common_obstacles.h"
 #include "lab/evidence/given_answers.h"
@@ -84,6 +85,27 @@ void Judge::reset()
     m_best = best;
     m_wrong = wrong;
     m_lastAnswerAt = answer;
+}
+
+void Judge::restartDeadline(Time now)
+{
+    if (m_check->temporal.kind != Temporal::Kind::Eventually || m_check->temporal.to < Temporal::studentWindowMin)
+        return;
+    if (m_verdict == ExerciseVerdict::Fail)
+        reset();
+    m_lastActionAt = now;
+}
+
+void Judge::reopenIfFalse(Evidence& evidence)
+{
+    const auto& time = m_check->temporal;
+    const bool waitsForStudent = time.kind == Temporal::Kind::Once ||
+        (time.kind == Temporal::Kind::Eventually && time.to >= Temporal::studentWindowMin);
+    if (m_verdict != ExerciseVerdict::Pass || !waitsForStudent || m_check->predicate->question() ||
+        m_check->predicate->evaluate(judge_detail::scopeOf(time, m_anchor), evidence).truth != Truth::False)
+        return;
+    reset();
+    m_best = 0;
 }
 
 void Judge::accept()
@@ -202,7 +224,7 @@ void Judge::once(const Now& now)
         decide(ExerciseVerdict::Fail, now.since, true);
     }
     m_progress = found.progress;
-    if (!found.message.empty())
+    if (!found.message.empty() || m_check->predicate->requiredDrill())
         m_ownWords = found.message;
     m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (question && question->requiresAllCorrect)
@@ -222,7 +244,8 @@ void Judge::countAnswers(const Question& question, const Now& now)
 
 void Judge::eventually(const Now& now)
 {
-    const auto latest = m_check->temporal.to + m_check->temporal.tolerance;
+    const auto restartedAfter = std::max(m_lastActionAt, now.anchor.at) - now.anchor.at;
+    const auto latest = restartedAfter + m_check->temporal.to + m_check->temporal.tolerance;
     const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (found.truth == Truth::True) { // otherwise found.at is zeroTime, and the subtraction would overflow
@@ -270,16 +293,31 @@ void Judge::count(const Now& now)
 {
     const auto& time = m_check->temporal;
     const auto from = time.from - time.tolerance, to = time.to + time.tolerance;
-    const bool over = now.since > to + now.late; // what a late machine held back may still come
+    const auto events = m_check->predicate->asOccurrence()->matchingEvents(now.scope, now.evidence);
+    auto inWindow = events;
+    std::erase_if(inWindow, [&](const Event* event) { return event->at - now.anchor.at > to; });
+    const auto deadlines = now.evidence.exercise().usesLegacyGrading
+        ? std::map<std::string, Time>()
+        : findPeerDeadlines(inWindow, now.evidence);
+    m_peersDecidedAt = now.anchor.at;
+    for (const auto& [node, deadline] : deadlines)
+        m_peersDecidedAt = std::max(m_peersDecidedAt, deadline);
+    const auto isFromWaitingPeer = [&](const Event& event) {
+        const auto deadline = deadlines.find(event.fieldText("from"));
+        return deadline != deadlines.end() && event.at <= deadline->second + now.late;
+    };
+    // what a late machine held back may still come
+    const bool over = now.since > std::max(to, m_peersDecidedAt - now.anchor.at) + now.late;
     int inside = 0, early = 0;
     Time first = zeroTime, last = zeroTime;
     std::optional<Duration> missed; ///< the window, by the one that missed it: how far from the anchor it came
-    for (const auto* event : m_check->predicate->asOccurrence()->matchingEvents(now.scope, now.evidence)) {
+    for (const auto* event : events) {
         const auto when = event->at - now.anchor.at;
-        if (when < from || when > to)
+        const bool isLate = when > to && !isFromWaitingPeer(*event);
+        if (when < from || isLate)
             missed = missed.value_or(when);
-        if (when > to)
-            break;
+        if (isLate)
+            continue;
         ++(when < from ? early : inside);
         last = event->at;
         if (first == zeroTime) {
@@ -345,9 +383,7 @@ void Judge::waitForTheRest(Duration first)
 {
     m_isRightSoFar = true;
     m_elapsed = first;
-    m_ownWords = m_counted < m_check->temporal.max
-        ? formatText(I18n::tr("%1 so far."), {std::to_string(m_counted)})
-        : formatText(I18n::tr("%1 so far, which is right. Another one would be too many."), {std::to_string(m_counted)});
+    m_ownWords = formatText(I18n::tr("%1 so far."), {std::to_string(m_counted)});
 }
 
 /// Whether as much lies between them as there should; else it has failed.
@@ -470,7 +506,7 @@ Duration Judge::left(Time now) const
     if (!m_running || m_settled || !onlyTime)
         return {};
     const auto end = time.to + (time.kind == T::Always ? Duration{} : time.tolerance);
-    return std::max(Duration::zero(), m_anchor.at + end - now);
+    return std::max(Duration::zero(), std::max(m_anchor.at + end, m_peersDecidedAt) - now);
 }
 
 } // namespace halab::lab

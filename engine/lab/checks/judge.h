@@ -32,6 +32,12 @@ public:
     void update(const Anchor& anchor, EventId seenSince, Evidence& evidence);
     /// A new attempt. Points that were earned stay.
     void reset();
+    /// Called when the student acts. A window that only waits for the student starts again, even if it has expired.
+    void restartDeadline(Time now);
+    /// Resets a passed check whose condition no longer holds, and takes its points back.
+    void reopenIfFalse(Evidence& evidence);
+    /// Returns true if text() comes from the program instead of the lab.
+    bool hasGenericText() const { return !m_text.empty() && m_text == m_ownWords; }
     /// It fails whatever has happened, and says only this: a challenge is lost.
     void refuse(const std::string& why);
     /// It has passed at another time: nothing changes that now.
@@ -108,6 +114,8 @@ private:
 
     const Check* m_check;
     Anchor m_anchor;
+    Time m_lastActionAt = zeroTime;
+    Time m_peersDecidedAt = zeroTime; ///< When the last Alertmanager stops waiting to send a counted notification.
     int m_counted = 0;
     double m_progress = 0;
     Duration m_apart{};

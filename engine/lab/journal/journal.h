@@ -101,6 +101,7 @@ using JournalInput = std::variant<CommandInput, HttpRequestInput, CancelRequestI
 struct JournalEntry {
     JournalPosition position;
     JournalInput input;
+    int exerciseStep = -1; ///< The index of the step that was current. Not serialized; a replay sets it again.
 };
 
 /// The session options and external inputs of one run.

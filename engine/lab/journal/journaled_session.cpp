@@ -3,6 +3,7 @@
 #include "exercise/exercise.h"
 #include "host/steps.h"
 #include "host/vocabulary.h"
+#include "lab/runner/runner.h"
 
 namespace halab::lab::journal {
 
@@ -54,7 +55,8 @@ JournalPosition JournaledSession::position() const
 JournaledSession::InputScope JournaledSession::recordInput(JournalInput input)
 {
     if (m_journal.entries.size() < journalEntriesMax)
-        m_journal.entries.push_back({.position = position(), .input = std::move(input)});
+        m_journal.entries.push_back(
+            {.position = position(), .input = std::move(input), .exerciseStep = runner().currentStep()});
     else
         m_isComplete = false;
     return InputScope(*this);

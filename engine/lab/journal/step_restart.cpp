@@ -1,9 +1,11 @@
 #include "lab/journal/step_restart.h"
 
+#include "cluster/nodes/faults.h"
 #include "exercise/exercise.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
+#include <span>
 
 namespace halab::lab::journal {
 
@@ -52,6 +54,58 @@ StepRestartPlan truncateAtStepStart(const Journal& journal, const StepStart& sta
     return out;
 }
 
+/// Returns the command of `entry` if it changes a file or a flag, otherwise nullptr.
+const LabCommand* editOf(const JournalEntry& entry)
+{
+    const auto* input = std::get_if<CommandInput>(&entry.input);
+    return input && changesConfiguration(input->command) ? &input->command : nullptr;
+}
+
+bool isMove(const JournalEntry& entry)
+{
+    return std::holds_alternative<CommandInput>(entry.input) ||
+        (std::holds_alternative<HttpRequestInput>(entry.input) && !isReadOnlyInput(entry.input));
+}
+
+/// Returns true if one click produced both entries: an edit and its reload or restart, or both directions of a link.
+bool isSameMove(const JournalEntry& earlier, const JournalEntry& later)
+{
+    const auto *first = std::get_if<CommandInput>(&earlier.input), *second = std::get_if<CommandInput>(&later.input);
+    if (!first || !second)
+        return false;
+    const auto &before = first->command, &after = second->command;
+    return editOf(earlier) ? before.node == after.node
+                           : before.fault == after.fault && before.node == after.otherNode &&
+            before.otherNode == after.node && !before.node.empty();
+}
+
+/// Returns the index of the first entry of the student's last move, or std::nullopt if there is no move.
+std::optional<std::size_t> findLastMove(const std::vector<JournalEntry>& entries)
+{
+    std::optional<std::size_t> out;
+    for (auto i = entries.size(); i-- > 0;) {
+        if (!isMove(entries[i]))
+            continue;
+        if (out && !isSameMove(entries[i], entries[*out]))
+            break;
+        out = i;
+    }
+    return out;
+}
+
+/// Adds the student's changes to files and flags to the finished steps of `saved`.
+void addOwnEdits(const Journal& journal, SavedRun& saved)
+{
+    for (std::size_t step = 0; step < saved.steps.size(); ++step) {
+        auto& edits = saved.steps[step].edits;
+        if (step < journal.resume.steps.size())
+            edits = journal.resume.steps[step].edits;
+        for (const auto& entry : journal.entries)
+            if (entry.exerciseStep == static_cast<int>(step) && editOf(entry))
+                edits.push_back(*editOf(entry));
+    }
+}
+
 /// Runs the simulation until the lab has replayed the solutions of all steps that the student had already finished.
 Status runUntilResumed(JournaledSession& run, const ReplayProgressCallback& onProgress)
 {
@@ -84,9 +138,30 @@ Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode m
     if (mode == StepRestartMode::ExactReplay && canReplayExactly)
         return truncateAtStepStart(journal, start);
     StepRestartPlan out{.journal = journal, .until = {}, .hints = {}};
+    if (mode == StepRestartMode::UndoLastMove) {
+        const auto move = findLastMove(journal.entries);
+        if (!move || !run.exercise().isChallenge())
+            return fail(ErrorKind::InvalidInput, "there is no move of a challenge to undo");
+        if (canReplayExactly)
+            return truncateAtStepStart(
+                journal, {.stepId = start.stepId, .position = journal.entries[*move].position, .entryCount = *move});
+        std::ranges::copy_if(std::span(journal.entries).first(*move), std::back_inserter(out.inputs), isMove);
+    }
     out.journal.entries.clear();
     if (!run.isResuming()) // while resuming, the existing saved run is still current
         out.journal.resume = captureSavedRun(run.snapshot().guide, journal.timing, journal.seed);
+    if (mode == StepRestartMode::FromOwnEdits)
+        addOwnEdits(journal, out.journal.resume);
+    return out;
+}
+
+std::vector<JournalEntry> currentRepairEdits(const JournaledSession& run)
+{
+    std::vector<JournalEntry> out;
+    const auto* step = run.runner().step();
+    for (const auto& entry : run.journal().entries)
+        if (step && step->kind == "repair" && entry.exerciseStep == run.runner().currentStep() && editOf(entry))
+            out.push_back({.position = {}, .input = entry.input});
     return out;
 }
 

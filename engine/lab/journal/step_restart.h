@@ -16,6 +16,8 @@ enum class StepRestartMode {
     /// real time uses FromSolutions instead.
     ExactReplay,
     FromSolutions, ///< Reaches the start of the step by running the lab's built-in solutions for all earlier steps.
+    FromOwnEdits, ///< Like FromSolutions, but with the student's changes to files and flags. For real-time runs only.
+    UndoLastMove, ///< Restarts a challenge and repeats all of the student's moves except the last.
 };
 
 /// Describes how to bring a new run to the start of the current step. Stays valid after the old run is destroyed.
@@ -28,7 +30,12 @@ struct StepRestartPlan {
     std::optional<JournalPosition> until;
     /// Indexes of the hints that the student had already revealed in this step. They are shown again after the restart.
     std::vector<int> hints;
+    std::vector<JournalEntry> inputs = {}; ///< The student's inputs to repeat once the step has started again.
 };
+
+/// Returns the student's changes to files and flags in the current step if it is a repair, for StepRestartPlan::inputs.
+/// In other steps, such a change may be the mistake that a restart has to undo.
+std::vector<JournalEntry> currentRepairEdits(const JournaledSession& run);
 
 /// Returns the plan for restarting the current step, or an error if no step is in progress.
 Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode mode = StepRestartMode::ExactReplay);

@@ -83,6 +83,7 @@ CourseTrack readTrack(const yaml::Node& node, const std::set<std::string>& inCha
     fields.required("title");
     fields.text("title", track.title);
     fields.text("about", track.description);
+    fields.text("ending", track.ending);
     fields.integer("discussion", track.discussionMinutes, 0, breakMinutesMax);
     std::set<std::string> seenFolders;
     for (const auto& day : readRequiredList(fields, "days", trackDaysMax, reading)) {
@@ -179,6 +180,7 @@ Course loadCourse(const Disk& disk, const std::string& labsFolder)
     for (auto& track : plan.tracks) {
         track.title = translate(track.title);
         track.description = translate(track.description);
+        track.ending = translate(track.ending);
         if (resolveTrackLabs(exercises, track))
             course.tracks.push_back(std::move(track));
     }

@@ -30,6 +30,7 @@ struct CourseTrack {
     };
 
     std::string id, title, description;
+    std::string ending; ///< Shown when the student finishes the last open lab of the track.
     int discussionMinutes = 0; ///< Discussion time after each lab.
     std::vector<std::vector<Item>> days;
 };

@@ -214,6 +214,8 @@ void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& 
     }
     for (const auto& entry : rules.lost)
         predicate(entry.when, *where.find("lost"), exercise, reading);
+    for (const auto& entry : rules.ways)
+        predicate(entry.when, *where.find("ways"), exercise, reading);
 }
 
 /// Reports a misplaced `play` action. That action presses the step's button, so it is allowed only in the `solve` list
@@ -293,9 +295,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
         if (step.challenge)
             challenge(*step.challenge, where, exercise, reading);
         charts(step, where, exercise, reading);
-        if (step.evidence == StepEvidence::Log && exercise.node(step.logNode) == nullptr)
-            reading.complain(
-                *where.find("evidence"), "there is no node “" + step.logNode + "” whose log could be the evidence");
+        if (step.evidence == StepEvidence::Log && exercise.node(step.evidenceSubject) == nullptr)
+            reading.complain(*where.find("evidence"),
+                "there is no node “" + step.evidenceSubject + "” whose log could be the evidence");
         if (step.evidence == StepEvidence::Charts && step.charts.empty())
             reading.complain(*where.find("evidence"), "the evidence is “charts”, but the step has no “charts”");
         if (step.slider)

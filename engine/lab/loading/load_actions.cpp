@@ -62,13 +62,23 @@ const char* targetKeyOf(FaultDefinition::Target target)
     }
 }
 
+/// Reads a duration that may be negative, as for a clock that is behind.
+bool readSignedDuration(yaml::Node node, const std::string& what, Reading& reading, Duration& out)
+{
+    const bool isNegative = node.scalar.starts_with('-');
+    node.scalar.erase(0, isNegative ? 1 : 0);
+    const bool isValid = readDuration(node, what, reading, out);
+    out = isNegative ? -out : out;
+    return isValid;
+}
+
 void readFaultValue(MapReader& fields, const FaultDefinition& fault, LabCommand& out, Reading& reading)
 {
     const auto& value = fault.parameter;
     const auto* node = fields.required(value.key);
     if (!value.isDuration)
         fields.integer(value.key, out.number, value.min, value.max);
-    else if (fields.duration(value.key, out.duration))
+    else if (node && readSignedDuration(*node, "“" + std::string(value.key) + "”", reading, out.duration))
         if (const auto valid = validateFaultParameter(fault, out); !valid)
             reading.complain(*node, valid.error().message);
 }

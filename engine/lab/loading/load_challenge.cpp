@@ -1,4 +1,4 @@
-// Parses `moves` and `lost` of a step of kind `challenge`.
+// Parses `moves`, `lost` and `ways` of a step of kind `challenge`.
 
 #include "base/text.h"
 #include "cluster/nodes/faults.h"
@@ -34,13 +34,13 @@ void readMoveRules(const yaml::Node& node, Challenge& out, Reading& reading)
     }
 }
 
-void readLossConditions(const yaml::Node& list, Challenge& out, Reading& reading)
+void readConditionalTexts(const yaml::Node& list, const std::string& key, std::vector<Feedback>& out, Reading& reading)
 {
     if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
-        reading.complain(list, "“lost” must be a list of {when, say}");
+        reading.complain(list, "“" + key + "” must be a list of {when, say}");
     for (const auto& item : list.items) {
-        MapReader fields(item, "an entry of “lost”", reading);
-        auto& entry = out.lost.emplace_back();
+        MapReader fields(item, "an entry of “" + key + "”", reading);
+        auto& entry = out.emplace_back();
         if (const auto* when = fields.required("when"))
             entry.when = predicateAlone(*when, reading);
         fields.required("say");
@@ -54,7 +54,7 @@ void readLossConditions(const yaml::Node& list, Challenge& out, Reading& reading
 void challenge(MapReader& fields, Step& out, Reading& reading)
 {
     if (out.kind != "challenge") {
-        for (const auto* key : {"moves", "lost"})
+        for (const auto* key : {"moves", "lost", "ways"})
             if (const auto* node = fields.optional(key))
                 reading.complain(*node, "“" + std::string(key) + "” needs a step of the kind “challenge”");
         return;
@@ -63,7 +63,9 @@ void challenge(MapReader& fields, Step& out, Reading& reading)
     if (const auto* node = fields.required("moves"))
         readMoveRules(*node, rules, reading);
     if (const auto* list = fields.optional("lost"))
-        readLossConditions(*list, rules, reading);
+        readConditionalTexts(*list, "lost", rules.lost, reading);
+    if (const auto* list = fields.optional("ways"))
+        readConditionalTexts(*list, "ways", rules.ways, reading);
 }
 
 } // namespace halab::lab::loading

@@ -156,15 +156,18 @@ void charts(const yaml::Node& list, std::vector<StepChart>& out, Reading& readin
     }
 }
 
-/// Reads the key `evidence` of `step`, which is either a keyword or `{log: NODE}`.
+/// Reads the key `evidence` of `step`, which is either a keyword or a map such as `{log: NODE}`.
 void readEvidence(const yaml::Node& step, MapReader& fields, Step& out, Reading& reading)
 {
     if (const auto* value = step.find("evidence"); value && !value->members.empty()) {
-        MapReader log(*fields.optional("evidence"), "the evidence", reading);
-        log.required("log");
-        log.string("log", out.logNode);
-        log.finish();
-        out.evidence = StepEvidence::Log;
+        MapReader subject(*fields.optional("evidence"), "the evidence", reading);
+        for (const auto& [key, evidence] : {std::pair{"log", StepEvidence::Log}, {"alert", StepEvidence::Alert},
+                 {"silence", StepEvidence::Silence}})
+            if (subject.string(key, out.evidenceSubject))
+                out.evidence = evidence;
+        subject.finish();
+        if (subject.size() > 1)
+            reading.complain(*value, "the evidence takes only one of log, alert and silence");
         return;
     }
     std::string keyword;
@@ -184,7 +187,8 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     fields.required("text");
     fields.text("text", out.text);
     fields.required("kind");
-    fields.choice("kind", out.kind, {"do", "observe", "predict", "quiz", "explain", "repair", "diagnose", "challenge"});
+    fields.choice("kind", out.kind,
+        {"do", "goal", "observe", "predict", "quiz", "explain", "repair", "diagnose", "challenge"});
     challenge(fields, out, reading);
     fields.string("production", out.production);
     out.picture = picture(fields, reading);
@@ -242,6 +246,8 @@ void checks(const yaml::Node& list, const std::string& what, std::vector<Check>&
         fields.integer("points", check.points, 0, 100);
         check.predicate = predicate(fields, reading);
         steps_detail::temporal(fields, check, reading);
+        if (check.predicate && check.predicate->requiredDrill() && check.temporal.kind != Temporal::Kind::Once)
+            reading.complain(node, "a check with “drill” takes none of eventually, always, never and count");
         fields.strings("on", check.runtimes);
         fields.boolean("guard", check.guard);
         fields.text("pass", check.pass);

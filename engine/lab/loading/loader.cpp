@@ -275,6 +275,7 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
     fields.notYet({"requires", "allow", "timing"});
     fields.finish();
     out.texts = std::move(reading.texts);
+    out.eventKinds = std::move(reading.eventKinds);
     for (std::size_t i = 0; i < out.steps.size() && reading.complaints.empty(); ++i) {
         if (auto& slider = out.steps[i].slider)
             loading::settleSlider(*root->find("steps")->items[i].find("slider"), *slider, out, reading);

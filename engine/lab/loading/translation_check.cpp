@@ -186,6 +186,7 @@ TranslatableTexts collectTranslatableTexts(const CoursePlan& course)
     for (const auto& way : course.tracks) {
         texts.push_back({.text = way.title, .line = 0});
         texts.push_back({.text = way.description, .line = 0});
+        texts.push_back({.text = way.ending, .line = 0});
     }
     appendTranslatable(out, texts);
     return out;

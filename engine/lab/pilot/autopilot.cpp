@@ -1,6 +1,7 @@
 #include "lab/pilot/autopilot.h"
 
 #include "base/i18n.h"
+#include "lab/runner/drill_action_runner.h"
 
 #include <utility>
 
@@ -19,6 +20,7 @@ Autopilot::Autopilot(
               : m_exercise.setup.empty() ? Actor::Solve
                                          : Actor::Setup)
     , m_solver(session, runner, clock, resolve, Actor::Solve)
+    , m_drillSolver(session, runner, clock, resolve, Actor::Lab)
     , m_setup(m_exercise, m_setupSolver)
     , m_resumer(resume, m_exercise, runner, m_solver, session.world())
 {
@@ -41,11 +43,35 @@ void Autopilot::tick()
             beginSolving();
     }
     m_resumer.tick();
+    updateDrills();
+}
+
+/// Keeps the trials of a drill that has ended, and starts the drill that a check is waiting for.
+void Autopilot::updateDrills()
+{
+    const int step = std::exchange(m_stepAtLastTick, m_runner.currentStep()); // a passed drill has just ended its step
+    for (const Solver* solver : {&m_playSolver, &m_solver, &m_drillSolver}) {
+        const auto trials = solver->lastDrill() ? solver->lastDrill()->trials() : nullptr;
+        if (!trials || trials->ended <= m_lastDrillEnd)
+            continue;
+        m_lastDrillEnd = trials->ended;
+        m_trialsByStep[step] = trials;
+    }
+    const auto* request = m_drillSolver.isBusy() || m_resumer.isBusy() ? nullptr : m_runner.pendingDrill();
+    if (!request)
+        return;
+    Action action;
+    action.kind = Action::Kind::Drill;
+    action.drill = *request;
+    m_drillSolver.begin({action});
 }
 
 void Autopilot::fillGuideView(GuideView& guide) const
 {
     guide.mode = mode();
+    for (const auto& [step, trials] : m_trialsByStep)
+        if (step >= 0)
+            guide.steps.at(static_cast<std::size_t>(step)).trialRuns = trials;
     guide.stepsToResume = m_resumer.remainingSteps();
     guide.playing = m_playSolver.isBusy();
     guide.solveError = solveError();
@@ -94,7 +120,7 @@ Status Autopilot::play()
     if (!step || step->play.empty())
         return fail(ErrorKind::InvalidInput, "this step has nothing to play");
     if (m_playSolver.isBusy())
-        return fail(ErrorKind::InvalidInput, "this is already being played");
+        return fail(ErrorKind::InvalidInput, I18n::tr("This is still running. Wait until it has ended."));
     m_runner.beginPlay();
     m_playSolver.begin(step->play);
     return {};

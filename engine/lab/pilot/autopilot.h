@@ -10,9 +10,13 @@
 #include "lab/session.h"
 
 #include <functional>
+#include <map>
+#include <memory>
 #include <string>
 
 namespace halab::lab {
+
+struct DrillTrials;
 
 class Autopilot {
 public:
@@ -48,12 +52,17 @@ public:
 
 private:
     void beginSolving();
+    void updateDrills();
 
     const Exercise& m_exercise;
     Runner& m_runner;
     /// The executors of scripted actions. m_setupSolver runs the lab's setup, m_playSolver runs a step's `play`
     /// actions, and m_solver runs a step's solution. They are separate so that one can act while another waits.
     Solver m_setupSolver, m_playSolver, m_solver;
+    Solver m_drillSolver; ///< Runs the drills that checks need.
+    std::map<int, std::shared_ptr<const DrillTrials>> m_trialsByStep;
+    EventId m_lastDrillEnd = 0;
+    int m_stepAtLastTick = -1;
     ExerciseSetup m_setup;
     Resumer m_resumer;
     int m_lastStartedStep = -1; ///< Index of the step that m_solver started last, or -1.

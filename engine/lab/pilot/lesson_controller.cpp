@@ -102,6 +102,7 @@ void LessonController::endRun()
 {
     if (m_run)
         m_listener.onRunEnding();
+    m_inputRepeater.reset();
     m_run.reset();
     ++m_endedRunCount;
 }
@@ -161,8 +162,8 @@ void LessonController::retryStep()
     m_modeOverride.reset();
     if (!shouldContinue)
         return;
-    if (beginning == journal::StepRestartMode::ExactReplay)
-        restartStep(beginning);
+    if (beginning != journal::StepRestartMode::FromSolutions)
+        m_pendingRestart = PendingRestart{.beginning = beginning, .edits = journal::currentRepairEdits(*m_run)};
     else if (m_run->runner().currentStep() >= 0 && hasEarlierEdits(*m_run))
         m_listener.onEditsWouldBeLost();
     else
@@ -176,6 +177,8 @@ void LessonController::replayFinishedSteps()
     m_solutionSupervisor = {};
     m_pendingRestart = PendingRestart{.beginning = journal::StepRestartMode::FromSolutions,
         .notice = needsNotice ? stepsReplayedNotice() : std::string()};
+    if (m_run)
+        m_pendingRestart->edits = journal::currentRepairEdits(*m_run);
 }
 
 void LessonController::restartStep(journal::StepRestartMode beginning)
@@ -220,27 +223,33 @@ void LessonController::processRequests()
 {
     while (needsNewRun()) {
         const auto pending = *std::exchange(m_pendingRestart, std::nullopt);
-        restartRun(pending.beginning);
+        restartRun(pending);
         if (!pending.notice.empty())
             m_listener.onNotice(pending.notice);
         if (!pending.error.empty())
             m_listener.onRequestRejected(pending.error);
     }
+    if (m_inputRepeater)
+        m_inputRepeater->poll();
 }
 
-void LessonController::restartRun(journal::StepRestartMode beginning)
+void LessonController::restartRun(const PendingRestart& pending)
 {
-    const auto restartPlan = journal::planStepRestart(*m_run, beginning);
+    const auto restartPlan = journal::planStepRestart(*m_run, pending.beginning);
     if (!restartPlan)
         return m_listener.onRequestRejected(restartPlan.error().toString());
     const auto options = journal::replayOptions(restartPlan->journal, m_options);
     m_listener.onStepRestarting();
     endRun(); // both runs would bind the same addresses
     if (options.runtime != "simulated")
-        return startRun(options); // the finished steps are replayed visibly
-    startRun(options, [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) {
-        return journal::applyStepRestart(run, *restartPlan, onProgress);
-    });
+        startRun(options); // the finished steps are replayed visibly
+    else
+        startRun(options, [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) {
+            return journal::applyStepRestart(run, *restartPlan, onProgress);
+        });
+    if (m_run)
+        m_inputRepeater =
+            std::make_unique<InputRepeater>(*m_run, pending.edits.empty() ? restartPlan->inputs : pending.edits);
 }
 
 } // namespace halab::lab

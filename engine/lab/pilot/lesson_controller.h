@@ -7,6 +7,7 @@
 // Call it on the lab's thread, between events.
 
 #include "lab/journal/step_restart.h"
+#include "lab/pilot/input_repeater.h"
 #include "lab/pilot/solution_supervisor.h"
 
 #include <functional>
@@ -80,6 +81,8 @@ public:
     /// Restarts the current step after replaying the finished steps with the lab's own solutions.
     void replayFinishedSteps();
     void restartStep(journal::StepRestartMode beginning);
+    /// Takes back the last move of a challenge.
+    void undoMove() { restartStep(journal::StepRestartMode::UndoLastMove); }
     void skipStep();
     void setLabPauses(bool on);
     /// Sets whether the lab pauses before a timed exercise step until the guide displays that step. Applies to this run
@@ -100,15 +103,17 @@ private:
     struct PendingRestart {
         journal::StepRestartMode beginning = journal::StepRestartMode::ExactReplay;
         std::string notice = {}, error = {};
+        std::vector<journal::JournalEntry> edits = {}; ///< Written to the nodes again, but not loaded.
     };
 
     void endRun();
     void startRun(const SessionOptions& options, const FastForward& play = {});
     Status fastForward(const FastForward& play);
-    void restartRun(journal::StepRestartMode beginning);
+    void restartRun(const PendingRestart& pending);
 
     Listener& m_listener;
     std::unique_ptr<journal::JournaledSession> m_run;
+    std::unique_ptr<InputRepeater> m_inputRepeater;
     SessionOptions m_options; ///< The options with which the current run was opened.
     /// The value that mode() returns during a replay or a hidden trial run of the current step. std::nullopt at other
     /// times.

@@ -36,11 +36,29 @@ bool solutionPasses(journal::JournaledSession& run, const journal::ReplayProgres
     return false;
 }
 
+/// Replays the finished steps of a real-time run with the student's edits in a simulation. Returns true if the current
+/// step can then be passed.
+bool passesWithOwnEdits(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
+{
+    auto plan = journal::planStepRestart(run, journal::StepRestartMode::FromOwnEdits);
+    if (!plan)
+        return false;
+    plan->journal.runtime = "simulated";
+    const auto hiddenRun = journal::open(journal::replayOptions(plan->journal, {.labFolder = run.exercise().folder}));
+    const auto firstHalf = [&](double progress) { return !onProgress || onProgress(progress / 2); };
+    if (!hiddenRun || !journal::applyStepRestart(**hiddenRun, *plan, firstHalf))
+        return false;
+    return (*hiddenRun)->runner().currentStep() == run.runner().currentStep() &&
+        solutionPasses(**hiddenRun, onProgress);
+}
+
 } // namespace
 
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
+    if (run.journal().runtime != "simulated" && hasEarlierEdits(run) && passesWithOwnEdits(run, onProgress))
+        return journal::StepRestartMode::FromOwnEdits;
     const auto restartPlan = journal::planStepRestart(run);
     if (!restartPlan || !restartPlan->until)
         return journal::StepRestartMode::FromSolutions;
@@ -61,6 +79,8 @@ std::string stepsReplayedNotice()
 
 bool hasEarlierEdits(const journal::JournaledSession& run)
 {
+    if (std::ranges::any_of(run.journal().resume.steps, [](const SavedStep& step) { return !step.edits.empty(); }))
+        return true;
     const std::span entries(run.journal().entries);
     return std::ranges::any_of(
         entries.first(std::min(run.stepStart().entryCount, entries.size())), [](const journal::JournalEntry& entry) {

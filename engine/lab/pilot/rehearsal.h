@@ -10,7 +10,8 @@ namespace halab::lab {
 
 /// Chooses how to restart the current step. Returns ExactReplay if the state at the step's start can be restored and
 /// the step's solution passes from there. Otherwise returns FromSolutions, which redoes the finished steps with the
-/// lab's own solutions. Does not change `run`.
+/// lab's own solutions. For a real-time run, returns FromOwnEdits if the step passes with the student's earlier
+/// edits. Does not change `run`.
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress = {});
 

@@ -1,10 +1,50 @@
 #include "lab/pilot/resumer.h"
 
+#include "cluster/nodes/faults.h"
 #include "exercise/question.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/solver.h"
 
 namespace halab::lab {
+
+namespace {
+
+/// Replaces the changes to files and flags in `solution` with the student's `edits`. Adds a reload or restart for each
+/// node that the rest of the solution would not make load its changes.
+std::vector<Action> withOwnEdits(std::vector<Action> solution, const std::vector<LabCommand>& edits)
+{
+    if (edits.empty())
+        return solution;
+    const auto isEdit = [](const Action& action) {
+        return action.kind == Action::Kind::Fault && changesConfiguration(action.command);
+    };
+    const auto firstEdit = std::ranges::find_if(solution, isEdit);
+    const auto position = firstEdit == solution.end() ? 0 : firstEdit - solution.begin();
+    std::erase_if(solution, isEdit);
+    std::vector<Action> own;
+    const auto add = [&](const LabCommand& command) {
+        own.emplace_back().kind = Action::Kind::Fault;
+        own.back().command = command;
+    };
+    std::map<std::string, bool> needsRestart;
+    for (const auto& edit : edits) {
+        add(edit);
+        needsRestart[edit.node] |= !edit.flags.empty();
+    }
+    for (const auto& node : needsRestart) {
+        const auto loadsChanges = [&](const Action& action) {
+            const auto& fault = action.command.fault;
+            return action.when.empty() && action.command.node == node.first &&
+                (fault == "start" || fault == "restart" || (fault == "reload" && !node.second));
+        };
+        if (std::none_of(solution.begin() + position, solution.end(), loadsChanges))
+            add({.fault = node.second ? "restart" : "reload", .node = node.first, .otherNode = {}});
+    }
+    solution.insert(solution.begin() + position, own.begin(), own.end());
+    return solution;
+}
+
+} // namespace
 
 Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world)
     : m_exercise(exercise)
@@ -49,7 +89,7 @@ void Resumer::tick()
 void Resumer::replayStep(const SavedStep& saved)
 {
     m_isStepStarted = true;
-    auto actions = m_exercise.steps[m_nextStep].solve;
+    auto actions = withOwnEdits(m_exercise.steps[m_nextStep].solve, saved.edits);
     for (auto& action : actions) {
         const auto savedAnswer = saved.answers.find(action.id);
         if (action.kind == Action::Kind::Answer && savedAnswer != saved.answers.end() && !savedAnswer->second.empty())

@@ -1,13 +1,19 @@
-// The predicate `drill: passed`: true if the latest drill (started by the action `drill`) had no findings for the
-// current files and flags. It reads only the trace, so a recording can be evaluated without running the drill again.
+// The predicate `drill`: true if the latest drill had no findings for the current files and flags. With `drill:
+// passed`, the action `drill` starts the drill. With a map, the Autopilot does. The predicate reads only the trace, so
+// a recording can be evaluated without running the drill again.
+
+#include "lab/predicates/drill.h"
 
 #include "base/i18n.h"
 #include "drill/failure.h"
 #include "drill/promise.h"
+#include "exercise/exercise.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/evidence.h"
+#include "lab/evidence/node_availability.h"
 #include "lab/loading/loading.h"
+#include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
@@ -16,12 +22,48 @@ namespace halab::lab {
 
 namespace {
 
+void readDrillTrials(const yaml::Node& list, DrillWish& out, Reading& reading)
+{
+    using enum drill::DrillFailure::Kind;
+    constexpr std::size_t trialsMax = 50;
+    if (list.items.empty() || list.items.size() > trialsMax)
+        return reading.complain(list, "“trials” must be a list of 1 to " + std::to_string(trialsMax) + " failures");
+    for (const auto& item : list.items) {
+        auto& [keyword, targets] = out.trials.emplace_back();
+        keyword = item.members.size() == 1 ? item.members.front().key.scalar : std::string();
+        MapReader(item, "a trial", reading).strings(keyword, targets);
+        const auto failure = drill::parseFailureKind(keyword);
+        const bool isNodeFailure = failure == Kill || failure == Stop || failure == Pause || failure == Restart;
+        if (!(isNodeFailure && targets.size() == 1) && !((isNodeFailure || failure == Cut) && targets.size() == 2))
+            reading.complain(
+                item, "a trial is kill, stop, pause or restart with one or two nodes, or cut with two nodes");
+    }
+}
+
 class DrillPredicate final : public Predicate {
 public:
     DrillPredicate(const yaml::Node& node, Reading& reading)
     {
-        if (node.scalar != "passed")
-            reading.complain(node, "write “drill: passed”; the action “drill” says what is tried");
+        if (node.kind == yaml::Node::Kind::Map) {
+            Action action;
+            loading::drillAction(node, action, reading);
+            m_request = std::move(action.drill);
+            m_request->startsAllNodes = true;
+        } else if (node.scalar != "passed") {
+            reading.complain(node, "write “drill: passed” after the action “drill”, or “drill: {failures, promises}”");
+        }
+    }
+
+    const DrillWish* requiredDrill() const override { return m_request ? &*m_request : nullptr; }
+
+    std::vector<std::string> referencedNodes() const override
+    {
+        if (!m_request)
+            return {};
+        auto out = m_request->omittedNodes;
+        for (const auto& trial : m_request->trials)
+            out.insert(out.end(), trial.targets.begin(), trial.targets.end());
+        return out;
     }
 
     PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
@@ -31,23 +73,50 @@ public:
             const auto& ofKind = events.of(name);
             return ofKind.empty() || ofKind.back().id < since ? nullptr : &ofKind.back();
         };
-        const auto* started = latestEvent(kind::drillStarted, scope.since);
-        if (!started)
-            return PredicateResult::unknown();
-        if (latestEvent(kind::configChanged, started->id) || latestEvent(kind::flagsChanged, started->id))
+        auto out = PredicateResult::unknown();
+        const auto* started = findCurrentDrill(scope.since, evidence);
+        if (!started && m_request)
+            out.message = describeUnloadedChange(evidence);
+        else if (!started && latestEvent(kind::drillStarted, scope.since))
             return PredicateResult::never(I18n::tr("You changed a file or a flag during the drill. Run it again."));
+        if (!started)
+            return out;
         if (const auto* ended = latestEvent(kind::drillEnded, started->id))
             return ended->field("findings") ? PredicateResult::never(ended->fieldText("findings"))
                                             : PredicateResult::yes(ended->at);
-        auto out = PredicateResult::unknown();
         out.message = I18n::tr("The drill is trying the failures on a copy of your cluster.");
         if (const auto* progress = latestEvent(kind::drillProgress, started->id))
             out.progress = progress->fieldNumber("done") / std::max(1.0, progress->fieldNumber("all"));
         return out;
     }
+
+private:
+    std::optional<DrillWish> m_request;
 };
 
 } // namespace
+
+const Event* findCurrentDrill(EventId since, const Evidence& evidence)
+{
+    for (const auto* change : {kind::configChanged, kind::flagsChanged})
+        if (const auto& changes = evidence.events().of(change); !changes.empty())
+            since = std::max(since, changes.back().id);
+    const auto& starts = evidence.events().of(kind::drillStarted);
+    return starts.empty() || starts.back().id < since ? nullptr : &starts.back();
+}
+
+std::string describeUnloadedChange(const Evidence& evidence)
+{
+    for (const auto& node : evidence.exercise().nodes) {
+        if (isNodeUnavailable(evidence.state(node.name)))
+            continue; // it loads everything when it starts
+        if (!hasReadFlags(node.name, evidence))
+            return formatText(I18n::tr("%1 still runs with its old flags. Restart it."), {node.name});
+        if (!hasReadFile(node.name, {}, evidence))
+            return formatText(I18n::tr("%1 has not loaded its changed file. Reload it."), {node.name});
+    }
+    return {};
+}
 
 void loading::drillAction(const yaml::Node& node, Action& out, Reading& reading)
 {
@@ -60,7 +129,11 @@ void loading::drillAction(const yaml::Node& node, Action& out, Reading& reading)
                 reading.complain(
                     *list, "the drill does not know “" + name + "”; it has " + key + " such as " + examples);
     };
-    read("failures", out.drill.failures, drill::parseFailureKind, "kill, stop and machine-off");
+    fields.strings("without", out.drill.omittedNodes);
+    if (const auto* trials = fields.optional("trials"))
+        readDrillTrials(*trials, out.drill, reading);
+    else
+        read("failures", out.drill.failures, drill::parseFailureKind, "kill, stop and machine-off");
     read("promises", out.drill.promises, drill::parsePromise, "notified, in-time and once");
     fields.finish();
 }

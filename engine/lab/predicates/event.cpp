@@ -38,7 +38,7 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
         outer.kind == yaml::Node::Kind::Map && outer.members.size() == 1 ? outer.find("event") : nullptr;
     MapReader fields(inner ? *inner : outer, "an event pattern", reading);
     fields.required("kind");
-    fields.string("kind", out.kind);
+    fields.eventKind("kind", out.kind);
     fields.string("at", out.node);
     fields.string("reason", out.reason);
     for (const auto* name : {"from", "to", "by", "node_kind", "status", "receiver", "outcome"}) {

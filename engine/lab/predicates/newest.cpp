@@ -15,12 +15,12 @@ public:
     {
         MapReader fields(node, "a “newest” predicate", reading);
         fields.required("kind");
-        fields.string("kind", m_selectorPattern.kind);
+        fields.eventKind("kind", m_selectorPattern.kind);
         fields.string("at", m_selectorPattern.node);
         fields.stringMap("match", m_selectorPattern.fields);
         m_expectedPattern.kind = m_selectorPattern.kind;
         fields.stringMap("is", m_expectedPattern.fields);
-        fields.string("not_followed_by", m_supersedingKind);
+        fields.eventKind("not_followed_by", m_supersedingKind);
         fields.finish();
     }
 

@@ -191,6 +191,7 @@ std::string formatHeader(const RecordedLab& lab)
     fields.flag("cluster", lab.isCluster);
     fields.flag("headless", lab.headless);
     fields.flag("solve_counts", lab.solveCounts);
+    fields.flag("reopens_checks", lab.reopensChecks);
     return finishLine(out);
 }
 
@@ -343,6 +344,7 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .isCluster = fields.flag("cluster"),
         .headless = fields.flag("headless"),
         .solveCounts = fields.flag("solve_counts"),
+        .reopensChecks = fields.flag("reopens_checks"),
         .files = {}};
     const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
     const auto started = parseExactInteger<std::int64_t>(fields.text("started"));

@@ -49,6 +49,7 @@ Regrader::Regrader(const Recording& recording, Exercise exercise)
     , m_now(recording.lab.startedAt)
 {
     const auto& lab = recording.lab;
+    m_exercise.usesLegacyGrading = !lab.reopensChecks;
     const RunnerOptions options{
         .runtime = lab.runtime, .headless = lab.headless, .solveCounts = lab.solveCounts, .prepare = [this] {
             return replaySetup();

@@ -83,6 +83,15 @@ ChallengeTracker::ChallengeTracker(const Exercise& exercise)
     : m_exercise(&exercise)
     , m_rules(&*exercise.steps.front().challenge)
 {
+    m_moveRules.allowedMoves = m_rules->only;
+    m_moveRules.protectedNodes = m_rules->spared;
+    for (const auto& name : m_rules->spared) {
+        const auto* machine = exercise.site.machine(exercise.node(name)->machine);
+        if (machine)
+            m_moveRules.protectedMachines.push_back(machine->name);
+        if (machine && !machine->zone.empty())
+            m_moveRules.protectedZones.push_back(machine->zone);
+    }
 }
 
 void ChallengeTracker::onEvent(const Event& event)
@@ -116,16 +125,8 @@ void ChallengeTracker::noteCommand(const LabCommand& command)
     m_isEdited = m_isEdited || changesConfiguration(command);
     const auto target =
         command.machineOrZone + command.node + (command.otherNode.empty() ? "" : " – " + command.otherNode);
-    const auto isTargeted = [&](const std::string& name) {
-        const auto* node = m_exercise->node(name);
-        const auto* machine = m_exercise->site.machine(node->machine);
-        return name == command.node || name == command.otherNode ||
-            (machine && fault->targetsMachineOrZone() &&
-                command.machineOrZone ==
-                    (fault->target == FaultDefinition::Target::Zone ? machine->zone : machine->name));
-    };
-    addMove(command.fault, I18n::tr(fault->label.data()) + " (" + target + ")",
-        !isReverseDirection && !changesConfiguration(command), std::ranges::any_of(m_rules->spared, isTargeted));
+    addMove(command, I18n::tr(fault->label.data()) + " (" + target + ")",
+        !isReverseDirection && !changesConfiguration(command));
 }
 
 /// Counts a silence as one of the player's moves in the challenge. Skips silences that the step's action button
@@ -138,14 +139,13 @@ void ChallengeTracker::noteSilence(const Event& event)
     };
     if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->steps.front().play, createsThisSilence))
         return;
-    addMove(Challenge::silence, formatText(I18n::tr("Silence (%1)", "a move"), {event.node}), true,
-        containsValue(m_rules->spared, event.node));
+    addMove({.fault = Challenge::silence, .node = event.node, .otherNode = {}},
+        formatText(I18n::tr("Silence (%1)", "a move"), {event.node}), true);
 }
 
-void ChallengeTracker::addMove(
-    const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode)
+void ChallengeTracker::addMove(const LabCommand& command, const std::string& name, bool counts)
 {
-    if (hitsProtectedNode || (!m_rules->only.empty() && !containsValue(m_rules->only, moveKind)))
+    if (!m_moveRules.allows(command))
         lose(formatText(I18n::tr("“%1” is against the rules of this challenge."), {name}));
     if (!counts)
         return;
@@ -190,7 +190,31 @@ MovesView ChallengeTracker::view() const
                                            : I18n::tr("Actions: %1. Fewest known: %2.");
     return {.count = moveCount(),
         .text = formatText(text, {std::to_string(moveCount()), std::to_string(m_rules->fewest)}),
-        .names = m_rules->countsLines ? std::string() : joined(m_recentMoves)};
+        .names = m_rules->countsLines ? std::string() : joined(m_recentMoves),
+        .rules = m_moveRules,
+        .canUndo = m_actionCount + m_changedLineCount > 0,
+        .wayCount = static_cast<int>(m_rules->ways.size()),
+        .foundWay = m_foundWay};
+}
+
+void ChallengeTracker::identifyWay(EventId since, Evidence& evidence)
+{
+    const auto way = std::ranges::find_if(m_rules->ways, [&](const Feedback& candidate) {
+        return candidate.when->evaluate({.since = since, .notBefore = zeroTime}, evidence).truth == Truth::True;
+    });
+    m_foundWay = way == m_rules->ways.end() ? -1 : static_cast<int>(way - m_rules->ways.begin());
+}
+
+std::string ChallengeTracker::describeWin(const Evidence& evidence) const
+{
+    auto out = "**" + view().text + "**\n\n";
+    if (m_rules->ways.empty())
+        return out;
+    const auto count = std::to_string(m_rules->ways.size());
+    if (m_foundWay < 0)
+        return out + formatText(I18n::tr("Your solution is none of the %1 known ways."), {count}) + "\n\n";
+    return out + fillText(m_rules->ways.at(static_cast<std::size_t>(m_foundWay)).say, {}, evidence) + "\n\n" +
+        formatText(I18n::tr("You found 1 of %1 known ways."), {count}) + "\n\n";
 }
 
 } // namespace halab::lab

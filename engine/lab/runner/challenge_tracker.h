@@ -29,6 +29,10 @@ public:
     /// Returns why the challenge can no longer be passed, or an empty string if it can.
     const std::string& lossReason() const { return m_lossReason; }
     MovesView view() const;
+    /// Determines which known solution has won. `since` is the first event of the challenge's step.
+    void identifyWay(EventId since, Evidence& evidence);
+    /// Returns Markdown paragraphs with the number of moves and the reason why they worked.
+    std::string describeWin(const Evidence& evidence) const;
     /// Returns true if no further move is allowed.
     bool isOutOfMoves() const { return !m_rules->countsLines && m_rules->most > 0 && moveCount() >= m_rules->most; }
 
@@ -36,13 +40,14 @@ private:
     int moveCount() const { return m_rules->countsLines ? m_changedLineCount : m_actionCount; }
     void noteCommand(const LabCommand& command);
     void noteSilence(const Event& event);
-    /// Checks a move (one action by the student) against the challenge's rules. Adds it to the move count if `counts`
-    /// is true. The challenge is lost if `moveKind` is forbidden or `hitsProtectedNode` is true.
-    void addMove(const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode);
+    /// Loses the challenge if its rules forbid `command`. Adds it to the move count if `counts` is true.
+    void addMove(const LabCommand& command, const std::string& name, bool counts);
     void lose(std::string reason);
 
     const Exercise* m_exercise;
     const Challenge* m_rules;
+    MoveRules m_moveRules;
+    int m_foundWay = -1;
     std::vector<NodeSpec> m_initialNodes; ///< The nodes at the start of the challenge.
     std::vector<std::string> m_recentMoves; ///< Display names of the student's latest actions in the challenge.
     LabCommand m_lastCommand;

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/yaml.h"
+#include "drill/scenario.h"
 #include "exercise/substitute.h"
 #include "exercise/vocabulary.h"
 
@@ -16,7 +17,6 @@ namespace {
 /// A drill (a simulated failure test) runs in small increments, with this delay between them. The delay is in lab time.
 /// A drill of the same nodes therefore always takes equally long, and a simulated run is reproducible.
 constexpr auto drillStepInterval = std::chrono::milliseconds{10};
-constexpr std::size_t listedFindingsMax = 3;
 
 /// Builds the options for a failure drill that an exercise requests. `request` names the failures to inject and the
 /// guarantees to test. The lab loader has already validated these names.
@@ -27,6 +27,15 @@ drill::DrillOptions drillOptionsOf(const DrillWish& request)
     for (const auto& name : request.failures)
         if (const auto kind = drill::parseFailureKind(name))
             out.kinds.push_back(*kind);
+    for (const auto& [keyword, targets] : request.trials) {
+        const auto failure = drill::parseFailureKind(keyword).value_or(drill::DrillFailure::Kind::Kill);
+        auto& failures = out.explicitFailures.emplace_back();
+        if (failure == drill::DrillFailure::Kind::Cut)
+            failures.push_back({.kind = failure, .names = targets});
+        else
+            for (const auto& target : targets)
+                failures.push_back({.kind = failure, .names = {target}});
+    }
     for (const auto& name : request.promises)
         if (const auto promise = drill::parsePromise(name))
             out.promises.push_back(*promise);
@@ -53,31 +62,49 @@ std::vector<NodeSpec> withOriginalIntervals(std::vector<NodeSpec> nodes)
     return nodes;
 }
 
-/// Describes the alerting guarantees that the failure drill found violated, or why no guarantee could be evaluated.
-std::string formatDrillFindings(const drill::DrillReport& report)
+/// Returns the cluster to drill. Gossip and probe intervals below one second return to their defaults, to save time.
+drill::DrillCluster makeDrillCopy(const Exercise& exercise, const DrillWish& request)
 {
-    std::vector<std::string> lines;
-    for (const auto& finding : report.findings) {
-        if (finding.isUnavoidable())
-            continue;
-        const auto& failures = finding.run.failures;
-        lines.push_back(failures.empty() ? formatText(I18n::tr("Without any failure: %1"), {finding.headline})
-                                         : formatText(I18n::tr("When %1: %2", "prometheus-1 is killed"),
-                                               {drill::describeFailures(failures), finding.headline}));
+    drill::DrillCluster out{.nodes = withOriginalIntervals(exercise.nodes), .site = exercise.site};
+    for (NodeSpec& node : out.nodes) {
+        node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
+        std::erase_if(node.arguments, [](const std::string& flag) {
+            constexpr Duration intervalMin = std::chrono::seconds{1};
+            return (flag.starts_with("--cluster.gossip-interval=") || flag.starts_with("--cluster.probe-")) &&
+                parseDuration(flag.substr(flag.find('=') + 1)).value_or(intervalMin) < intervalMin;
+        });
     }
-    if (lines.size() > listedFindingsMax) {
-        const auto more = lines.size() - listedFindingsMax;
-        lines.resize(listedFindingsMax);
-        lines.push_back(formatText(I18n::tr("Further findings: %1."), {std::to_string(more)}));
-    }
-    return lines.empty() ? report.headline : joined(lines, "\n");
+    return out;
+}
+
+/// Returns the first avoidable finding of `row`, or nullptr.
+const drill::DrillFinding* findBrokenPromise(const drill::DrillReport& report, const drill::DrillRow& row)
+{
+    const auto cell = std::ranges::find(row.cells, drill::DrillCell::Verdict::Broken, &drill::DrillCell::verdict);
+    return cell != row.cells.end() && cell->findingIndex ? &report.findings.at(*cell->findingIndex) : nullptr;
+}
+
+/// Describes the run of `row` for a replay. Without a finding, the replay follows the alert that is due at the failure.
+drill::DrillFinding describeTrialRun(
+    const drill::Scenario& scenario, const drill::DrillRow& row, const drill::DrillFinding* finding)
+{
+    if (finding && finding->run.failures == row.failures)
+        return *finding;
+    const auto due =
+        std::ranges::find(scenario.alerts, drill::DrillTestAlert::Role::DueAtFailure, &drill::DrillTestAlert::role);
+    const auto start = row.firstRun.failureStart;
+    return {.run = row.firstRun,
+        .headline = row.title,
+        .story = {{.at = start, .text = row.title}},
+        .violationAt = start,
+        .alertIndex = finding ? finding->alertIndex : static_cast<std::size_t>(due - scenario.alerts.begin())};
 }
 
 } // namespace
 
 DrillActionRunner::DrillActionRunner(
     const Exercise& exercise, const DrillWish& request, Host& host, std::function<void()> done)
-    : m_drill({.nodes = withOriginalIntervals(exercise.nodes), .site = exercise.site}, drillOptionsOf(request))
+    : m_drill(makeDrillCopy(exercise, request), drillOptionsOf(request))
     , m_host(host)
     , m_onDone(std::move(done))
 {
@@ -100,11 +127,32 @@ void DrillActionRunner::advance()
                 kind::drillProgress, {{"done", runs}, {"all", static_cast<std::int64_t>(m_drill.runs())}});
         return scheduleAdvance();
     }
-    const auto report = m_drill.report();
+    auto report = m_drill.report();
+    DrillTrials trials{.scenario = m_drill.scenario(), .runs = {}};
+    int failedCount = 0;
+    for (auto& row : report.rows) {
+        if (row.failures.empty())
+            row.title = I18n::tr("Without any failure");
+        const auto* finding = findBrokenPromise(report, row);
+        Fields trial{{"title", row.title}};
+        if (finding) {
+            // Rows share a finding, and the headline of an unreported failure names only the first of them.
+            trial.emplace_back("finding",
+                finding->promise == drill::DrillPromise::Noticed ? I18n::tr("No alert reports this failure.")
+                                                                 : finding->headline);
+            ++failedCount;
+        }
+        m_host.trace().record(kind::drillTrial, std::move(trial));
+        trials.runs.push_back(describeTrialRun(*trials.scenario, row, finding));
+    }
     Fields fields{{"runs", runs}};
     if (report.outcome != drill::DrillReport::Outcome::NothingFound)
-        fields.emplace_back("findings", formatDrillFindings(report));
-    m_host.trace().record(kind::drillEnded, std::move(fields));
+        fields.emplace_back("findings",
+            failedCount == 0 ? report.headline
+                             : formatText(I18n::tr("Failed trials: %1 of %2."),
+                                   {std::to_string(failedCount), std::to_string(report.rows.size())}));
+    trials.ended = m_host.trace().record(kind::drillEnded, std::move(fields));
+    m_trials = std::make_shared<const DrillTrials>(std::move(trials));
     m_onDone();
 }
 

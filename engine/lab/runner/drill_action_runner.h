@@ -11,10 +11,20 @@
 
 namespace halab::lab {
 
+/// The runs of a finished drill, which the student can watch.
+struct DrillTrials {
+    EventId ended = 0; ///< The event that ended the drill.
+    std::shared_ptr<const drill::Scenario> scenario;
+    std::vector<drill::DrillFinding> runs; ///< One for each trial. For a passed trial, it only describes the run.
+};
+
 class DrillActionRunner {
 public:
     /// Starts the drill, using the clock and the trace of `host`. Calls `done` when it has ended.
     DrillActionRunner(const Exercise& exercise, const DrillWish& request, Host& host, std::function<void()> done);
+
+    /// Returns the trials, or nullptr until the drill has ended.
+    const std::shared_ptr<const DrillTrials>& trials() const { return m_trials; }
 
 private:
     void scheduleAdvance();
@@ -24,6 +34,7 @@ private:
     Host& m_host;
     std::function<void()> m_onDone;
     std::size_t m_reportedRuns = 0; ///< The number of drill runs that were complete when progress was last reported.
+    std::shared_ptr<const DrillTrials> m_trials;
     Timer m_timer;
 };
 

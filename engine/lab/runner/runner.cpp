@@ -69,6 +69,7 @@ void Runner::noteNarration(const Event& event)
         m_diary.onEvent(event, m_solved, m_isSolving);
     if (m_moves && !m_finished)
         m_moves->onEvent(event);
+    noteTrial(event);
     if (undoesCommand(event, m_narratedEvent))
         withdrawNarration();
     for (std::size_t i = 0; i < m_narrated.size(); ++i) {
@@ -109,6 +110,7 @@ void Runner::update()
         return;
     if (m_exercise.isCluster())
         return updateInvariants();
+    applyStudentAction();
     updateAnchors();
     for (auto& progress : m_steps)
         updateAttempt(progress);
@@ -243,6 +245,8 @@ void Runner::finishIfDone()
     if (m_current >= 0)
         return;
     m_finished = true;
+    if (m_moves && allPassed())
+        m_moves->identifyWay(m_steps.front().seenSince, m_evidence);
     const auto isEnough = [this](int points) { return points * 100 >= m_exercise.passPoints * scoreMax(); };
     m_verdict = isEnough(score()) ? ExerciseVerdict::Pass : isEnough(score() + doubtfulPoints()) ? ExerciseVerdict::Unknown : ExerciseVerdict::Fail;
     m_record(kind::labFinished, {{"verdict", std::string(verdictName(m_verdict))}, {"score", std::int64_t{score()}}});

@@ -85,6 +85,8 @@ public:
     /// One of them cannot be judged, because this machine was too slow.
     bool isDoubtful() const;
     const Judge* judge(const std::string& checkId) const;
+    /// Returns the drill that a check of the current step is waiting for, or nullptr.
+    const DrillWish* pendingDrill() const;
     int score() const;
 
     GuideView view() const;
@@ -99,6 +101,7 @@ private:
         Time currentSince = zeroTime;
         RoundTracker rounds;
         std::vector<bool> hintsShown;
+        std::vector<TrialView> trials;
         std::string title, text; ///< of a step that is done, as it read then
         std::optional<std::map<std::string, int>> givenBack; ///< points by check, of another time
     };
@@ -123,6 +126,9 @@ private:
     void forgetStopTakenBack(std::size_t index);
     void forgetEarlyFailure(Progress& progress) const;
     void updateAttempt(Progress& progress);
+    void applyStudentAction();
+    void noteTrial(const Event& event);
+    Judge::Anchor drillAnchor(const Progress& progress, const Judge& judge) const;
     /// False where it has failed although `mayFail` is false: then it begins again.
     bool updateJudge(Progress& progress, Judge& judge, bool mayFail);
     /// The student has not begun with what the step asks for.
@@ -164,6 +170,8 @@ private:
     int m_current = -1, m_hintCost = 0;
     int m_solved = -1; ///< the step that the lab did last
     bool m_isSolving = false;
+    EventId m_appliedAction = 0; ///< The student's latest action that applyStudentAction() has handled.
+    bool m_isEdited = false; ///< True if a file or flag has changed since the last update().
     ExerciseVerdict m_verdict = ExerciseVerdict::Unknown;
     StepLog m_diary;
     PredictionOutcomes m_truths;

@@ -1,6 +1,7 @@
 // The Runner methods that evaluate the attempt at each step and decide when a new attempt starts (step_attempt.h).
 
 #include "host/vocabulary.h"
+#include "lab/evidence/node_availability.h"
 #include "lab/runner/expected_commands.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/time_breakdown.h"
@@ -46,6 +47,35 @@ void Runner::beginPlay()
         m_steps[static_cast<std::size_t>(m_current)].attempt.markButtonPressed(newest());
 }
 
+/// Makes the current step's checks follow the present state after an action:
+/// - A goal is judged again from now.
+/// - An edit reopens the checks of a repair that it has made false, and any check that needs a drill.
+/// - Windows that only wait for the student start again.
+void Runner::applyStudentAction()
+{
+    const bool isEdited = std::exchange(m_isEdited, false);
+    const bool hasActed = std::exchange(m_appliedAction, m_diary.lastCommand()) < m_diary.lastCommand();
+    if (m_current < 0 || m_exercise.usesLegacyGrading || (!hasActed && !isEdited))
+        return;
+    auto& progress = m_steps[static_cast<std::size_t>(m_current)];
+    auto& attempt = progress.attempt;
+    if (progress.step->kind == "goal" && attempt.anchor().set) {
+        if (!m_stopped.empty() && !isNodeUnavailable(m_evidence.state(m_stopped)))
+            m_stopped = role("survivor").value_or(m_stopped);
+        return restartNow(progress, StepAttempt::RestartCause::GoalAction);
+    }
+    for (auto& judge : attempt.judges()) {
+        if (isEdited && judge.check().predicate->requiredDrill())
+            judge.reset();
+        else if (isEdited && progress.step->kind == "repair")
+            judge.reopenIfFalse(m_evidence);
+        if (!m_moves)
+            judge.restartDeadline(m_evidence.now());
+    }
+    if (attempt.isLost() && outcomeOf(attempt.judges()) == StepAttempt::Outcome::Open)
+        attempt.restart(StepAttempt::RestartCause::Reopened);
+}
+
 void Runner::updateAnchors()
 {
     EventId earliest = m_readyEvent + 1;
@@ -58,7 +88,8 @@ void Runner::updateAnchors()
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);
-        if (!attempt.anchor().set)
+        const bool isOpenGoal = m_steps[i].step->kind == "goal" && static_cast<int>(i) >= m_current;
+        if (!attempt.anchor().set || isOpenGoal)
             return; // later steps build on this one
         earliest = attempt.anchor().event + 1;
     }
@@ -132,8 +163,9 @@ void Runner::updateAttempt(Progress& progress)
     // Checks that passed in an earlier trial did so with a different configuration.
     if (progress.state == StepState::Current && progress.rounds.update(progress.seenSince, m_evidence))
         attempt.restart(StepAttempt::RestartCause::NewTrial);
-    // A check's window must not expire before the student has acted.
-    const bool mayFail = !retriesAutomatically(*progress.step) || !isUntouched(progress);
+    // A check's window must not expire before the student has acted. A goal is tested until it holds.
+    const bool mayFail =
+        progress.step->kind != "goal" && (!retriesAutomatically(*progress.step) || !isUntouched(progress));
     bool isInTime = true;
     for (auto& judge : attempt.judges())
         isInTime = updateJudge(progress, judge, mayFail) && isInTime;
@@ -149,13 +181,16 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
     const auto before = judge.verdict();
     const auto& check = judge.check();
     auto anchor = check.round.empty() ? progress.attempt.anchor() : progress.rounds.anchor(check.round);
-    if (provesNothing(progress, judge)) {
+    if (check.predicate->requiredDrill())
+        anchor = drillAnchor(progress, judge);
+    const bool showsLoss = isLost() && &judge == &progress.attempt.judges().front();
+    if (provesNothing(progress, judge) || (isLost() && !showsLoss)) {
         judge.reset();
         anchor = {};
     }
-    if (isLost())
-        judge.refuse(&judge == &progress.attempt.judges().front() ? m_moves->lossReason() : std::string());
-    else
+    if (showsLoss)
+        judge.refuse(m_moves->lossReason());
+    else if (!isLost())
         judge.update(anchor, progress.seenSince != 0 ? progress.seenSince : newest() + 1, m_evidence);
     const bool isInTime = mayFail || judge.verdict() != ExerciseVerdict::Fail;
     if (!isInTime)
@@ -189,7 +224,7 @@ bool Runner::provesNothing(const Progress& progress, const Judge& judge)
 bool Runner::isUntouched(const Progress& progress) const
 {
     const auto& kind = progress.step->kind;
-    const bool asksForCommands = kind == "do" || kind == "repair" || kind == "diagnose";
+    const bool asksForCommands = kind == "do" || kind == "goal" || kind == "repair" || kind == "diagnose";
     return asksForCommands && progress.state == StepState::Current && !m_isSolving && m_solved != m_current &&
         m_diary.lastCommand() == 0;
 }

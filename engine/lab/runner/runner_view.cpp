@@ -129,6 +129,14 @@ CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Eviden
     return out;
 }
 
+/// Returns true if a text of the step tells the student to press “Try this step again”.
+bool advisesRetry(const StepView& step)
+{
+    const auto button = I18n::tr("Try this step again");
+    const auto namesButton = [&](const std::string& text) { return text.find(button) != std::string::npos; };
+    return namesButton(step.retryInstructions) || std::ranges::any_of(step.checks, namesButton, &CheckView::text);
+}
+
 /// Each prediction of the student goes to the step that has measured the last part of its truth.
 void answerPredictions(std::vector<StepView>& steps, const PredictionOutcomes& truths)
 {
@@ -156,6 +164,9 @@ StepView Runner::stepView(std::size_t index) const
 {
     const auto& progress = m_steps[index];
     const bool isDone = progress.state == StepState::Passed;
+    const bool isRestarting = progress.state == StepState::Current && progress.step->kind == "repair" &&
+        std::ranges::any_of(m_exercise.nodes,
+            [this](const NodeSpec& node) { return m_evidence.state(node.name) == NodeState::Stopping; });
     StepView out;
     out.id = progress.step->id;
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
@@ -164,7 +175,7 @@ StepView Runner::stepView(std::size_t index) const
     out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
     out.topologyOptions.evidence =
         progress.step->evidence.value_or(runner_view_detail::defaultEvidence(m_exercise, out.topologyOptions));
-    out.topologyOptions.logNode = progress.step->logNode;
+    out.topologyOptions.evidenceSubject = progress.step->evidenceSubject;
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))
@@ -176,6 +187,7 @@ StepView Runner::stepView(std::size_t index) const
     out.charts = progress.step->charts;
     for (auto& chart : out.charts)
         chart.title = fillText(chart.title, {}, m_evidence);
+    out.trials = progress.trials;
     out.state = progress.state;
     out.solved = progress.solved;
     out.isReplayed = progress.givenBack.has_value();
@@ -194,16 +206,27 @@ StepView Runner::stepView(std::size_t index) const
         const bool isTried = isPlayed || m_diary.hasReloaded() || !isUntouched(progress);
         if (judge.verdict() != ExerciseVerdict::Pass && !judge.isDoubtful() && !isTried)
             out.checks.back().text.clear(); // it would explain what nobody has tried
+        if (judge.verdict() == ExerciseVerdict::Unknown && !judge.isSettled() && isRestarting)
+            out.checks.back().text.clear(); // it would ask for the restart that is under way
     }
     out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
     if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())
         out.retryInstructions = formatText(I18n::tr("To try again, fix the mistake and press “%1”. All rounds start over."), {out.playButtonText});
+    const auto lacksAdvice = [](const Judge& judge) {
+        return judge.verdict() == ExerciseVerdict::Fail && judge.hasGenericText() &&
+            judge.check().temporal.kind != Temporal::Kind::Once;
+    };
+    if (progress.state == StepState::Current && progress.step->anchor && progress.step->play.empty() &&
+        std::ranges::any_of(progress.attempt.judges(), lacksAdvice) && !runner_view_detail::advisesRetry(out))
+        out.retryInstructions = I18n::tr("Press “Try this step again”.");
     if (m_moves) {
         out.moves = m_moves->view();
         const auto& made = m_evidence.events().of(kind::move);
         const bool isTested = hasFailed() && !progress.attempt.isRetried(made.empty() ? 0 : made.back().id);
         if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves())))
-            out.retryInstructions = I18n::tr("Press “Try this step again” to begin with a fresh cluster.");
+            out.retryInstructions = out.moves->canUndo && !isLost()
+                ? I18n::tr("Press “Undo” to try another action.")
+                : I18n::tr("Press “Try this step again” to begin with a fresh cluster.");
     }
     for (std::size_t i = 0; i < progress.hintsShown.size(); ++i) {
         const auto& hint = progress.step->hints[i];
@@ -232,6 +255,10 @@ GuideView Runner::view() const
     out.hintCost = m_hintCost;
     out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
     out.obstacles = obstacles();
+    if (m_current >= 0 && runner_view_detail::advisesRetry(out.steps[static_cast<std::size_t>(m_current)])) {
+        for (auto& obstacle : out.obstacles) // the guide offers only one way back
+            obstacle.repairAction.clear();
+    }
     out.currentStep = m_current;
     out.formDefaults = formSuggestionsFor(out.currentStep, m_evidence);
     out.score = score();
@@ -272,7 +299,7 @@ GuideView Runner::view() const
 /// With the moves that have passed a challenge, and what the lab did for the student to find out.
 std::string Runner::finishText() const
 {
-    const auto moves = m_moves && allPassed() ? "**" + m_moves->view().text + "**\n\n" : std::string();
+    const auto moves = m_moves && allPassed() ? m_moves->describeWin(m_evidence) : std::string();
     const auto text = moves + fillText(m_exercise.finishText, {}, m_evidence), secrets = m_diary.secretsText();
     return text + (text.empty() || secrets.empty() ? "" : "\n\n") + secrets;
 }

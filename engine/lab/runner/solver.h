@@ -33,6 +33,8 @@ public:
     /// Goes on where it waits for a check.
     void tick();
     bool isBusy() const { return m_busy; }
+    /// Returns the drill that it started last, or nullptr.
+    const DrillActionRunner* lastDrill() const { return m_drill.get(); }
     /// Keeps a copy of an Alertmanager's silences, which “silences.import” brings back. Also told when the student has
     /// saved them, whose file nobody here knows.
     void keepSilences(const std::string& node, std::function<void(Status)> done);

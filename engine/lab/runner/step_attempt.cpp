@@ -40,7 +40,7 @@ struct RestartRule {
     bool clearsFailureCount;
 };
 
-constexpr std::array<RestartRule, 7> restartRules{{
+constexpr std::array<RestartRule, 9> restartRules{{
     {AttemptRestartCause::Untouched, ClockAction::Start, ResetScope::None, false, false},
     {AttemptRestartCause::Retry, ClockAction::Start, ResetScope::Unsuccessful, false, false},
     {AttemptRestartCause::Anchor, ClockAction::Start, ResetScope::AllButAnswers, true, false},
@@ -48,6 +48,8 @@ constexpr std::array<RestartRule, 7> restartRules{{
     {AttemptRestartCause::EarlierStep, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
     {AttemptRestartCause::EarlyFailure, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, true},
     {AttemptRestartCause::StopUndone, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
+    {AttemptRestartCause::GoalAction, ClockAction::Start, ResetScope::AllButAnswers, true, false},
+    {AttemptRestartCause::Reopened, ClockAction::Keep, ResetScope::None, false, false},
 }};
 
 bool isInResetScope(const Judge& judge, ResetScope resetScope)

@@ -47,6 +47,8 @@ public:
         /// The step's clock began when a node stopped, but that node is now running again. Pass the node's start event
         /// to restart().
         StopUndone,
+        GoalAction, ///< The student has acted in a step of the kind `goal`. Pass the latest event to restart().
+        Reopened, ///< The last failed check was reset on its own. restart() needs no event.
     };
 
     /// Adds a check, which must outlive the attempt.

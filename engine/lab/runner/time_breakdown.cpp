@@ -185,7 +185,7 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
     if (created && seconds(earlier.flush->at - created->at) < created->fieldNumber("group_wait") + 0.1)
         return I18n::trNoop("group wait");
     const bool hasEnded = earlier.flush->fieldInteger("firing") > 0 && group.flush->fieldInteger("firing") == 0;
-    return hasEnded ? I18n::trNoop("alert still firing") : I18n::trNoop("earlier flushes");
+    return hasEnded ? I18n::trNoop("until the last firing flush") : I18n::trNoop("until the previous flush");
 }
 
 /// Appends the stages in which the alert group waited, latest first. A new group waits for group_wait after its
@@ -195,7 +195,7 @@ void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageE
     const auto& created = group.created;
     const auto* earlier = group.previous && group.previous->flush ? group.previous.get() : nullptr;
     if (earlier && !(created && created->id > earlier->flush->id)) {
-        out.push_back({&*group.flush, I18n::trNoop("group interval"), "notification"});
+        out.push_back({&*group.flush, I18n::trNoop("until the next flush"), "notification"});
         out.push_back({&*earlier->flush, earlierFlushLabel(*earlier, group), "pending"});
         return;
     }

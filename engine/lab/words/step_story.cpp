@@ -130,7 +130,8 @@ StoryBlock StoryBuilder::makeBlock(const Event& event, StoryBlock::Kind kind)
         .node = event.node,
         .text = formatEventBrief(event),
         .sentence = storySentence(event),
-        .isCommand = formatEventAsCommand(event).has_value()};
+        .isCommand = formatEventAsCommand(event).has_value(),
+        .labels = event.fieldText("labels") + event.fieldText("group") + event.fieldText("matchers")};
 }
 
 StoryBlock& StoryBuilder::appendTick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)

@@ -107,7 +107,7 @@ void StoryBuilder::onNotificationAttempt(const Event& event)
         auto& retry = openBlock(*before->outcome, StoryBlock::Kind::Retry);
         retry.subjectKey = about;
         retry.brief = I18n::tr("tries again");
-        retry.text = formatText(I18n::tr("%1, tries again", "could not notify webhook"), {retry.text});
+        retry.text = formatText(I18n::tr("%1, tries again", "not confirmed by webhook"), {retry.text});
     }
     auto& block = openBlock(event, StoryBlock::Kind::Notification);
     block.subjectKey = about;

@@ -75,6 +75,7 @@ struct StoryBlock {
     /// effects of a command.
     bool isCommand = false;
     bool isShown = true;
+    std::string labels = {}; ///< The labels of its alert or group, or the matchers of its silence.
 
     bool isOpen() const { return isZero(to); }
 };

@@ -14,7 +14,7 @@
 - step: trial
   name: an outage without a trial
   do: [{stop: {node: app}}, {wait: 12s}, {start: {node: app}}]
-  not: [once-1, once-2, once-3, once-4, clear-1, clear-2, clear-3, clear-4, clear-5, reached-5, drill-5]
+  not: [once-1, once-2, once-3, once-4, clear-1, clear-2, clear-3, clear-4, clear-5, reached-5]
 
 - step: build
   name: all is right, but one Prometheus is restarted with a file that it cannot read

@@ -5,8 +5,13 @@
     - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-b-mended.yml}
     - args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-2:9094"}}
     - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+    - reload: prometheus-1
+    - reload: prometheus-2
+    - restart: alertmanager-1
+    - restart: alertmanager-2
+    - wait: 2s
     - play: {}
-  ticks: [drill, kept]
+  ticks: [drill, kept, loaded]
 - step: goal
   name: the short repair, on the other nodes
   do:
@@ -14,8 +19,13 @@
     - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-b-both.yml}
     - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.labels.replica, value: b}
     - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+    - reload: prometheus-1
+    - reload: prometheus-2
+    - restart: alertmanager-1
+    - restart: alertmanager-2
+    - wait: 2s
     - play: {}
-  ticks: [drill, kept]
+  ticks: [drill, kept, loaded]
 - step: goal
   name: the Alertmanagers stay apart
   do:
@@ -33,7 +43,7 @@
     - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
     - play: {}
   not: [drill]
-  says: When
+  says: goes down
 - step: goal
   name: both servers get the same external label
   do:
@@ -61,4 +71,4 @@
     - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
     - play: {}
   not: [drill]
-  says: false “resolved”
+  says: prometheus-1 is killed

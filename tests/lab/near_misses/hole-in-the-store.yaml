@@ -18,13 +18,13 @@
   do: [{stop: store}, {wait: 22s}, {start: store}]
   for: 10s
   not: [hole]
-  says: has no hole of 20 s
+  says: no hole of 20 s
 - step: goal
   name: only one server is restarted
   do: [{stop: store}, {wait: 22s}, {restart: prometheus-1}, {wait: 3s}, {start: store}]
   for: 10s
   not: [hole]
-  says: has no hole of 20 s
+  says: no hole of 20 s
 - step: goal
   name: both servers stay cut off
   do: [{partition: {a: prometheus-1, b: store}}, {partition: {a: prometheus-2, b: store}}]

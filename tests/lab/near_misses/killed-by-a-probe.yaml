@@ -4,7 +4,7 @@
   do: [{kill: {node: prometheus-0}}]
   for: 15s
   not: [c1]
-  says: You restarted prometheus-0
+  says: That was prometheus-0
 
 - step: repair
   name: the change is not applied

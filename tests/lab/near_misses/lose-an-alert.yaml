@@ -1,6 +1,6 @@
 - step: goal
-  name: the port of the only way is blocked
-  do: [{block.port: {a: prometheus-2, b: alertmanager-1, port: 9093}}, {play: {}}]
+  name: the clock of the only source is behind
+  do: [{skew: {node: prometheus-2, by: -1h}}, {play: {}}]
   for: 26s
   ticks: [lost]
 - step: goal
@@ -9,22 +9,22 @@
   for: 26s
   ticks: [lost]
 - step: goal
-  name: the link of the other Prometheus is cut
-  do: [{partition: {a: prometheus-1, b: alertmanager-1}}, {play: {}}]
+  name: the clock of the other Prometheus is behind
+  do: [{skew: {node: prometheus-1, by: -1h}}, {play: {}}]
   for: 26s
   not: [lost]
   says: took a way that still works
 - step: goal
-  name: the link of the other Alertmanager is cut
-  do: [{partition: {a: prometheus-2, b: alertmanager-2}}, {play: {}}]
+  name: the clock of the other Alertmanager is ahead
+  do: [{skew: {node: alertmanager-2, by: 1h}}, {play: {}}]
   for: 26s
   not: [lost]
 - step: goal
-  name: the gossip is cut
-  do: [{partition: {a: alertmanager-1, b: alertmanager-2}}, {play: {}}]
+  name: the only path is cut
+  do: [{partition: {a: prometheus-2, b: alertmanager-1}}, {play: {}}]
   for: 26s
   not: [lost]
-  says: Alerts do not travel between Alertmanagers
+  says: against the rules
 - step: goal
   name: the webhook is stopped
   do: [{stop: webhook}, {play: {}}]

@@ -15,19 +15,19 @@
   name: the store restarts with its old flag
   do: [{restart: {node: store}}]
   not: [corrected]
-  says: still raw
+  says: still names replica
 - step: correct
   name: the flag is changed without a restart
-  do: [{args.set: {node: store, args: {counters: corrected}}}, {reload: {node: store}}]
+  do: [{args.set: {node: store, args: {replica-label: prometheus_replica}}}, {reload: {node: store}}]
   not: [corrected]
 - step: correct
   name: the store stops merging
-  do: [{args.set: {node: store, args: {counters: corrected, replicas: keep}}}, {restart: {node: store}}]
+  do: [{args.set: {node: store, args: {replica-label: prometheus_replica, replicas: keep}}}, {restart: {node: store}}]
   not: [corrected]
   says: no longer merges
 - step: correct
-  name: the flag is removed
-  do: [{args.set: {node: store, args: {counters: null}}}, {restart: {node: store}}]
+  name: another wrong label
+  do: [{args.set: {node: store, args: {replica-label: other}}}, {restart: {node: store}}]
   ticks: [corrected]
 - step: victoria
   name: the labels stay different

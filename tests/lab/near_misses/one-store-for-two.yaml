@@ -41,14 +41,15 @@
     - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{prometheus_replica: two}"}
     - reload: {node: prometheus-1}
     - reload: {node: prometheus-2}
-  ticks: [c3]
+  not: [c3]
+  says: Name the label
 - step: label
   name: the second server gets the same labels much later, in another order
   do:
-    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{site: x, copy: a}"}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{site: x, replica: a}"}
     - reload: {node: prometheus-1}
     - wait: 30s
-    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{copy: a, site: x}"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{replica: a, site: x}"}
     - reload: {node: prometheus-2}
   not: [c3]
   says: Both files have the same external labels

@@ -11,8 +11,8 @@
     - restart: alertmanager-3
     - wait: 4s
     - play: {}
-  for: 19s
-  ticks: [upgraded, alive]
+  for: 25s
+  ticks: [upgraded, alive, survives]
 - step: goal
   name: the symptom is silenced meanwhile
   do:
@@ -31,8 +31,8 @@
     - silence.expire: {at: alertmanager-1, match: {alertname: NoOrders}}
     - wait: 1s
     - play: {}
-  for: 19s
-  ticks: [upgraded, alive]
+  for: 25s
+  ticks: [upgraded, alive, survives]
 - step: goal
   name: one at a time, without a start delay
   do:

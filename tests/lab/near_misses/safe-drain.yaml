@@ -1,4 +1,16 @@
 - step: goal
+  name: the probe asks /-/ready, after a first look
+  do:
+    - play: {}
+    - wait: 30s
+    - config.set: {node: kubernetes, file: /manifests/budget.yaml, path: spec.selector.matchLabels.app, value: prometheus}
+    - config.set: {node: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.readinessProbe.httpGet.path, value: /-/ready}
+    - reload: kubernetes
+    - wait: 35s
+    - play: {}
+  for: 45s
+  ticks: [served, upgraded, lasting]
+- step: goal
   name: the probe waits longer than the replay, after a first look
   do:
     - play: {}
@@ -9,7 +21,8 @@
     - wait: 35s
     - play: {}
   for: 45s
-  ticks: [served, upgraded]
+  not: [lasting]
+  says: until the log has grown
 - step: goal
   name: a startup probe
   do:
@@ -19,7 +32,7 @@
     - wait: 35s
     - play: {}
   for: 45s
-  ticks: [served, upgraded]
+  ticks: [served, upgraded, lasting]
 - step: goal
   name: only the budget is right
   do:

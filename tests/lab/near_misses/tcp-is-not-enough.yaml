@@ -42,7 +42,8 @@
   name: peers may use every port
   do: [{config.set: {node: kubernetes, file: *file, path: spec.ingress.1.ports, value: "[]"}}, *apply]
   for: 2s
-  ticks: [c2]
+  not: [c2]
+  says: ports that they do not need
 
 - step: proof
   name: the old policy is back

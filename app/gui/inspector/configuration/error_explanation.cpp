@@ -72,7 +72,8 @@ const std::vector<ErrorExplanation>& errorExplanations()
         {errorPattern("found unexpected end of stream"),
             QT_TRANSLATE_NOOP("PlainSentence", "A quotation mark is opened, but never closed.")},
         {errorPattern("could not find expected ':'"),
-            QT_TRANSLATE_NOOP("PlainSentence", "A key here or nearby has no colon and space after it.")},
+            QT_TRANSLATE_NOOP(
+                "PlainSentence", "Here or above, a key lacks its colon, or a colon or dash lacks the space after it.")},
         {errorPattern("did not find expected (?:key|'-' indicator)"),
             QT_TRANSLATE_NOOP("PlainSentence",
                 "A line here or nearby does not fit the lines above it. Check indentation and dashes.")},

@@ -192,7 +192,8 @@ QList<EditorFinding> manifestFindings(const ConfigFileInput& file, const QString
             finding.length = int(key.size());
             finding.replacement = closestWord(key, known.split(QStringLiteral(", ")));
             finding.help = QCoreApplication::translate("Findings",
-                "At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation.")
+                "At this place, this model of Kubernetes knows only: %1. Check the spelling and the indentation. "
+                "A real cluster may accept more fields.")
                                .arg(known);
         }
         findings << finding;

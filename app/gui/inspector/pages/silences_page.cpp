@@ -29,6 +29,9 @@ void SilencesPage::show(const InspectionTarget& inspected)
     m_tools->setDisabledReason(inspected.past ? tr("Go back to live first") : unavailableReason(inspected));
     if (const auto reason = readOnlyReason(*inspected.snapshot); !reason.isEmpty())
         m_tools->disableChanges(reason);
+    else if (!inspected.snapshot->guide.moveRules().allows(
+                 {.fault = "silence", .node = inspected.node.toStdString(), .otherNode = {}}))
+        m_tools->disableChanges(tr("This challenge does not allow that."));
     ApiCardPage::show(inspected);
 }
 

@@ -109,6 +109,12 @@ int NodeActionBar::singleRowWidth() const
     return width;
 }
 
+void NodeActionBar::setRules(const lab::MoveRules& rules)
+{
+    if (std::exchange(m_rules, rules) != rules)
+        updateButtons();
+}
+
 void NodeActionBar::setPast(bool isPast)
 {
     if (std::exchange(m_isPast, isPast) != isPast)
@@ -122,14 +128,18 @@ void NodeActionBar::updateButtons()
     for (auto& slot : m_slots) {
         const bool usesAlternative = slot.alternative && slot.alternative->isPossibleIn(m_state);
         const auto* fault = usesAlternative ? slot.alternative : slot.primary;
-        const bool isPossible = !m_isPast && fault->isPossibleIn(m_state);
+        const bool isAllowed =
+            m_rules.allows({.fault = std::string(fault->keyword), .node = m_node.toStdString(), .otherNode = {}});
+        const bool isPossible = !m_isPast && isAllowed && fault->isPossibleIn(m_state);
         if (window()->focusWidget() == slot.button && (fault != slot.current || !isPossible))
             m_menuButton->setFocus(Qt::OtherFocusReason);
         assignAction(slot, fault);
         slot.button->setEnabled(isPossible);
         slot.button->setAccessibleName(
             QStringLiteral("%1 %2").arg(sanitizeText(I18n::tr(fault->label.data())), m_node));
-        slot.button->setToolTip(m_isPast ? tr("Go back to live first") : sanitizeText(I18n::tr(fault->tooltip.data())));
+        slot.button->setToolTip(m_isPast ? tr("Go back to live first")
+                : !isAllowed             ? tr("This challenge does not allow that.")
+                                         : sanitizeText(I18n::tr(fault->tooltip.data())));
     }
 }
 

@@ -3,6 +3,7 @@
 // The buttons for common node actions, shown beside a node's card. The node's menu has the same actions and more.
 
 #include "cluster/nodes/faults.h"
+#include "exercise/move_rules.h"
 #include "gui/kit/theme/shapes.h"
 
 #include <QWidget>
@@ -29,6 +30,8 @@ public:
     void showNode(const QString& node, lab::NodeState state, bool isPod = false);
     /// Disables the buttons, with an explanatory tooltip, while a past moment is shown.
     void setPast(bool isPast);
+    /// Disables the actions that a challenge forbids.
+    void setRules(const lab::MoveRules& rules);
     /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.
     void setInspectVisible(bool isVisible);
     int singleRowWidth() const;
@@ -59,6 +62,7 @@ private:
     QPushButton* m_inspectButton;
     QToolButton* m_menuButton;
     QString m_node;
+    lab::MoveRules m_rules;
     lab::NodeState m_state = lab::NodeState::Stopped;
     bool m_isPast = false;
 };

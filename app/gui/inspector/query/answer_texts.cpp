@@ -55,7 +55,7 @@ QString summaryText(const QueryAnswer& answer)
         return detail::QueryText::tr("%1 in %2").arg(what, time);
     if (*answer.samplesTouched == 1)
         return detail::QueryText::tr("%1 in %2 from 1 sample").arg(what, time);
-    return detail::QueryText::tr("%1 in %2 from %3 samples").arg(what, time, detail::counted(*answer.samplesTouched));
+    return detail::QueryText::tr("%1 in %2, %3 sample reads").arg(what, time, detail::counted(*answer.samplesTouched));
 }
 
 QString detailText(const QueryAnswer& answer)

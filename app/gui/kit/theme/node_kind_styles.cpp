@@ -105,7 +105,7 @@ constexpr auto nodeKindStyleTable = std::to_array<NodeKindStyle>({
         .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Stores"),
         .shape = cylinderShape,
         .settingsHint = QT_TRANSLATE_NOOP(
-            "KindLabel", "Here you set how %1 handles samples from two replicas. It has no configuration files.")},
+            "KindLabel", "Here you set how %1 handles samples from two replicas. It has no file that you can edit.")},
     {.kind = lab::NodeKind::Prometheus,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
         .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),

@@ -55,7 +55,7 @@ void ChapterCard::updateStatusLabel()
     int minutes = 0;
     for (const auto* row : std::as_const(m_rows))
         minutes += row->isHidden() || row->lab().isClusterOnly ? 0 : row->lab().minutes;
-    m_statusLabel->setText(m_finishedCount > 0 ? tr("%1 of %2 done").arg(m_finishedCount).arg(m_exerciseCount)
+    m_statusLabel->setText(m_finishedCount > 0 ? tr("%1 of %2 exercises done").arg(m_finishedCount).arg(m_exerciseCount)
                                                : tr("%1 min").arg(minutes));
 }
 

@@ -11,7 +11,8 @@ namespace {
 /// Returns an exercise's title, outcomes and step texts, without Markdown markers.
 QString searchableText(const LabInfo& lab)
 {
-    auto texts = lab.title + u'\n' + lab.outcomes.join(u'\n') + u'\n' + lab.stepTexts;
+    auto texts = (lab.isChallenge ? QStringLiteral("C%1\n").arg(lab.number) : QString()) + lab.title + u'\n' +
+        lab.outcomes.join(u'\n') + u'\n' + lab.stepTexts;
     return texts.remove(u'*').remove(u'`');
 }
 

@@ -54,6 +54,7 @@ TrackInfo toTrackInfo(const lab::CourseTrack& track, const QList<LabInfo>& labs)
     TrackInfo info{.id = sanitizeLine(track.id),
         .title = sanitizeLine(track.title),
         .description = sanitizeLine(track.description),
+        .ending = sanitizeLine(track.ending),
         .days = {}};
     const auto folderName = [](const LabInfo& lab) { return QFileInfo(lab.folder).fileName().toStdString(); };
     for (const auto& day : track.days) {

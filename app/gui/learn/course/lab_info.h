@@ -69,6 +69,7 @@ struct TrackInfo {
     };
 
     QString id, title, description;
+    QString ending = {};
     QList<QList<Item>> days;
 
     QStringList labIds() const;

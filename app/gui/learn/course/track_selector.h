@@ -23,6 +23,8 @@ public:
     void setCourse(const CourseInfo& course);
     /// Returns the lab ids of the selected track, or an empty list if the whole course is selected.
     QStringList selectedLabIds() const { return selectedTrack().labIds(); }
+    /// Returns the selected track, which is empty for the whole course.
+    TrackInfo selectedTrack() const;
     void selectWholeCourse();
     /// Updates the description from the student's stored progress.
     void refresh();
@@ -34,8 +36,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    TrackInfo selectedTrack() const;
-
     CourseInfo m_course;
     QBoxLayout* m_layout;
     TabStrip* m_tabs;

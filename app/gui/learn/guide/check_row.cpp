@@ -1,5 +1,6 @@
 #include "gui/learn/guide/check_row.h"
 
+#include "exercise/exercise.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/display_text.h"
@@ -20,10 +21,6 @@ namespace halab::app {
 
 namespace {
 
-/// The length from which a check's time window counts as a time limit for the student. Shorter windows are displayed as
-/// the time that the cluster is expected to need.
-constexpr auto studentTimeLimitMin = std::chrono::minutes{10};
-
 /// Returns true if the check's elapsed time is worth showing. Returns false if the check has no time window, has to
 /// hold for the entire window, or passed immediately.
 bool hasMeaningfulElapsedTime(const lab::CheckView& check)
@@ -37,7 +34,8 @@ bool hasMeaningfulElapsedTime(const lab::CheckView& check)
 QString checkTimeSentence(const lab::CheckView& check)
 {
     if (check.verdict == lab::ExerciseVerdict::Pass) {
-        const bool isNoteworthy = check.elapsed >= std::chrono::seconds{1} && check.windowTo < studentTimeLimitMin &&
+        const bool isNoteworthy = check.elapsed >= std::chrono::seconds{1} &&
+            check.windowTo < lab::Temporal::studentWindowMin &&
             check.elapsed < check.windowTo; // otherwise the window just expired without an event
         if (!hasMeaningfulElapsedTime(check) || (!isNoteworthy && check.latencyParts.empty()))
             return {};
@@ -51,7 +49,7 @@ QString checkTimeSentence(const lab::CheckView& check)
     const auto ceilSeconds = [](Duration time) { return std::ceil(seconds(time)); };
     if (check.remaining > Duration::zero())
         return CheckRow::tr("Result in %1 s.").arg(ceilSeconds(check.remaining));
-    return check.windowTo > check.elapsed && check.windowTo < studentTimeLimitMin
+    return check.windowTo > check.elapsed && check.windowTo < lab::Temporal::studentWindowMin
         ? CheckRow::tr("Takes up to %1 s.").arg(ceilSeconds(check.windowTo - check.elapsed))
         : QString();
 }
@@ -125,7 +123,7 @@ void CheckRow::show(const lab::CheckView& check)
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
     setLook(m_text, "role", failed ? QStringLiteral("error") : QStringLiteral("muted"));
-    const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < studentTimeLimitMin;
+    const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < lab::Temporal::studentWindowMin;
     m_bar->setVisible(isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
     m_bar->set(check.progress, QStringLiteral("accent"));
     const auto notPassedText = failed ? tr("failed") : tr("not yet");

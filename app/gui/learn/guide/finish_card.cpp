@@ -9,6 +9,7 @@
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/term_label.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/found_ways.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/wrapping_button.h"
 
@@ -168,7 +169,18 @@ void FinishCard::show(const lab::GuideView& guide)
             .arg(guide.scoreMax));
     if (guide.verdict == lab::ExerciseVerdict::Fail)
         m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(guide.passPoints));
-    const auto text = adaptTextForPlatform(QString::fromStdString(guide.finishText)).toStdString();
+    const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
+    const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
+    if (isWon)
+        m_title->setText(tr("★ Challenge won!") + u'\n' + m_title->text());
+    m_title->setFont(Theme::font(isWon ? 1.5 : 1.15, QFont::DemiBold));
+    setLook(m_title, "role", isWon ? QStringLiteral("ok") : QString());
+    QStringList paragraphs{adaptTextForPlatform(QString::fromStdString(guide.finishText))};
+    if (const int found = isWon ? countFoundWays(guide) : 0; found > 1)
+        paragraphs << tr("With your earlier wins, you have found %1 of %2.").arg(found).arg(challenge->wayCount);
+    if (!m_trackEnding.isEmpty())
+        paragraphs << m_trackEnding;
+    const auto text = paragraphs.join(QStringLiteral("\n\n")).toStdString();
     m_text->showText(text, findGlossaryTerms(labTextAsHtml(text)) - m_explainedTerms);
     m_exportButton->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
     showLostPoints(guide);
@@ -247,7 +259,7 @@ void FinishCard::showLostPoints(const lab::GuideView& guide)
     if (guide.hintCost > 0)
         losses << tr("−%1  hints").arg(guide.hintCost);
     if (std::ranges::any_of(guide.steps, &lab::StepView::isReplayed))
-        losses << tr("The lab replayed some steps when you came back. Their times and names are those of the replay.");
+        losses << tr("The lab replayed some steps. Their times and names are those of the replay.");
     m_lostPointsLabel->setText(losses.join(u'\n'));
     m_lostPointsLabel->setVisible(!losses.isEmpty());
 }

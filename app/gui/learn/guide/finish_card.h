@@ -27,6 +27,7 @@ public:
     void setExplainedTerms(const QSet<int>& terms) { m_explainedTerms = terms; }
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNextExercise(const QString& title);
+    void setTrackEnding(const QString& text) { m_trackEnding = text; }
     /// Returns the button that should get the keyboard focus.
     QWidget* firstControl() const;
 
@@ -66,6 +67,7 @@ private:
     QWidget* m_forksSection = nullptr; ///< the "What if" buttons
     /// The titles of the displayed "What if" buttons, stored to avoid rebuilding unchanged buttons.
     std::vector<std::string> m_forkTitles;
+    QString m_trackEnding;
 };
 
 } // namespace halab::app

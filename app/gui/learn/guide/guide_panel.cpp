@@ -104,6 +104,8 @@ void GuidePanel::showNotRunning()
 
 void GuidePanel::setNextExercise(const QString& title) { m_finishCard->setNextExercise(title); }
 
+void GuidePanel::setTrackEnding(const QString& text) { m_finishCard->setTrackEnding(text); }
+
 void GuidePanel::rebuild(const lab::GuideView& guide)
 {
     m_stepBar->clear();
@@ -119,6 +121,9 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
         card->setTerms(terms - explained);
         explained += terms;
         connect(card, &StepCard::solveRequested, this, &GuidePanel::solveRequested);
+        connect(card, &StepCard::undoRequested, this, &GuidePanel::undoRequested);
+        connect(card, &StepCard::watchTrialRequested, this,
+            [this, index = int(m_cards.size())](int trial) { Q_EMIT watchTrialRequested(index, trial); });
         connect(card, &StepCard::playRequested, this, &GuidePanel::playRequested);
         connect(card, &StepCard::answered, this, &GuidePanel::answered);
         connect(card, &StepCard::chartRequested, this, &GuidePanel::chartRequested);
@@ -258,7 +263,8 @@ void GuidePanel::onCurrentStepChanged(int previousStep)
         m_reviewedStep = -1;
     const bool hasAdvanced = !m_isResuming && previousStep >= 0 && previousStep < completedStepCount();
     const bool isReading = m_heldStep >= 0 && m_heldStep < completedStepCount();
-    if (hasAdvanced && !isReading) // keep its times and explanations on screen until the student moves on
+    const bool isWin = hasAdvanced && m_cards[previousStep]->isChallenge(); // its result is shown at once
+    if (hasAdvanced && !isReading && !isWin) // keep its times and explanations on screen until the student moves on
         m_heldStep = previousStep;
     if (auto* card = currentCard())
         keepInView(card);

@@ -39,6 +39,8 @@ public:
     void showNotRunning(); ///< clears the panel and reports that no lab is running
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNextExercise(const QString& title);
+    /// Sets the Markdown text that ends a course track. Pass an empty string if this lab does not end one.
+    void setTrackEnding(const QString& text);
     /// Returns the progress bar with one segment per step. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
     StepCard* currentCard() const;
@@ -55,6 +57,8 @@ public:
 
 Q_SIGNALS:
     void hintRequested(int index);
+    void undoRequested();
+    void watchTrialRequested(int step, int trial);
     void retryStepRequested(); ///< rewind the lab to the start of the current step
     void solveRequested();
     void playRequested();

@@ -77,6 +77,7 @@ void HelpButtons::updateButtons()
     m_hintButton->setVisible(hintHasFocus || !m_step.hints.empty());
     m_hintButton->setEnabled((hasNext && !m_isSuspended) || hintHasFocus);
     m_hintButton->setText(hasNext && next->cost > 0 ? tr("Hint (−%1)").arg(next->cost) : tr("Hint"));
+    setLook(m_hintButton, "kind", hasNext && next->due && !m_isSuspended ? QStringLiteral("primary") : QString());
     m_hintButton->setMinimumWidth(hintWidthWithCost());
     m_hintButton->setToolTip(hintsLeft > 1 ? tr("%1 hints left").arg(hintsLeft)
             : hintsLeft == 0               ? tr("There are no more hints for this step")

@@ -171,7 +171,7 @@ void StepBar::updateProgressLabel()
     for (int i = m_firstUnreadStep; i >= 0 && i < int(m_pointsByStep.size()); ++i)
         points -= m_pointsByStep[i];
     m_progressLabel->setText(position.isEmpty()
-            ? tr("%1 steps").arg(m_pointsByStep.size())
+            ? (m_pointsByStep.size() == 1 ? tr("1 step") : tr("%1 steps").arg(m_pointsByStep.size()))
             : QStringLiteral("%1 · %2").arg(position, tr("%1 points").arg(std::max(0, points))));
 }
 

@@ -13,6 +13,7 @@
 #include "gui/learn/guide/slider_box.h"
 #include "gui/learn/guide/step_help.h"
 #include "gui/learn/guide/step_summary.h"
+#include "gui/learn/guide/trial_list.h"
 #include "gui/learn/guide/wrapping_button.h"
 
 #include <QApplication>
@@ -39,7 +40,7 @@ lab::StepView withoutDuplicateExplanations(lab::StepView step)
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
             if (!check.text.empty() && prediction.explanation.find(check.text) != std::string::npos) {
-                check.text.clear();
+                check.text = StepCard::tr("See the result of your prediction above.").toStdString();
                 if (check.latencyParts.empty())
                     check.elapsed = {};
             }
@@ -62,11 +63,13 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     column->setContentsMargins(2, 6, 2, 6);
     column->setSpacing(2);
     m_text = new TermLabel(this);
+    makeChartButtons(step);
     makeInputSection(step);
     makeChecksSection(step);
     m_summary = new StepSummaryView(this);
-    for (QWidget* widget : std::initializer_list<QWidget*>{
-             makeHeading(), m_text, makeChartButtons(step), m_inputSection, makePredictionSection()})
+    for (QWidget* widget : std::initializer_list<QWidget*>{makeHeading(), m_text,
+             step.playButtonText.empty() ? m_chartButtons : m_inputSection,
+             step.playButtonText.empty() ? m_inputSection : m_chartButtons, makePredictionSection()})
         column->addWidget(widget);
     if (step.slider) { // above the checks, so that it is visible in a short window
         m_slider = new SliderBox(*step.slider, this);
@@ -80,10 +83,11 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
         section->layout()->setContentsMargins(0, 2, 0, 3);
     m_predictionSection->layout()->setContentsMargins(0, 6, 0, 3);
     connect(m_summary, &StepSummaryView::showEventRequested, this, &StepCard::showEventRequested);
+    connect(m_summary, &StepSummaryView::watchTrialRequested, this, &StepCard::watchTrialRequested);
     show(step, {});
 }
 
-QWidget* StepCard::makeChartButtons(const lab::StepView& step)
+void StepCard::makeChartButtons(const lab::StepView& step)
 {
     m_chartButtons = new QWidget(this);
     auto* column = new QVBoxLayout(m_chartButtons);
@@ -96,7 +100,6 @@ QWidget* StepCard::makeChartButtons(const lab::StepView& step)
         });
         column->addWidget(button);
     }
-    return m_chartButtons;
 }
 
 QWidget* StepCard::makeHeading()
@@ -183,6 +186,9 @@ void StepCard::makeChecksSection(const lab::StepView& step)
         m_rounds = new RoundsTable(m_checksSection);
         column->addWidget(m_rounds);
     }
+    m_trials = new TrialList(m_checksSection);
+    connect(m_trials, &TrialList::watchRequested, this, &StepCard::watchTrialRequested);
+    column->addWidget(m_trials);
     m_movesLabel = new WrapLabel(m_checksSection);
     m_movesLabel->setObjectName(QStringLiteral("moves"));
     m_movesLabel->setTextFormat(Qt::PlainText);
@@ -192,6 +198,11 @@ void StepCard::makeChecksSection(const lab::StepView& step)
     m_retryMessage->setTextFormat(Qt::PlainText);
     m_retryMessage->setFont(Theme::font(1.0, QFont::DemiBold));
     column->addWidget(m_retryMessage);
+    m_undoButton = new QPushButton(tr("Undo"), m_checksSection);
+    m_undoButton->setObjectName(QStringLiteral("undoMove"));
+    m_undoButton->setToolTip(tr("Take back your last action. This costs nothing."));
+    connect(m_undoButton, &QPushButton::clicked, this, &StepCard::undoRequested);
+    column->addWidget(m_undoButton, 0, Qt::AlignLeft);
     m_help = new StepHelp(m_checksSection);
     connect(m_help, &StepHelp::solveRequested, this, &StepCard::solveRequested);
     connect(m_help, &StepHelp::contentAppeared, this, &StepCard::scrollIntoViewRequested);
@@ -233,7 +244,7 @@ void StepCard::updateVisibility()
         m_summary->show(m_step);
     m_summary->setVisible(showsSummary);
     if (m_slider)
-        m_slider->setVisible(showsSummary);
+        m_slider->setVisible(showsSummary || (isCurrent && m_step.kind == "repair"));
 }
 
 QWidget* StepCard::firstControl() const
@@ -294,13 +305,22 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
             m_questions->show(step.checks);
         if (const auto& moves = step.moves)
             m_movesLabel->setText(sanitizeText(moves->text + (moves->names.empty() ? "" : "\n") + moves->names));
+        m_trials->showTrials(step);
+        m_undoButton->setVisible(step.moves && step.moves->canUndo && guide.mode == lab::LabMode::Student);
         m_retryMessage->setText(sanitizeText(step.retryInstructions));
         m_retryMessage->setVisible(!step.retryInstructions.empty());
         m_help->show(
             step, guide.mode != lab::LabMode::Student, step.solved ? sanitizeText(guide.solveError) : QString());
     }
+    const auto countFailed = [](const lab::StepView& view) {
+        return std::ranges::count_if(view.checks,
+            [](const auto& check) { return isObservationCheck(check) && check.verdict == lab::ExerciseVerdict::Fail; });
+    };
+    const bool hasNewFailure = isCurrent && countFailed(step) > countFailed(m_step);
     m_step = step;
     updateVisibility();
+    if (hasNewFailure)
+        Q_EMIT scrollIntoViewRequested(m_checksSection);
 }
 
 } // namespace halab::app

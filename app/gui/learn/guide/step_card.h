@@ -23,6 +23,7 @@ class SliderBox;
 class StepHelp;
 class StepSummaryView;
 class TermLabel;
+class TrialList;
 class WrapLabel;
 
 /// One step in the guide. It shows instructions and live checks while it is current, and a summary once it is done.
@@ -41,6 +42,7 @@ public:
     /// is shown.
     void setExpanded(bool expanded);
     bool isDone() const;
+    bool isChallenge() const { return m_step.moves.has_value(); }
     SliderBox* slider() const { return m_slider; } ///< Returns the step's slider, or nullptr if the step has no slider.
     StepHelp* help() const { return m_help; }
     /// Returns the control that F6 should focus, or nullptr if there is none.
@@ -48,6 +50,8 @@ public:
 
 Q_SIGNALS:
     void solveRequested();
+    void undoRequested();
+    void watchTrialRequested(int trial);
     void playRequested(); ///< the step's action button was clicked
     void answered(const QString& questionId, const QString& value);
     /// Requests that a location in a node's files or flags be shown.
@@ -61,7 +65,7 @@ Q_SIGNALS:
 private:
     void makeInputSection(const lab::StepView& step);
     void makeChecksSection(const lab::StepView& step);
-    QWidget* makeChartButtons(const lab::StepView& step);
+    void makeChartButtons(const lab::StepView& step);
     QWidget* makeHeading();
     QWidget* makePredictionSection();
     QWidget* makeExpectedHeading(const lab::StepView& step);
@@ -96,9 +100,12 @@ private:
     /// Shows how many actions the student has taken in a challenge, and names the latest ones.
     WrapLabel* m_movesLabel = nullptr;
     WrapLabel* m_retryMessage = nullptr;
+    QPushButton* m_undoButton = nullptr;
+    TrialList* m_trials = nullptr;
     StepHelp* m_help = nullptr;
     StepSummaryView* m_summary = nullptr; ///< The summary of the step's results, shown once the step is done.
-    /// A slider with which the student tries other values of a setting. Shown once the step is done.
+    /// A slider with which the student tries other values of a setting. Shown during a repair, and once
+    /// the step is done.
     SliderBox* m_slider = nullptr;
 };
 

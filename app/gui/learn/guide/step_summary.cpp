@@ -5,6 +5,7 @@
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/rounds_table.h"
+#include "gui/learn/guide/trial_list.h"
 
 #include <QFrame>
 #include <QVBoxLayout>
@@ -18,7 +19,8 @@ namespace {
 /// Returns a string that changes whenever the step's summary needs to be rebuilt.
 std::string summaryContentKey(const lab::StepView& step)
 {
-    std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "");
+    std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "") +
+        (step.trialRuns ? "trials" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
     for (const auto& command : step.commands)
         add(command);
@@ -69,11 +71,16 @@ void StepSummaryView::show(const lab::StepView& step)
     }
     addPredictions(step);
     addChecks(step);
+    if (!step.trials.empty()) {
+        auto* trials = new TrialList(this);
+        connect(trials, &TrialList::watchRequested, this, &StepSummaryView::watchTrialRequested);
+        m_column->addWidget(trials);
+        trials->showTrials(step);
+    }
     addCommands(step);
     if (!step.isReplayed || step.solved)
         return;
-    auto* note = makePlainLabel(
-        tr("The lab replayed this step when you came back. Its times and names are those of the replay."), this);
+    auto* note = makePlainLabel(tr("The lab replayed this step. Its times and names are those of the replay."), this);
     note->setProperty("role", "muted");
     m_column->addWidget(note);
 }
@@ -127,9 +134,14 @@ void StepSummaryView::addChecks(const lab::StepView& step)
         displayed.running = false;
         if (!check.questions.empty())
             displayed.elapsed = {}; // answers aren't timed
-        if (!check.questions.empty() && !check.questions.front().answer.empty())
-            displayed.text =
-                "“" + check.questions.front().displayText(check.questions.front().answer) + "”\n" + check.text;
+        if (!check.questions.empty() && !check.questions.front().answer.empty()) {
+            const auto& question = check.questions.front();
+            std::string answers;
+            for (const auto& answer :
+                question.requiresAllCorrect ? question.correctChoices : std::vector{question.answer})
+                answers += "“" + question.displayText(answer) + "”\n";
+            displayed.text = answers + check.text;
+        }
         row->show(displayed);
         m_column->addWidget(row);
     }

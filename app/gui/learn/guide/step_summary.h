@@ -19,6 +19,7 @@ public:
     void show(const lab::StepView& step);
 
 Q_SIGNALS:
+    void watchTrialRequested(int trial);
     void showEventRequested(quint64 event);
 
 private:

@@ -77,7 +77,11 @@ StoryPart findStoryPart(
     const bool isOver = snapshot.guide.finished || !stepId.empty();
     while (isOver && storySteps.size() > 1 && !anyBlockStartsBetween(reader, storySteps.back()->from, until))
         storySteps.pop_back(); // the step's task was already done during the previous step
-    return {.from = storySteps.back()->from, .passedAt = storySteps.back()->passedAt, .until = until};
+    const auto* shownStep = findGuideStep(snapshot.guide, storySteps.back()->id);
+    return {.from = storySteps.back()->from,
+        .passedAt = storySteps.back()->passedAt,
+        .until = until,
+        .display = shownStep ? shownStep->topologyOptions : lab::TopologyDisplayOptions()};
 }
 
 StepStoryPanel::StepStoryPanel(QWidget* parent)

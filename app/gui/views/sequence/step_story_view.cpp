@@ -11,6 +11,15 @@ namespace {
 /// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
 
+/// Returns true if `block` is about another alert or silence than the one that the step names as its evidence.
+bool isOffTopic(const lab::StoryBlock& block, const lab::TopologyDisplayOptions& display)
+{
+    const auto subject =
+        block.kind == lab::StoryBlock::Kind::Silence ? lab::StepEvidence::Silence : lab::StepEvidence::Alert;
+    return display.evidence == subject && !block.labels.empty() &&
+        block.labels.find(display.evidenceSubject) == std::string::npos;
+}
+
 } // namespace
 
 StepStoryView::StepStoryView(const lab::StoryBuilder& reader, QWidget* parent)
@@ -64,7 +73,11 @@ void StepStoryView::loadRows()
     const Time from =
         scrollBar->value() == scrollBar->maximum() ? m_period.from : m_labStartTime + scrollBar->value() * scrollUnit;
     Lanes out{.labStart = m_labStartTime, .from = from, .to = from + (m_period.to - m_period.from)};
-    for (const auto& row : m_reader.rows(m_nodes, {.from = from, .to = out.to}, m_part.until))
+    auto rows = m_reader.rows(m_nodes, {.from = from, .to = out.to}, m_part.until);
+    if (horizontalScrollBar()->value() == horizontalScrollBar()->maximum()) // earlier steps are shown in full
+        for (auto& row : rows)
+            std::erase_if(row.blocks, [&](const auto& block) { return isOffTopic(block, m_part.display); });
+    for (const auto& row : rows)
         out.rows.push_back(makeStoryLane(row, from, m_part.until));
     const auto& steps = m_reader.steps();
     for (auto number = steps.size(); number > 0; --number)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "exercise/step_display.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/sequence/story_rows.h"
 
@@ -10,6 +11,7 @@ struct StoryPart {
     Time from = zeroTime;
     Time passedAt = zeroTime; ///< When the step was passed; zeroTime while it is in progress.
     Time until = zeroTime; ///< The end of the displayed time range. Later events are not shown.
+    lab::TopologyDisplayOptions display = {}; ///< Its evidence may name the only alert or silence to show.
 };
 
 /// Shows the story of one step in a LaneView, with one row per node. Item IDs are event IDs. Earlier steps are reached

@@ -109,15 +109,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
     const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + pillHeight : 0);
     const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
     QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
-    if (m_cardStyle.showsIcon) {
-        const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
-        drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
-        line.setRight(iconBox.left() - gap);
-    }
-    painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
-    painter.setFont(m_cardStyle.nameFont());
-    painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-        nameMetrics.elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
+    paintNameLine(painter, line, gap, view);
     if (hasRole) {
         const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
         const auto fitted = fittedText(texts.role, m_cardStyle.roleFont(), role.width());
@@ -171,6 +163,17 @@ void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) c
     QRectF line(inside.left(), box.center().y() - (nameMetrics.height() + gap + below) / 2, inside.width(),
         nameMetrics.height());
     const QRectF rest(inside.left(), line.bottom() + gap, inside.width(), below);
+    paintNameLine(painter, line, gap, view);
+    if (hasPill)
+        return paintPill(painter, rest, view);
+    painter.setFont(fitted.font);
+    painter.setPen(colors.muted);
+    painter.drawText(rest, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, fitted.text);
+}
+
+void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const
+{
+    const auto& colors = Theme::instance().colors();
     if (m_cardStyle.showsIcon) {
         const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
         drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
@@ -179,12 +182,7 @@ void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) c
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
     painter.setFont(m_cardStyle.nameFont());
     painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-        nameMetrics.elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
-    if (hasPill)
-        return paintPill(painter, rest, view);
-    painter.setFont(fitted.font);
-    painter.setPen(colors.muted);
-    painter.drawText(rest, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, fitted.text);
+        QFontMetricsF(painter.font()).elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
 }
 
 void NodePainter::paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
@@ -301,8 +299,14 @@ void NodePainter::paintCardBackground(
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));
+        painter.save();
+        if (painter.hasClipping()) // the card hides the inside of its shadow, which is costly to blend
+            painter.setClipRegion(QRegion(box.toAlignedRect().adjusted(-2 * depth, -2 * depth, 2 * depth, 2 * depth)) -
+                    box.adjusted(radius, 2, -radius, -2).toRect(),
+                Qt::IntersectClip);
         for (int i = 1; i <= depth; ++i)
             painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), radius + i, radius + i);
+        painter.restore();
     }
     const auto& borderColor = isSelected        ? colors.accent
         : isAlarming                            ? colors.alert

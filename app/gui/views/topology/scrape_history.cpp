@@ -3,6 +3,7 @@
 #include "host/vocabulary.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <iterator>
 
@@ -138,6 +139,13 @@ std::vector<SampleStrip> ScrapeHistory::strips(
     }
     std::ranges::sort(intervals);
     const double interval = intervals.empty() ? 1 : seconds(intervals[(intervals.size() - 1) / 2]);
+    // While nobody scrapes, the axis keeps moving by whole intervals, so that the gap shows.
+    if (const double missed =
+            newest == zeroTime || intervals.empty() ? 0 : std::floor(seconds(moment - newest) / interval);
+        missed >= 2) {
+        changes.push_back(newest);
+        newest += std::chrono::duration_cast<Duration>(std::chrono::duration<double>(missed * interval));
+    }
     const auto ageOf = [&](Time at) { return seconds(newest - at) / interval; };
     std::vector<double> ages;
     std::ranges::transform(changes, std::back_inserter(ages), ageOf);

@@ -22,8 +22,8 @@ TopologyLegend::TopologyLegend(const TopologyView& topologyView, QWidget* parent
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setMinimumSize(1, 1); // must not prevent the window from shrinking
     m_replayButton->setObjectName(QStringLiteral("replaySeconds"));
-    m_replayButton->setText(tr("Replay the last 5 seconds"));
-    m_replayButton->setToolTip(tr("The picture shows them again. The lab keeps running."));
+    m_replayButton->setText(tr("Replay the last action"));
+    m_replayButton->setToolTip(tr("The picture shows its effects again. The lab keeps running."));
     m_replayButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_replayButton->setProperty("kind", "bare");
     m_replayButton->setFocusPolicy(Qt::StrongFocus);

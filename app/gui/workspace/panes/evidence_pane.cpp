@@ -84,7 +84,7 @@ void EvidencePane::showSnapshot(const lab::SnapshotPtr& snapshot, const Topology
         setPage(m_chartRow, tr("Charts"));
     } else if (evidence == Log) {
         const explain::DeliveryTracker noDeliveries;
-        const InspectionTarget target{.node = QString::fromStdString(state.parts.logNode),
+        const InspectionTarget target{.node = QString::fromStdString(state.parts.evidenceSubject),
             .view = nullptr,
             .snapshot = snapshot,
             .past = past,

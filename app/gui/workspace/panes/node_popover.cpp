@@ -47,6 +47,7 @@ void NodePopover::refresh()
     const auto node = std::ranges::find(snapshot->nodes, m_node.toStdString(), &lab::NodeView::name);
     if (node == snapshot->nodes.end() || node->isGuest)
         return hide();
+    m_actionBar->setRules(snapshot->guide.moveRules());
     m_actionBar->showNode(m_node, node->state, node->pod.has_value());
     // Never move a button away from under the pointer, unless the card itself has moved.
     if (const auto card = m_topology.cardRect(m_node); std::exchange(m_cardRect, card) != card || !underMouse())

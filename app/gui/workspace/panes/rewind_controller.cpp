@@ -13,6 +13,8 @@
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/evidence_pane.h"
+#include "host/vocabulary.h"
+#include "lab/words/event_text.h"
 
 #include <QWidget>
 
@@ -58,6 +60,7 @@ void RewindController::clear()
     m_panes.inspector.showPast({});
     m_history.clear();
     m_stateHistory.clear();
+    m_lastActionAt = zeroTime;
     m_evidence->clear();
     m_reviewedStep = -1;
     m_playhead.clear();
@@ -89,10 +92,14 @@ void RewindController::showTopology(const lab::SnapshotPtr& snapshot, const Past
     m_evidence->showSnapshot(snapshot, m_panes.topology.state(), past);
 }
 
-void RewindController::replayLastSeconds()
+/// Replays the seconds after the last action. Without an action, replays the last seconds.
+void RewindController::replayLastAction()
 {
+    constexpr std::chrono::milliseconds leadIn{500};
+    const Time from =
+        m_lastActionAt > m_playhead.begin() ? m_lastActionAt - leadIn : m_playhead.end() - InstantReplay::length;
     if (m_playhead.end() > m_playhead.begin())
-        m_replay.start(m_playhead.end() - InstantReplay::length, m_playhead.end(), 1);
+        m_replay.start(from, from + 2 * InstantReplay::length, 1);
 }
 
 void RewindController::setReviewedStep(int step)
@@ -104,6 +111,9 @@ void RewindController::setReviewedStep(int step)
 
 void RewindController::addEvents(const lab::EventBatch& events)
 {
+    for (const auto& event : *events)
+        if (event.kind != kind::answerGiven && lab::formatEventAsCommand(event))
+            m_lastActionAt = event.at;
     m_stateHistory.add(*events);
     m_evidence->addEvents(events);
     m_timeLine->addEvents(events);

@@ -65,7 +65,7 @@ public:
     /// Sets the finished step that the user is reviewing. The topology then uses that step's options for displaying
     /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
-    void replayLastSeconds();
+    void replayLastAction();
     InstantReplay& replay() { return m_replay; }
     /// Sets what the cards display in a run without steps.
     void setDefaultDisplay(const lab::TopologyDisplayOptions& options) { m_defaultDisplay = options; }
@@ -84,6 +84,7 @@ private:
     Panes m_panes;
     Playhead m_playhead;
     InstantReplay m_replay{m_playhead};
+    Time m_lastActionAt = zeroTime;
     ViewHistory m_history;
     StateHistory m_stateHistory;
     int m_reviewedStep = -1;

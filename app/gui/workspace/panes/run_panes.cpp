@@ -96,7 +96,7 @@ void RunPanes::connectPanes()
     connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::selectNode);
     connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::onNodePressed);
     connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
-    connect(m_legend, &TopologyLegend::replayRequested, m_rewind, &RewindController::replayLastSeconds);
+    connect(m_legend, &TopologyLegend::replayRequested, m_rewind, &RewindController::replayLastAction);
     connect(m_table, &NodeTable::nodeSelected, this, &RunPanes::selectNode);
     connect(m_table, &NodeTable::clusterSelected, this, [this] { selectNode({}); });
     connect(m_table, &NodeTable::activated, this, [this] { m_panes->showPage(QStringLiteral("node")); });

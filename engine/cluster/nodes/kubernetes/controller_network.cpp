@@ -29,6 +29,31 @@ std::vector<ListeningPort> listeningPortsOf(const NodeSpec& to, const NodeSpec& 
     return out;
 }
 
+/// Returns true if the policies let `from` reach a port of `to` that is not among `listeners`.
+bool allowsSurplusPort(const std::vector<k8s::NetworkPolicy>& policies, const k8s::Pod* from, const k8s::Pod& to,
+    const std::vector<ListeningPort>& listeners)
+{
+    // A range that contains a surplus port either starts with one, or has one just after a listening port.
+    std::set<int> candidates{1};
+    for (const auto& listener : listeners)
+        candidates.insert(listener.port + 1);
+    for (const auto& port : to.ports)
+        candidates.insert(port.number);
+    for (const auto& policy : policies)
+        for (const auto& rule : policy.ingress.value_or(std::vector<k8s::NetworkPolicy::Rule>()))
+            for (const auto& port : rule.ports)
+                candidates.insert(port.first);
+    for (const std::string protocol : {"TCP", "UDP", "SCTP"})
+        for (const int port : candidates) {
+            const auto listens = [&](const ListeningPort& listener) {
+                return listener.protocol == protocol && listener.port == port;
+            };
+            if (std::ranges::none_of(listeners, listens) && k8s::allowsTraffic(policies, from, to, protocol, port))
+                return true;
+        }
+    return false;
+}
+
 } // namespace
 
 void ClusterController::evaluateNetworkPolicies(Actor by)
@@ -55,9 +80,13 @@ void ClusterController::evaluateNetworkPolicies(Actor by)
             if (!blocked.isHealthy() || m_policyFaults.contains(ends))
                 m_policyFaults[ends] = blocked;
             const auto openPortsText = open.empty() ? "-" : joined(open);
-            if (std::exchange(m_reportedOpenPorts[ends], openPortsText) != openPortsText)
+            const bool hasSurplus = allowsSurplusPort(
+                m_objects->policies, sender != nullptr ? &source : nullptr, pod.toModel(), listeningPortsOf(*to, from));
+            const auto report = openPortsText + (hasSurplus ? " and more" : "");
+            if (std::exchange(m_reportedOpenPorts[ends], report) != report)
                 m_world.host(pod.name)->trace().record(kind::podIngress,
-                    {{"from", from.name}, {"open", openPortsText}, {"by", std::string(actorName(by))}},
+                    {{"from", from.name}, {"open", openPortsText}, {"surplus", hasSurplus},
+                        {"by", std::string(actorName(by))}},
                     "NetworkPolicy");
         }
     }

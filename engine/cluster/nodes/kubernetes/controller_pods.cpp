@@ -44,7 +44,8 @@ void ClusterController::syncPod(ManagedPod& pod)
         pod.restartAt.reset();
         for (const auto probeKind : {Startup, Liveness, Readiness})
             if (const auto& probeSpec = probeOf(pod, probeKind))
-                container.probes.at(probeKind).nextRunAt = now + probeSpec->timing.firstRun();
+                container.probes.at(probeKind).nextRunAt = now +
+                    (probeKind == Readiness ? probeSpec->timing.firstReadinessRun() : probeSpec->timing.firstRun());
     }
     if (container.killAt && *container.killAt <= now)
         return (void)m_fleet.kill(pod.name, Actor::Kubernetes);

@@ -1,0 +1,37 @@
+#include "gui/learn/course/found_ways.h"
+
+#include <QSettings>
+
+namespace halab::app {
+
+namespace {
+
+QString foundWaysKey(const lab::GuideView& guide)
+{
+    return QStringLiteral("foundWays/") + QString::fromStdString(guide.labId);
+}
+
+QStringList listFoundWays(const lab::GuideView& guide)
+{
+    if (guide.steps.empty() || !guide.steps.front().moves)
+        return {};
+    const auto& step = guide.steps.front();
+    const auto saved = QSettings().value(foundWaysKey(guide)).toStringList();
+    QStringList out;
+    for (int way = 0; way < step.moves->wayCount; ++way)
+        if (saved.contains(QString::number(way)) || (way == step.moves->foundWay && !step.solved))
+            out << QString::number(way);
+    return out;
+}
+
+} // namespace
+
+void saveFoundWay(const lab::GuideView& guide)
+{
+    if (const auto ways = listFoundWays(guide); !ways.isEmpty())
+        QSettings().setValue(foundWaysKey(guide), ways);
+}
+
+int countFoundWays(const lab::GuideView& guide) { return int(listFoundWays(guide).size()); }
+
+} // namespace halab::app

@@ -1,0 +1,150 @@
+// Tests that checks follow the present state of the cluster, and that a student can recover from a mistake.
+
+#include "lab/loading/event_kinds.h"
+#include "lab/random_mistakes.h"
+#include "lab/solved_labs.h"
+#include "lab/student_script.h"
+#include "support/forked.h"
+#include "support/registry.h"
+
+#include <QRegularExpression>
+
+namespace lt = halab::test::lab;
+
+class PresentStateTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void judgesCheck_data()
+    {
+        QTest::addColumn<QString>("place"); // LAB/STEP/CHECK
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("verdict");
+        const QString tooMany =
+            "{stop: alertmanager-1}, {stop: prometheus-2}, {wait: 2s}, {stop: prometheus-1}, {wait: 20s}";
+        QTest::newRow("a goal that no longer holds") << "watchdog/one/most" << tooMany << "unknown";
+        QTest::newRow("a goal that holds again")
+            << "watchdog/one/c2" << tooMany + ", {start: prometheus-1}, {wait: 40s}"
+            << "pass";
+        QTest::newRow("a duplicate after the window")
+            << "ill-pager/third/c5"
+            << "{args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 15s}}}, {restart: alertmanager-2}, "
+               "{wait: 9s}, {receiver.slow: {node: webhook, by: 20s}}, {stop: app-3}, {wait: 30s}"
+            << "fail";
+        const QString folder =
+            "{args.set: {node: prometheus-2, args: {storage.tsdb.path: %1}}}, {restart: prometheus-2}, {wait: 3s}";
+        QTest::newRow("a repair") << "four-mistakes/flags/c6" << folder.arg("/other") << "pass";
+        QTest::newRow("a repair that is taken back")
+            << "four-mistakes/flags/c6" << folder.arg("/other") + ", " + folder.arg("/data") << "unknown";
+        QTest::newRow("an action after the deadline")
+            << "elected-replica/blind/blind"
+            << "{partition: {a: stopped, b: app}}, {partition: {a: elected, b: app}}, {wait: 31m}, {heal: {a: stopped, "
+               "b: app}}, {wait: 40s}"
+            << "pass";
+        const QString delay = "{args.set: {node: alertmanager-2, args: {dispatch.start-delay: %1}}}, {restart: "
+                              "alertmanager-2}, {wait: 30s}";
+        QTest::newRow("a failed drill") << "rolling-upgrade/upgrade-1/survives" << delay.arg("24h") << "fail";
+        QTest::newRow("a drill after the next edit")
+            << "rolling-upgrade/upgrade-1/survives" << delay.arg("24h") + ", " + delay.arg("12s") << "pass";
+    }
+
+    void judgesCheck()
+    {
+        QFETCH(QString, place);
+        QFETCH(QString, script);
+        QFETCH(QString, verdict);
+        const auto names = place.split('/');
+        const lt::StudentRun run(lt::courseLabOptions(names[0]));
+        QVERIFY(lt::advanceToStep(*run, names[1].toStdString()));
+        QVERIFY(lt::performAsStudent(*run, script.toStdString()));
+        QVERIFY2(verdictName(run->runner().judge(names[2].toStdString())->verdict()) == verdict.toStdString(),
+            lt::describe(*run).constData());
+    }
+
+    void offersOnlyOneWayBack()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("tell-every-one"));
+        QVERIFY(lt::advanceToStep(*run, "first") && lt::performAsStudent(*run, "{stop: app-2}, {wait: 2s}"));
+        const auto guide = run->runner().view();
+        QVERIFY(guide.steps[1].checks[0].text.find("Try this step again") != std::string::npos);
+        QCOMPARE(guide.obstacles.size(), 1U);
+        QVERIFY(guide.obstacles[0].repairAction.empty());
+    }
+
+    void recoversFromReversedMistake_data() { lt::addLabAndTimingRows(); }
+
+    /// In each step that asks for an action, stops and starts a random node, and then performs the solution.
+    void recoversFromReversedMistake()
+    {
+        QFETCH(QString, lab);
+        lt::StudentRun run(lt::courseLabOptions(lab.section('/', -1)));
+        halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
+        for (const auto& step : run->exercise().steps) {
+            if (step.kind != "do" && step.kind != "goal" && step.kind != "repair" && !step.challenge)
+                continue;
+            QVERIFY(lt::advanceToStep(*run, step.id));
+            auto nodes = run->snapshot().nodes;
+            std::erase_if(nodes, [](const auto& node) { return node.state != halab::lab::NodeState::Running; });
+            const auto node = nodes.at(random.below(nodes.size())).name;
+            halab::test::verifyInFork([&] {
+                const int index = run.stepIndex();
+                (void)lt::performAsStudent(*run,
+                    "{stop: " + node + "}, {wait: 8s}, {start: " + node +
+                        "}, {wait: 8s}"); // Kubernetes may start it first
+                if (run.stepIndex() == index && !run.applySolution())
+                    lt::any_way::verifyRetryEarnsFullPoints(run, step.id + ": " + node);
+            });
+        }
+    }
+
+    void explainsOnlyTheStudentsWay_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<int>("way");
+        QTest::newRow("link") << "{partition: {a: db, b: prometheus-1}}" << 0;
+        QTest::newRow("Alertmanager's clock") << "{skew: {node: alertmanager-1, by: 1h}}" << 1;
+        QTest::newRow("Prometheus' clock") << "{skew: {node: prometheus-1, by: -1h}}" << 2;
+    }
+
+    void explainsOnlyTheStudentsWay()
+    {
+        QFETCH(QString, script);
+        QFETCH(int, way);
+        const lt::StudentRun run(lt::courseLabOptions("false-resolved"));
+        QVERIFY(lt::performAsStudent(*run, script.toStdString() + ", {wait: 30s}"));
+        const auto text = QString::fromStdString(run->runner().view().finishText);
+        QVERIFY2(text.contains("You found 1 of 3 known ways."), lt::describe(*run).constData());
+        const auto& ways = run->exercise().steps[0].challenge->ways;
+        for (int i = 0; i < int(ways.size()); ++i)
+            QCOMPARE(text.contains(ways[i].say.c_str()), i == way);
+    }
+
+    /// Covers the documented link and machine actions that no lab of the course uses.
+    void linkActionsTakeEffect()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("build-a-pair"));
+        QVERIFY(lt::performAsStudent(*run, "{link: {from: app, to: webhook, jitter: 2s, duplication: 0.5}}"));
+        const auto faults = run->world().links().asSet("app", "webhook");
+        QVERIFY(faults.jitter == std::chrono::seconds{2} && faults.duplication == 0.5);
+        const auto hasCutLink = [&] { return std::ranges::any_of(run->snapshot().links, &halab::lab::LinkView::cut); };
+        QVERIFY(lt::performAsStudent(*run, "{machine.cut: a}") && hasCutLink());
+        QVERIFY(lt::performAsStudent(*run, "{machine.join: a}") && !hasCutLink());
+    }
+
+    void knowsEveryDeclaredEventKind()
+    {
+        std::set<std::string> declared;
+        for (const auto* module : {"host", "exercise", "cluster/design"}) {
+            QFile header(QString::fromStdString(lt::sourceFolder() + "/engine/" + module + "/vocabulary.h"));
+            QVERIFY(header.open(QIODevice::ReadOnly));
+            const auto kinds = QString(header.readAll()).section("} // namespace halab::kind", 0, 0);
+            for (const auto& match : QRegularExpression("\\[\\] =\\s+\"([^\"]+)").globalMatch(kinds))
+                declared.insert(match.captured(1).toStdString());
+        }
+        const auto known = halab::lab::knownEventKinds();
+        QVERIFY(declared == std::set<std::string>(known.begin(), known.end()));
+    }
+};
+
+HALAB_TEST(PresentStateTest, "present_state")
+#include "present_state_test.moc"
