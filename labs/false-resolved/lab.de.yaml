@@ -53,7 +53,5 @@ texts:
     de: "**Ein Prometheus hat sein Target verloren.** Seine Zeitreihe endete, also hat er den Alarm beendet. Alertmanager glaubt dem Server, der zuletzt sprach. Gegen einen kurzen Verlust von Scrapes hilft `keep_firing_for`."
   - en: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
     de: "**Die Uhr eines Alertmanagers geht falsch.** Jeder Alarm trägt eine Endzeit, also schien er abgelaufen."
-  - en: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
-    de: "**Die Uhr eines Prometheus geht falsch.** Sie bestimmt, welche Messwerte die Regel findet und wann der Alarm endet. Alertmanager glaubt dem Server, der zuletzt sprach."
   - en: A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
     de: Ein Paar schützt dich vor einem Server, der nichts sagt, aber nicht vor einem, der sich irrt. Nimm „resolved“ also nicht als Beweis, und überwache auch die Server selbst.

@@ -53,7 +53,5 @@ texts:
     fr: "**Un Prometheus a perdu sa cible.** Sa série s'est terminée, donc il a résolu l'alerte. Alertmanager croit le dernier serveur qui a parlé. Contre une brève perte de scrapes, `keep_firing_for` aide."
   - en: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
     fr: "**L'horloge d'un Alertmanager est fausse.** Chaque alerte porte une heure de fin, elle semblait donc expirée."
-  - en: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
-    fr: "**L'horloge d'un Prometheus est fausse.** Elle détermine les échantillons que trouve la règle, et la fin de l'alerte. Alertmanager croit le dernier serveur qui a parlé."
   - en: A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
     fr: Une paire vous protège d'un serveur qui ne dit rien, mais pas d'un serveur qui se trompe. Ne prenez donc pas « resolved » pour une preuve, et surveillez les serveurs eux-mêmes.

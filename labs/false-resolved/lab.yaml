@@ -104,8 +104,6 @@ steps:
         say: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
       - when: {any: [{event: {kind: move, match: {fault: skew, target: alertmanager-1}}}, {event: {kind: move, match: {fault: skew, target: alertmanager-2}}}]}
         say: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
-      - when: {any: [{event: {kind: move, match: {fault: skew, target: prometheus-1}}}, {event: {kind: move, match: {fault: skew, target: prometheus-2}}}]}
-        say: "**The clock of a Prometheus is wrong.** It decides which samples the rule finds, and when the alert ends. Alertmanager believes the server that spoke last."
     checks:
       - id: resolved
         title: The webhook receives “resolved”

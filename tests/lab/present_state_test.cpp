@@ -103,7 +103,6 @@ private Q_SLOTS:
         QTest::addColumn<int>("way");
         QTest::newRow("link") << "{partition: {a: db, b: prometheus-1}}" << 0;
         QTest::newRow("Alertmanager's clock") << "{skew: {node: alertmanager-1, by: 1h}}" << 1;
-        QTest::newRow("Prometheus' clock") << "{skew: {node: prometheus-1, by: -1h}}" << 2;
     }
 
     void explainsOnlyTheStudentsWay()
@@ -113,7 +112,7 @@ private Q_SLOTS:
         const lt::StudentRun run(lt::courseLabOptions("false-resolved"));
         QVERIFY(lt::performAsStudent(*run, script.toStdString() + ", {wait: 30s}"));
         const auto text = QString::fromStdString(run->runner().view().finishText);
-        QVERIFY2(text.contains("You found 1 of 3 known ways."), lt::describe(*run).constData());
+        QVERIFY2(text.contains("You found 1 of 2 known ways."), lt::describe(*run).constData());
         const auto& ways = run->exercise().steps[0].challenge->ways;
         for (int i = 0; i < int(ways.size()); ++i)
             QCOMPARE(text.contains(ways[i].say.c_str()), i == way);
