@@ -82,7 +82,7 @@ std::string formatLoadErrors(Error error, const std::string& file)
 std::string describeUnknownEvent(const std::string& name)
 {
     const auto* fault = lab::faultNamed(name);
-    const auto message = "there is no event “" + escapeLineForDisplay(name) + "”";
+    auto message = "there is no event “" + escapeLineForDisplay(name) + "”";
     if (!fault)
         return message;
     return message + "; this action has the event " +

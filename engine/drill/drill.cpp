@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <bitset>
 #include <numeric>
+#include <ranges>
 
 namespace halab::lab::drill {
 
@@ -386,8 +387,8 @@ DrillReport Drill::report() const
     for (const PlannedRow& row : state.rows)
         out.rows.push_back(
             {.section = sectionOf(row.failures), .failures = row.failures, .title = describeFailures(row.failures)});
-    for (auto trial = state.trials.rbegin(); trial != state.trials.rend(); ++trial)
-        out.rows[trial->row].firstRun = trial->run;
+    for (const PlannedRun& trial : std::views::reverse(state.trials))
+        out.rows[trial.row].firstRun = trial.run;
     out.isComplete = state.phase == State::Phase::Done && out.runsDone == out.runs && state.failedRuns.empty();
     if (state.evaluator) {
         const Scenario& scenario = *state.scenario;

@@ -1,7 +1,7 @@
 // Tests that Undo takes back only the last move, and that a retry keeps the student's edits, on both runtimes.
 
 #include "lab/student_script.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 namespace lt = halab::test::lab;
 

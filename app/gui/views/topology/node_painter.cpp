@@ -108,7 +108,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
                 gap = m_cardStyle.em() * (m_cardStyle.kind == NodeCardStyle::Kind::Compact ? 0.15 : 0.45);
     const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + pillHeight : 0);
     const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
-    QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
+    const QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
     paintNameLine(painter, line, gap, view);
     if (hasRole) {
         const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
@@ -160,7 +160,7 @@ void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) c
         hasPill ? m_cardStyle.pillFont() : m_cardStyle.roleFont(), inside.width(), 2);
     const qreal below = pillMetrics.height() * fitted.lines + (hasPill ? m_cardStyle.em() * 0.2 : 0),
                 gap = m_cardStyle.em() * 0.2;
-    QRectF line(inside.left(), box.center().y() - (nameMetrics.height() + gap + below) / 2, inside.width(),
+    const QRectF line(inside.left(), box.center().y() - (nameMetrics.height() + gap + below) / 2, inside.width(),
         nameMetrics.height());
     const QRectF rest(inside.left(), line.bottom() + gap, inside.width(), below);
     paintNameLine(painter, line, gap, view);

@@ -5,6 +5,7 @@
 #include "cluster/nodes/kubernetes/controller.h"
 #include "exercise/vocabulary.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::lab::kubernetes {
