@@ -174,7 +174,8 @@ std::string Progress::clock() const
 {
     char out[32];
     const double s = seconds(m_session->world().now() - m_session->startedAt());
-    std::snprintf(out, sizeof out, "%02d:%04.1f", static_cast<int>(s) / 60, s - 60 * (static_cast<int>(s) / 60));
+    const int minutes = static_cast<int>(s) / 60;
+    std::snprintf(out, sizeof out, "%02d:%04.1f", minutes, s - 60 * minutes);
     return out;
 }
 
