@@ -8,6 +8,7 @@
 
 #include "deploy/alertmanager_setup.h"
 #include "deploy/gaps.h"
+#include "deploy/platform_settings.h"
 #include "deploy/prometheus_setup.h"
 #include "deploy/source_value.h"
 
@@ -65,6 +66,7 @@ struct ServerStorage {
     bool isAnonymousVolume = false;
     Tristate isNetworkFileSystem = Tristate::Unknown;
     SourceLocation location;
+    std::string claimSize = {}, storageClass = {}; ///< From the Kubernetes claim. Each is empty if it is not set.
 };
 
 /// The failure domains of a server: its machine and its zone. Machine and zone names are unique only within
@@ -124,6 +126,7 @@ struct DeployedServer {
     std::vector<ServerFile> operatorGeneratedFiles = {};
 
     ServerStorage storage;
+    PlatformSettings platform = {};
     std::vector<PublishedPort> publishedPorts;
     /// The ports through which peers can reach this Alertmanager's gossip listener, as set by a NetworkPolicy, a
     /// Service or a port mapping. Empty if access is not restricted.

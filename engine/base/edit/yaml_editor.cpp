@@ -24,7 +24,7 @@ std::string formatFlowStyle(const yaml::Node& node)
 {
     if (node.kind == yaml::Node::Kind::Scalar) {
         const bool isPlain = !node.quoted && node.scalar.find_first_of(" ,:#{}[]\"'\\$") == std::string::npos;
-        if (isPlain && !node.scalar.empty())
+        if (isPlain && !node.scalar.empty() && node.scalar.find_first_of("*&!|>%@`?") != 0)
             return node.scalar;
         std::string out = "\"";
         for (const char c : node.scalar)

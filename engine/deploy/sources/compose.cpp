@@ -169,6 +169,7 @@ private:
     {
         DockerContainer out;
         out.name = service.name;
+        out.platform = service.platform;
         out.site = m_project.site;
         const bool isScheduled = m_isInSwarm ||
             (m_project.isInSwarm == Tristate::Unknown && service.isInSwarm == Tristate::Unknown &&

@@ -270,6 +270,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
     server.setPlacementFromFiles();
     server.site = container.site;
     server.names = container.names;
+    server.platform = container.platform;
     server.gaps = container.gaps;
     for (const PublishedPort& port : server.publishedPorts)
         if (port.port == 0)

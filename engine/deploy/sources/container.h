@@ -50,6 +50,7 @@ struct DockerContainer {
     std::string nodeConstraints;
     /// True if the container keeps its anonymous volumes when Compose recreates the container.
     bool reusesAnonymousVolumes = false;
+    PlatformSettings platform = {};
     std::vector<Gap> gaps = {};
 };
 

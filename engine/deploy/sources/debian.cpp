@@ -90,7 +90,7 @@ public:
         if (auto run = readDockerRun(m_input, words, folderOf(m_files.unitFile)))
             addContainer(std::move(*run));
         else if (const ServerKind kind = detectServerKind({}, words); kind != ServerKind::Other)
-            addServer(kind, words, usesPackagedUnit || runsPackage ? package : nullptr);
+            addServer(kind, words, usesPackagedUnit || runsPackage ? package : nullptr, unit.platform);
     }
 
 private:
@@ -184,10 +184,12 @@ private:
         m_input.deployment.servers.push_back(std::move(server));
     }
 
-    void addServer(ServerKind kind, const std::vector<SourceValue>& words, const DebianPackage* package)
+    void addServer(ServerKind kind, const std::vector<SourceValue>& words, const DebianPackage* package,
+        const PlatformSettings& platform)
     {
         DeployedServer server;
         server.kind = kind;
+        server.platform = platform;
         server.name = m_key.name;
         server.location = primaryLocation();
         server.gaps = m_gaps;

@@ -34,6 +34,8 @@ std::string_view longOptionName(char option)
         return "volume";
     case 'h':
         return "hostname";
+    case 'm':
+        return "memory";
     case 'l':
         return "label";
     default:
@@ -231,6 +233,7 @@ void applyRunOption(DeploymentInput& input, const DockerOptionParser& option, co
     DockerContainer& container = run.container;
     const std::string& name = option.name;
     const SourceValue& value = option.value;
+    container.platform.readResourceOption(name, value.value);
     if (name == "name") {
         container.name = value.value;
     } else if (name == "env") {

@@ -31,6 +31,7 @@ public:
         if (const auto* image = member("image"))
             m_service.image = interpolate(*image);
         readBuild();
+        readPlatformSettings();
         readCommand("entrypoint", m_service.entrypoint);
         readCommand("command", m_service.command);
         readEnvironmentAndLabels();
@@ -66,6 +67,21 @@ private:
     {
         return interpolateVariables(
             node.scalar, locationOf(node, m_file), *m_context.variables, m_context.referencedVariables);
+    }
+
+    void readPlatformSettings()
+    {
+        PlatformSettings& platform = m_service.platform;
+        for (const char* key : {"mem_limit", "mem_reservation", "cpus"})
+            if (const auto* value = member(key))
+                platform.readResourceOption(key, interpolate(*value).value);
+        for (const std::string section : {"limits", "reservations"})
+            for (const char* key : {"memory", "cpus"})
+                if (const auto* value = memberOf(memberOf(memberOf(member("deploy"), "resources"), section), key))
+                    platform.readResourceOption(section + "." + key, interpolate(*value).value);
+        platform.readOthers(m_node,
+            "image command environment env_file ports expose volumes configs secrets deploy extends profiles hostname "
+            "container_name depends_on mem_limit mem_reservation cpus");
     }
 
     void readBuild()

@@ -44,6 +44,7 @@ struct ComposeService {
     /// (host name, address) pairs from `extra_hosts` and `links`. The address is empty if unknown.
     std::vector<std::pair<std::string, std::string>> extraHosts;
     std::map<std::string, std::string> labels;
+    PlatformSettings platform;
     bool isDisabledByProfile = false; ///< True if the service has profiles and COMPOSE_PROFILES selects none of them.
     std::optional<int> replicas;
     bool isGlobal = false; ///< True for `deploy.mode: global`: one container on each Swarm node.

@@ -127,6 +127,7 @@ void addChartResource(const HelmRelease& release, std::string_view kind, const s
     const Node& locationNode, Node spec, ManifestCluster& cluster)
 {
     cluster.objects.push_back(makeChartObject(release, operatorGroup, kind, name, locationNode, std::move(spec)));
+    cluster.objects.back().chartValues = std::make_shared<const Node>(release.values);
     cluster.objects.back().labels["chart"] = release.chart + (release.areDefaultsKnown ? "-" + release.version : "");
 }
 

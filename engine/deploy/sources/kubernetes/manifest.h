@@ -31,6 +31,8 @@ struct Manifest {
     /// replaces the pods that mount the object.
     bool hasNameSuffixHash = false;
     SourceLocation location;
+    /// For an operator resource of kube-prometheus-stack, the user's values. Otherwise nullptr.
+    std::shared_ptr<const yaml::Node> chartValues = {};
 };
 
 /// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.

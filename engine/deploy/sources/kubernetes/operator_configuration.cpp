@@ -166,7 +166,7 @@ private:
         for (auto& [key, file] : secret != nullptr ? filesOf(*secret) : std::map<std::string, SourceDocument>()) {
             if (key == "alertmanager.yaml")
                 document = std::move(file);
-            else if (key.ends_with(".tmpl"))
+            else
                 m_server.files.push_back({.path = "/etc/alertmanager/config/" + key,
                     .document = std::move(file),
                     .mountLocation = m_server.location});

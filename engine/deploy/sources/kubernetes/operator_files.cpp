@@ -32,7 +32,7 @@ bool isExportedRuleGroup(const Node& group)
 {
     return memberText(&group, "name") == "high-availability" &&
         std::ranges::any_of(itemsOf(memberOf(&group, "rules")),
-            [](const Node& rule) { return memberText(&rule, "alert") == "AlertmanagerConfigsDiffer"; });
+            [](const Node& rule) { return memberText(&rule, "alert") == "PrometheusMissesAlertmanagers"; });
 }
 
 /// Returns the lines of the first `count` items of an unindented YAML list.
@@ -56,11 +56,11 @@ std::string trimTrailingComments(const std::string& text)
     return edit::textOf(lines);
 }
 
-/// Returns a rule file with the groups of all PrometheusRules that `prometheus` may select, or an empty string. Omits
-/// the chart's built-in rules and the self-monitoring group of an earlier HA Lab export.
-std::string renderRuleFile(const ClusterContext& site, const Manifest& prometheus)
+/// Returns a rule file for each PrometheusRule that `prometheus` may select, by file name. Group names are unique only
+/// within a resource. Omits the chart's built-in rules and the self-monitoring group of an earlier HA Lab export.
+std::map<std::string, std::string> renderRuleFiles(const ClusterContext& site, const Manifest& prometheus)
 {
-    std::string out;
+    std::map<std::string, std::string> out;
     for (const Manifest& manifest : site.cluster.objects) {
         const auto* groups = memberAt(manifest.root.get(), "spec.groups");
         // The chart's built-in rules have no source file.
@@ -76,8 +76,13 @@ std::string renderRuleFile(const ClusterContext& site, const Manifest& prometheu
             const auto tail = text.substr(firstItems(text, index + 1).size());
             text = trimTrailingComments(firstItems(text, index)) + tail;
         }
+        std::string name =
+            manifest.name.substr(manifest.name.starts_with(prometheus.name + "-") ? prometheus.name.size() + 1 : 0);
+        std::ranges::replace(name, '/', '-');
+        while (name == "prometheus" || name == "alertmanager" || out.contains(name + ".yml"))
+            name += "-rules";
         if (!text.empty())
-            out += (out.empty() ? "groups:\n" : "\n") + text;
+            out[name + ".yml"] = "groups:\n" + text;
     }
     return out;
 }
@@ -228,13 +233,13 @@ void addOperatorFiles(ClusterContext& site)
             continue;
         const auto* spec = memberOf(manifest.root.get(), "spec");
         std::vector<ServerFile> sharedFiles;
-        if (const auto rules = renderRuleFile(site, manifest); !rules.empty())
-            sharedFiles.push_back(makeGeneratedFile(manifest, std::string(generatedConfigFolder) + "rules.yml", rules));
+        std::string rest;
+        for (const auto& [name, rules] : renderRuleFiles(site, manifest)) {
+            sharedFiles.push_back(makeGeneratedFile(manifest, std::string(generatedConfigFolder) + name, rules));
+            rest += (rest.empty() ? "\nrule_files:\n- " : "- ") + yaml::quoteScalar(name) + "\n";
+        }
         addConfigMapFiles(site, manifest, sharedFiles);
-        const std::string rest = (sharedFiles.empty() || !sharedFiles.front().path.ends_with("/rules.yml")
-                                         ? ""
-                                         : "\nrule_files:\n- rules.yml\n") +
-            ("\n" + renderScrapeConfigs(site, manifest));
+        rest += "\n" + renderScrapeConfigs(site, manifest);
         for (DeployedServer& server : site.deployment.servers) {
             if (server.site != site.cluster.site || server.kind != ServerKind::Prometheus ||
                 server.location != nameLocation(manifest))

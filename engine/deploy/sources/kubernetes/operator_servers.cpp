@@ -253,6 +253,22 @@ Gap startupProbeGap(const StartupDeadline& limit)
         .key = "startupProbe"};
 }
 
+PlatformSettings readOperatorPlatform(const ClusterContext& site, const Manifest& manifest)
+{
+    const auto* written = memberOf(manifest.root.get(), "spec");
+    yaml::Node spec = written != nullptr ? *written : yaml::Node{};
+    for (auto& [key, value] : spec.members) {
+        const auto* secret = key.scalar.starts_with("additionalAlert")
+            ? site.cluster.find("Secret", manifest.nameSpace, memberText(&value, "name"))
+            : nullptr;
+        if (const auto list = secret != nullptr ? filesOf(*secret)[memberText(&value, "key")].root : nullptr)
+            value = *list;
+    }
+    PlatformSettings out{.operatorSpec = std::make_shared<const yaml::Node>(spec), .chartValues = manifest.chartValues};
+    out.readKubernetesResources(spec);
+    return out;
+}
+
 void addServersForResource(ClusterContext& site, const Manifest& manifest, ServerKind kind)
 {
     const bool isPrometheus = kind == ServerKind::Prometheus;
@@ -291,6 +307,7 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
     const int count = std::clamp(replicas.value_or(1), 0, operatorPodsMax / shards);
     DeployedServer prototype;
     prototype.location = nameLocation(manifest);
+    prototype.platform = readOperatorPlatform(site, manifest);
     prototype.gaps = replicaCountGaps(memberOf(spec, "replicas"), count, manifest.location.file);
     std::ranges::move(
         replicaCountGaps(memberOf(spec, "shards"), shards, manifest.location.file), std::back_inserter(prototype.gaps));

@@ -182,6 +182,8 @@ ScrapeJob toScrapeJob(const Manifest& manifest, const yaml::Node& spec)
     for (const auto& endpoint : itemsOf(endpoints))
         if (const auto interval = durationOf(memberOf(&endpoint, "interval")))
             job.interval = std::max(job.interval.value_or(*interval), *interval);
+    if (const auto* path = memberOf(&spec, "metricsPath"))
+        job.metricsPath = path->scalar;
     job.canonicalSettings = canonicalYaml(spec);
     return job;
 }

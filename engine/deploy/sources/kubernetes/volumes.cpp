@@ -138,7 +138,9 @@ ServerStorage PodVolumes::claimTemplateStorage(
         .identity = "claim:" + cluster.site + "/" + pod,
         .outlivesServer = Tristate::Yes,
         .isNetworkFileSystem = isNetworkClaim(cluster, memberOf(&claim, "spec"), {}),
-        .location = location};
+        .location = location,
+        .claimSize = memberText(memberAt(&claim, "spec.resources.requests"), "storage"),
+        .storageClass = memberText(memberOf(&claim, "spec"), "storageClassName")};
 }
 
 ServerStorage PodVolumes::storageOf(const yaml::Node& mount, const Volume& volume, const PodIdentity& pod,
@@ -162,8 +164,12 @@ ServerStorage PodVolumes::storageOf(const yaml::Node& mount, const Volume& volum
         const std::string name = memberText(claim, "claimName");
         out.outlivesServer = Tristate::Yes;
         setIdentity("claim:" + pod.nameSpace + "/" + name);
-        if (const auto* found = m_cluster.find("PersistentVolumeClaim", pod.nameSpace, name))
-            out.isNetworkFileSystem = isNetworkClaim(m_cluster, memberOf(found->root.get(), "spec"), pod.nameSpace);
+        if (const auto* found = m_cluster.find("PersistentVolumeClaim", pod.nameSpace, name)) {
+            const auto* spec = memberOf(found->root.get(), "spec");
+            out.isNetworkFileSystem = isNetworkClaim(m_cluster, spec, pod.nameSpace);
+            out.claimSize = memberText(memberAt(spec, "resources.requests"), "storage");
+            out.storageClass = memberText(spec, "storageClassName");
+        }
     } else if (const auto* nfs = memberOf(volume.node, "nfs")) {
         out.outlivesServer = Tristate::Yes;
         setIdentity("nfs:" + memberText(nfs, "server") + "/" + memberText(nfs, "path"));

@@ -146,6 +146,11 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     if (out.kind == ServerKind::Other)
         return out;
     out.flags = readFlags(command.words);
+    out.platform.readKubernetesResources(container);
+    out.platform.readOthers(pod, "containers volumes");
+    for (const auto& sidecar : itemsOf(memberOf(&pod, "containers")))
+        if (&sidecar != &container)
+            out.platform.others["container " + memberText(&sidecar, "name")] = canonicalYaml(sidecar);
     out.receivesFlagsDirectly = command.isKnown && startsServerDirectly(command.words);
     // The entrypoint of a custom image may add flags.
     const bool runsProgramDirectly =

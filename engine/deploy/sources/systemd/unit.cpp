@@ -160,6 +160,8 @@ void readUnit(std::string_view text, const std::string& file, ServiceUnit& unit)
             addTo(unit.environment);
         else if (key == "EnvironmentFile")
             addTo(unit.environmentFiles);
+        else
+            unit.platform.readResourceOption(key, value.value);
     }
 }
 

@@ -2,6 +2,7 @@
 
 // Parses systemd units, drop-ins and environment files.
 
+#include "deploy/platform_settings.h"
 #include "deploy/source_value.h"
 
 #include <map>
@@ -31,11 +32,12 @@ struct UnitEntry {
 
 std::vector<UnitEntry> readEntries(std::string_view text, const std::string& file);
 
-/// The settings of a service unit that determine its command line.
+/// The settings of a service unit that determine its command line and resources.
 struct ServiceUnit {
     SourceValue command; ///< The ExecStart= value; empty if no available file sets it.
     std::vector<SourceValue> environment; ///< The Environment= values, such as "NAME=value".
     std::vector<SourceValue> environmentFiles;
+    PlatformSettings platform = {};
 };
 
 /// Merges a unit file or drop-in into `unit`. An empty assignment clears the earlier values.
