@@ -32,6 +32,7 @@ if [ -n "$(list_tests "$folder" "${ctest_arguments[@]}" -L '^external$')" ]; the
     unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
     install_packages chromium || echo "Chromium cannot be installed: the tests in a browser will be skipped."
     install_control_plane || echo "Kubernetes cannot be installed with micromamba: the comparison with it will be skipped."
+    install_deployment_tools || echo "Helm and kustomize cannot be installed with micromamba: their tests will be skipped."
     unpack_scorm_again || echo "scorm-again cannot be fetched: the tests of SCORM packages will be skipped."
 fi
 

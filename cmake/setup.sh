@@ -19,7 +19,7 @@ quick_test_packages=(curl git iproute2 unzip)
 
 # The small tools that the full test suite runs.
 test_packages=(
-    "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck
+    "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck openssl
     zsh fish groff-base mandoc desktop-file-utils appstream
 )
 
@@ -182,6 +182,18 @@ install_control_plane() {
     echo "Installing a Kubernetes control plane from conda-forge into $folder"
     micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge \
         kubernetes-server=1.34 kubernetes-client=1.34 etcd
+}
+
+# install_deployment_tools: installs helm, kustomize and a current docker-compose, which Debian lacks, and puts them on the PATH.
+install_deployment_tools() {
+    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/deployment-tools
+    if [ ! -x "$folder/bin/helm" ]; then
+        command -v micromamba >/dev/null || return
+        echo "Installing helm, kustomize and docker-compose from conda-forge into $folder"
+        micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge \
+            kubernetes-helm=4.2 kustomize=5.8 docker-compose=5.5 || return
+    fi
+    export PATH=$folder/bin:$PATH
 }
 
 # configure_preset PRESET: creates or updates build/PRESET. Warnings are errors only with CI=true, so that a newer

@@ -2,6 +2,7 @@
 
 #include "analysis/cluster/export_with_diagram.h"
 #include "analysis/cluster/server_node.h"
+#include "analysis/imported_cluster.h"
 #include "analysis/lab_folder.h"
 #include "analysis/trial/export_trial.h"
 #include "base/flags.h"
@@ -28,7 +29,7 @@ constexpr char exportDescription[] =
     "Writes a lab as files for real servers. The folder is ready to use: it contains your configuration files and all "
     "settings that keep the servers highly available. You can also export a folder with your own deployment: a compose "
     "file, manifests, systemd units or configurations. Secrets are never written. Exit code: 0 success, 1 the export "
-    "failed, 2 wrong use.";
+    "failed or has an error that the input lacks, 2 wrong use.";
 
 int reportExportUsageError(const std::string& message)
 {
@@ -50,8 +51,11 @@ Result<deploy::Deployment> readExportSource(const std::string& name)
     const auto machine = makeMachineHost();
     const Disk& disk = machine->host().disk();
     const auto lab = findLab(name);
-    if (lab)
-        return deploy::readLabFolder(disk, *lab);
+    if (lab) {
+        const auto cluster = deploy::readLabFolder(disk, *lab);
+        HALAB_TRY(cluster);
+        return deploy::restoreImportedSettings(disk, *lab, *cluster);
+    }
     if (!QFileInfo::exists(QString::fromStdString(name)))
         return tl::unexpected(lab.error());
     auto files = deploy::collectFiles(disk, {name});
@@ -69,8 +73,12 @@ Status validateExportOptions(const deploy::ExportOptions& options)
 {
     for (const std::string& machine : options.machineAddresses)
         if (!deploy::validateMachineAddress(machine))
-            return fail(
-                ErrorKind::InvalidInput, "--machine takes an IPv4 address, such as 192.0.2.11, not '" + machine + "'");
+            return fail(ErrorKind::InvalidInput,
+                "--machine takes an IP address, such as 192.0.2.11 or 2001:db8::11, not '" + machine + "'");
+    if (const auto status = deploy::validateExportName(options.name); !options.name.empty() && !status)
+        return fail(ErrorKind::InvalidInput, "--name: " + status.error().message);
+    if (const auto status = deploy::validateNamespace(options.nameSpace); !options.nameSpace.empty() && !status)
+        return fail(ErrorKind::InvalidInput, "--namespace: " + status.error().message);
     for (const auto& [flag, text] :
         {std::pair{"--notifications", options.notificationUrl}, std::pair{"--heartbeat", options.heartbeatUrl}}) {
         if (!text.empty() && !deploy::validateReceiverUrl(text))
@@ -100,7 +108,8 @@ void printExportSummary(const deploy::ExportResult& exported, const SavedExport&
     std::vector<std::string> findings;
     findings.reserve(exported.findings.size());
     for (const deploy::lint::CheckFinding& finding : exported.findings)
-        findings.push_back(deploy::formatFileAndLine(finding.location) + ": " + finding.message);
+        if (finding.rule != "lab-receiver-left") // already listed as left out
+            findings.push_back(deploy::formatFileAndLine(finding.location) + ": " + finding.message);
     printList("Still to do, according to halab check:", findings);
     printList("Secrets to add:", exported.secretNotes);
     constexpr std::size_t leftoversMax = 20;
@@ -151,9 +160,14 @@ int exportLab(const Arguments& arguments)
     flags.string("to", folder, "The folder to write to. It must be new or empty.");
     flags.boolean(
         "replace", mayReplace, "Overwrite an older export. A folder with anything else in it is never overwritten.");
-    flags.choice("timings", timings, {"production", "lab"}, "Use production intervals, or the lab's short ones.");
+    flags.choice("timings", timings, {"production", "lab"}, "Use production intervals, or keep those in the files.");
     flags.strings("machine", options.machineAddresses,
-        "The address of a machine. Give one for each machine, with the targets debian and compose-two-machines.");
+        "The IPv4 or IPv6 address of a machine. Give one for each machine, with the targets debian and "
+        "compose-two-machines.");
+    flags.string("name", options.name,
+        "A name that tells this export from other monitoring in the same place. Not for the target debian.");
+    flags.string("namespace", options.nameSpace,
+        "The namespace, with the targets kubernetes, operator and helm. Empty: monitoring.");
     flags.string("notifications", options.notificationUrl,
         "The URL of the webhook that gets the notifications. Empty: the lab's webhook.");
     flags.string("heartbeat", options.heartbeatUrl,
@@ -207,7 +221,9 @@ int exportLab(const Arguments& arguments)
     if (!saved)
         return reportError(saved.error(), needsReplaceFlag ? "; add --replace to overwrite it" : "");
     printExportSummary(*exported, *saved, folder);
-    return 0;
+    for (const std::string& error : exported->newErrors)
+        terminal::error("halab export", "do not apply these files: they have an error that the input lacks: " + error);
+    return exported->newErrors.empty() ? 0 : 1;
 }
 
 } // namespace halab::app

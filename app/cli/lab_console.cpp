@@ -2,6 +2,7 @@
 
 #include "analysis/cluster/cluster.h"
 #include "analysis/cluster/export_with_diagram.h"
+#include "analysis/imported_cluster.h"
 #include "analysis/running_lab.h"
 #include "analysis/trial/export_trial.h"
 #include "base/durations.h"
@@ -207,7 +208,8 @@ CommandResponse runSaveCommand(const lab::Session& session, const std::string& f
         return rejectCommand("Name a folder: save FOLDER.");
     if (disk.exists(folder + "/lab.yaml"))
         return rejectCommand(folder + " already contains a lab. Choose another folder.");
-    const auto files = session.asLabFiles();
+    const auto files =
+        deploy::labFilesToSave(disk, session.exercise().folder, session.exercise().timing, session.asLabFiles());
     for (const auto& [path, text] : files) {
         if (disk.exists(folder + "/" + path))
             return rejectCommand(
@@ -230,8 +232,10 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
             joined(deploy::exportTargets(), "|", &deploy::ExportTarget::name) + " FOLDER.");
     const auto machine = makeMachineHost();
     const auto& exercise = session.exercise();
-    const auto deployment =
+    auto deployment =
         deploy::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
+    if (deployment)
+        deployment = deploy::restoreImportedSettings(machine->host().disk(), exercise.folder, *deployment);
     auto exported =
         deployment ? deploy::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
     std::string warnings;
@@ -244,6 +248,9 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     const auto saved = exported ? saveExport(*exported, folder, false) : tl::unexpected(exported.error());
     if (!saved)
         return rejectCommand(saved.error().toString() + ".");
+    if (!exported->newErrors.empty())
+        return rejectCommand(
+            "Do not apply the files in " + folder + ". They have new errors: " + joined(exported->newErrors, " "));
     return "Exported " + std::to_string(exported->files.size()) + " files to " + folder +
         ". Start with its README.md." + warnings;
 }

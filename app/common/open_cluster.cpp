@@ -1,5 +1,6 @@
 #include "common/open_cluster.h"
 
+#include "analysis/imported_cluster.h"
 #include "base/hash.h"
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
@@ -133,6 +134,9 @@ Result<std::string> openAsCluster(const std::vector<std::string>& paths, std::ve
     const auto title = clusterTitleForPaths(paths);
     auto cluster = deploy::makeClusterFiles(*deployment, title);
     HALAB_TRY(cluster);
+    for (const auto& path : paths)
+        cluster->files[deploy::importedFromFileName] +=
+            QFileInfo(QString::fromStdString(path)).absoluteFilePath().toStdString() + "\n";
     auto folder = writeGeneratedCluster(*cluster, title, clusterKeyForPaths(paths));
     HALAB_TRY(folder);
     if (notes)

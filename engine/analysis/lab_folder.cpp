@@ -1,5 +1,6 @@
 #include "analysis/lab_folder.h"
 
+#include "base/ranges.h"
 #include "cluster/design/workshop.h"
 #include "lab/loading/loader.h"
 
@@ -18,7 +19,8 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
 
 bool hasLabTimings(const lab::Exercise& exercise)
 {
-    return !exercise.isCluster() || exercise.title == lab::workshopTitle;
+    return !exercise.isCluster() || exercise.title == lab::workshopTitle ||
+        containsValue(exercise.timings, "workshop") || containsValue(exercise.timings, "classroom");
 }
 
 } // namespace halab::deploy

@@ -1,13 +1,17 @@
 #include "analysis/running_lab.h"
 
 #include "analysis/lab_folder.h"
+#include "base/ranges.h"
+#include "base/text.h"
 #include "base/yaml.h"
+#include "cluster/design/lab_text.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/substitute.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -134,6 +138,77 @@ void applyPendingEdits(std::vector<NodeSpec>& nodes, const std::vector<lab::LabC
     }
 }
 
+void revertNodeTimings(
+    std::vector<NodeSpec>& nodes, const std::vector<NodeSpec>& originalNodes, const std::vector<NodeSpec>& timedNodes)
+{
+    for (NodeSpec& node : nodes) {
+        const auto* originalNode = findOriginalNode(originalNodes, node);
+        const auto* timedNode = findOriginalNode(timedNodes, node);
+        if (originalNode == nullptr || timedNode == nullptr)
+            continue;
+        for (auto& [path, text] : node.originalFiles)
+            if (const auto found = timedNode->files.find(path); found != timedNode->files.end())
+                text = revertTiming(text, timedNode->originalFiles.at(path), found->second);
+        revertTimingFlags(node.arguments, *originalNode, *timedNode);
+        if (originalNode->name != node.name)
+            continue;
+        node.sharesDisk = originalNode->sharesDisk;
+        node.isWatched = originalNode->isWatched;
+        for (const auto& [path, source] : originalNode->sources)
+            if (node.sources.contains(path))
+                node.sources[path] = source;
+    }
+}
+
+/// One section of a timing preset: "key: value" entries by file path or by kind of node.
+struct PresetSection {
+    std::map<std::string, std::set<std::string>> entries;
+
+    /// Keeps only the entries that all nodes agree on, because a preset applies to all of them.
+    void intersect(const std::string& owner, const std::set<std::string>& ofNode)
+    {
+        std::erase_if(entries.try_emplace(owner, ofNode).first->second,
+            [&](const std::string& entry) { return !ofNode.contains(entry); });
+    }
+
+    std::string toYaml(const std::string& name) const
+    {
+        std::string out;
+        for (const auto& [owner, lines] : entries)
+            if (!lines.empty())
+                out += "      " + yaml::quoteScalar(owner) + ":\n        " + joined(lines, "\n        ") + "\n";
+        return out.empty() ? out : "    " + name + ":\n" + out;
+    }
+};
+
+/// Returns the `timings` of lab.yaml, with one preset that turns the nodes `reverted` into `running`.
+std::string formatTimingPreset(
+    const std::string& name, const std::vector<NodeSpec>& running, const std::vector<NodeSpec>& reverted)
+{
+    PresetSection files, arguments;
+    for (std::size_t i = 0; i < running.size(); ++i) {
+        for (const auto& [path, text] : running[i].originalFiles) {
+            const auto timed = yaml::load(text, {}, yaml::Dialect::GoV2),
+                       original = yaml::load(reverted[i].originalFiles.at(path), {}, yaml::Dialect::GoV2);
+            std::vector<TimingChange> changes;
+            if (timed && original)
+                collectTimingChanges(*timed, &*original, {}, changes);
+            std::set<std::string> entries;
+            for (const TimingChange& change : changes)
+                entries.insert(yaml::quoteScalar(change.path) + ": " + yaml::quoteScalar(change.timed));
+            files.intersect(path, entries);
+        }
+        std::set<std::string> flags;
+        for (const std::string& argument : running[i].arguments)
+            if (const std::string flag = argumentFlagName(argument); !containsValue(reverted[i].arguments, argument))
+                flags.insert(flag.substr(2) + ": " +
+                    (flag == argument ? "true" : yaml::quoteScalar(argument.substr(flag.size() + 1))));
+        arguments.intersect(std::string(lab::kindOf(running[i].kind).keyword), flags);
+    }
+    const std::string body = files.toYaml("files") + arguments.toYaml("args");
+    return "timings:\n  " + yaml::quoteScalar(name) + (body.empty() ? ": {}\n" : ":\n" + body);
+}
+
 } // namespace
 
 std::string revertTiming(std::string current, const std::string& original, const std::string& timed)
@@ -169,26 +244,39 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
     auto currentNodes = loadNodesFromFiles(files, site);
     HALAB_TRY(currentNodes);
     applyPendingEdits(*currentNodes, pendingEdits);
-    for (NodeSpec& node : *currentNodes) {
-        const auto* originalNode = findOriginalNode(*originalNodes, node);
-        const auto* timedNode = findOriginalNode(timed->nodes, node);
-        if (originalNode == nullptr || timedNode == nullptr)
-            continue;
-        for (auto& [path, text] : node.originalFiles)
-            if (const auto found = timedNode->files.find(path); found != timedNode->files.end())
-                text = revertTiming(text, timedNode->originalFiles.at(path), found->second);
-        revertTimingFlags(node.arguments, *originalNode, *timedNode);
-        if (originalNode->name != node.name)
-            continue;
-        node.sharesDisk = originalNode->sharesDisk;
-        node.isWatched = originalNode->isWatched;
-        for (const auto& [path, source] : originalNode->sources)
-            if (node.sources.contains(path))
-                node.sources[path] = source;
-    }
+    revertNodeTimings(*currentNodes, *originalNodes, timed->nodes);
     auto deployment = makeLabDeployment(*currentNodes, folder, site);
     deployment.isLab = hasLabTimings(*timed);
     return deployment;
+}
+
+std::map<std::string, std::string> separateTiming(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files)
+{
+    lab::Site site;
+    const auto running = loadNodesFromFiles(files, site);
+    const auto originalNodes = lab::loadNodes(disk, folder);
+    const auto timed = lab::loadExercise(disk, folder, timing);
+    if (!running || !originalNodes || !timed)
+        return files;
+    auto nodes = *running;
+    revertNodeTimings(nodes, *originalNodes, timed->nodes);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        nodes[i].files = nodes[i].originalFiles;
+        nodes[i].sources = (*running)[i].sources;
+    }
+    const std::string preset = formatTimingPreset(timed->timing, *running, nodes);
+    if (preset.ends_with("{}\n") && !hasLabTimings(*timed))
+        return files;
+    return lab::generateLabFiles({.title = timed->title, .timingsYaml = preset, .site = site}, nodes);
+}
+
+Result<Deployment> readLabFiles(const std::map<std::string, std::string>& files)
+{
+    lab::Site site;
+    const auto nodes = loadNodesFromFiles(files, site);
+    HALAB_TRY(nodes);
+    return makeLabDeployment(*nodes, "/lab", site);
 }
 
 } // namespace halab::deploy

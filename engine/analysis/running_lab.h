@@ -18,6 +18,15 @@ namespace halab::deploy {
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits = {});
 
+/// Returns `files` as they should be saved: with the lab's own values in the configurations, and those of the timing in
+/// lab.yaml. The saved lab then runs and exports like the running one. Returns `files` unchanged if the lab has no
+/// timings, or if `folder` is gone.
+std::map<std::string, std::string> separateTiming(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files);
+
+/// Reads the files of a lab folder, given by their paths in it.
+Result<Deployment> readLabFiles(const std::map<std::string, std::string>& files);
+
 /// Returns the configuration text `current` with the changes of the lab's timing preset undone. Values that the user
 /// has edited are kept. `original` is the lab author's file, and `timed` is that file with the preset applied.
 std::string revertTiming(std::string current, const std::string& original, const std::string& timed);

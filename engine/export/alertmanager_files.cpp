@@ -10,11 +10,13 @@
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "export/reasons.h"
+#include "export/yaml_nodes.h"
 #include "model/heartbeat.h"
 
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <utility>
 
 namespace halab::deploy {
 
@@ -38,6 +40,13 @@ constexpr std::array<RouteTiming, 3> routeTimings{{
         "Shorter than --data.retention (@R@). Then Alertmanager forgets a notification, and sends it again.",
         reasons::repeatInterval},
 }};
+
+/// Alertmanager's own defaults for the keys that kube-prometheus-stack has values for.
+constexpr char keysThatTheChartSets[] = R"(global: {resolve_timeout: 5m}
+route: {group_by: [], group_wait: 30s, group_interval: 5m, repeat_interval: 4h, routes: []}
+inhibit_rules: []
+templates: []
+)";
 
 Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallback)
 {
@@ -152,6 +161,8 @@ Status addHeartbeatRoute(YamlEditor& file, const ExportPlan& plan)
     replaceAll(matcher, "'", "''");
     const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
         "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
+    if (file.at({"route", "routes"}) == nullptr) // the key may be there without a value
+        HALAB_TRY(file.removeMember({"route", "routes"}));
     HALAB_TRY(file.at({"route", "routes"}) != nullptr
             ? file.addItem({"route", "routes"}, item, reasons::heartbeat, YamlEditor::InsertAt::First)
             : file.addMembers({"route"}, "routes:\n" + item, reasons::heartbeat));
@@ -192,10 +203,12 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
     for (std::size_t i = 0; file->at({"templates", std::to_string(i)}) != nullptr; ++i) {
         const YamlPath path{"templates", std::to_string(i)};
         const std::string relativePath = exportedRelativePath(plan.platform, *main, file->at(path)->scalar);
-        HALAB_TRY(file->replace(path, plan.platform.templatesFolder + relativePath, reasons::exportedName));
+        HALAB_TRY(file->replace(path, plan.platform.templatesFolder + relativePath, reasons::exportedPath));
     }
-    HALAB_TRY(
-        moveSecretsToFiles(*file, plan, ServerKind::Alertmanager, isShared ? "" : server.name, "alertmanager.yml"));
+    const std::string ownFolder = isShared ? "" : plan.alertmanager.members[plan.alertmanager.files.size()].name;
+    HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
+    HALAB_TRY(moveSecretsToFiles(
+        *file, plan, server.kind, ownFolder, plan.platform.containerOfFile(server.kind, "alertmanager.yml")));
     if (!plan.options->keepLabTimings) {
         HALAB_TRY(applyProductionTimings(*file, plan));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
@@ -205,13 +218,15 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
     }
     HALAB_TRY(replaceLabWebhooks(*file, plan)); // must come first, so that heartbeats do not go to the pager
     HALAB_TRY(addHeartbeatRoute(*file, plan));
+    if (plan.platform.isForChart())
+        HALAB_TRY(addMissingMembers(*file, parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
     if (isShared && plan.alertmanager.size() > 1)
         file->addHeaderComment(
             "Use the same file on all Alertmanagers. Their shared notification log refers to its routes and receivers.",
             reasons::sharedFile);
     out.push_back({.path = "alertmanager.yml", .lines = file->lines(), .isGenerated = false});
     for (ExportedFile& written : out)
-        redactRemainingSecrets(written.lines, plan, written.path);
+        redactRemainingSecrets(written.lines, plan, server.kind, written.path);
     if (plan.platform.isForDebian)
         commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Alertmanager, "alertmanager.yml");
     return out;
@@ -289,11 +304,7 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)
             return fail(
                 ErrorKind::NotFound, "the configuration file of " + server->name + " is missing; add it to the folder");
     const auto textsOf = [](const DeployedServer& server) {
-        const ServerFile& main = *mainConfigFile(server);
-        std::map<std::string, std::string> out{{"", main.document.text}};
-        for (const ServerFile* file : filesReferencedBy(server, main))
-            out[file->path] = file->document.text;
-        return out;
+        return std::pair(mainConfigFile(server)->document.text, auxiliaryFileTexts(server));
     };
     const bool isSame = std::ranges::all_of(
         servers, [&](const DeployedServer* server) { return textsOf(*server) == textsOf(*servers.front()); });

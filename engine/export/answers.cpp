@@ -1,16 +1,42 @@
 // Validates the user's answers to the export questions. The answers end up in shell scripts and configuration files.
 
+#include "base/regex.h"
 #include "base/url.h"
+#include "base/yaml.h"
 #include "export/target.h"
 #include "host/address.h"
 
 namespace halab::deploy {
 
+namespace {
+
+Status validateDnsLabel(const std::string& name, std::size_t lengthMax)
+{
+    static const Regex label = *Regex::compileAnchored("[a-z]([-a-z0-9]*[a-z0-9])?");
+    if (name.size() > lengthMax || !label.matches(name))
+        return fail(ErrorKind::InvalidInput,
+            "enter up to " + std::to_string(lengthMax) +
+                " lowercase letters, digits and hyphens, with a letter first and no hyphen last");
+    if (yaml::quoteScalar(name) != name)
+        return fail(ErrorKind::InvalidInput, "enter another name, because YAML does not read this word as text");
+    return {};
+}
+
+} // namespace
+
+Status validateExportName(const std::string& name)
+{
+    constexpr std::size_t lengthMax = 20; // the chart and the operator make much longer names of it
+    return validateDnsLabel(name, lengthMax);
+}
+
+Status validateNamespace(const std::string& name) { return validateDnsLabel(name, 63); }
+
 Status validateMachineAddress(const std::string& address)
 {
-    if (const auto ip = IpAddress::parse(address); ip && address.find(':') == std::string::npos)
+    if (IpAddress::parse(address) && address.find_first_not_of("0123456789abcdefABCDEF.:") == std::string::npos)
         return {};
-    return fail(ErrorKind::InvalidInput, "enter an IPv4 address, such as 192.0.2.11");
+    return fail(ErrorKind::InvalidInput, "enter an IP address, such as 192.0.2.11 or 2001:db8::11");
 }
 
 Status validateReceiverUrl(const std::string& url)

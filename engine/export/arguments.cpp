@@ -2,6 +2,7 @@
 
 #include "alertmanager/options.h"
 #include "export/plan.h"
+#include "export/writers.h"
 #include "prometheus/flags/release_flags.h"
 
 #include <algorithm>
@@ -25,8 +26,6 @@ struct FlagRule {
         /// Exports for Debian omit the flag, because Debian 12's package lacks it. Debian 13's package supports it.
         NeedsDebian13,
         NotInDebian, ///< Only the container images support the flag, so Debian exports omit it.
-        /// The flag names a file with secrets. The flag is dropped, because that file is not exported.
-        RefersToSecretFile,
         Obsolete, ///< Current releases do not need the flag and reject it.
         AgentOnly, ///< The flag is for Prometheus' agent mode. It is dropped, because the export runs full servers.
         HaLabOnly, ///< The flag is dropped from the export, because only HA Lab's emulated servers support it.
@@ -41,7 +40,7 @@ constexpr auto prometheusFlagRules = std::to_array<FlagRule>({
     {"config.file", FlagRule::Action::SetByTarget}, {"storage.tsdb.path", FlagRule::Action::SetByTarget},
     {"web.listen-address", FlagRule::Action::SetByTarget}, {"web.external-url", FlagRule::Action::SetByTarget},
     {"web.console.templates", FlagRule::Action::SetByTarget}, {"web.console.libraries", FlagRule::Action::SetByTarget},
-    {"web.config.file", FlagRule::Action::RefersToSecretFile}, {"web.local-assets", FlagRule::Action::Obsolete},
+    {"web.config.file", FlagRule::Action::SetByTarget}, {"web.local-assets", FlagRule::Action::Obsolete},
     {"agent", FlagRule::Action::AgentOnly}, {"storage.agent.", FlagRule::Action::AgentOnly, true},
     {"storage.tsdb.retention"}, // exported under its new name
     {"storage.tsdb.no-lockfile", FlagRule::Action::NotInDebian}, // Debian's builds have use-lockfile
@@ -63,8 +62,8 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
     {"web.systemd-socket", FlagRule::Action::SetByTarget},
     {"cluster.forget-left-nodes", FlagRule::Action::HaLabOnly},
     {"cluster.thorough-gossip", FlagRule::Action::HaLabOnly},
-    {"cluster.tls-config", FlagRule::Action::RefersToSecretFile},
-    {"web.config.file", FlagRule::Action::RefersToSecretFile},
+    {"cluster.tls-config", FlagRule::Action::SetByTarget},
+    {"web.config.file", FlagRule::Action::SetByTarget},
     {"web.ui-path", FlagRule::Action::Obsolete},
     {"cluster.peers-resolve-timeout", FlagRule::Action::NotInDebian},
     {"cluster.", FlagRule::Action::DropIfLab, true},
@@ -105,6 +104,17 @@ FlagRule findFlagRule(ServerKind kind, std::string_view flag)
 constexpr std::array<std::string_view, 7> ignoredFeatures{
     "", "agent", "expand-external-labels", "pass-over-unsupported", "promql-3", "utf8-mode", "utf8-names"};
 
+/// Returns true for a flag that the operator sets for its own needs.
+bool isOperatorDetail(const ServerGroup& group, const DeployedServer& server, const ServerFlag& flag)
+{
+    if (!server.isOperatorManaged)
+        return false;
+    if (flag.name == "web.route-prefix")
+        return flag.value.value == "/" && externalUrlPath(group).empty();
+    return flag.value.origin() == ValueOrigin::Default &&
+        (flag.name == "web.enable-lifecycle" || flag.name.starts_with("cluster."));
+}
+
 std::string formatFlag(const ServerFlag& flag)
 {
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
@@ -117,8 +127,6 @@ std::string flagOmissionReason(const FlagRule& rule, bool isForDebian)
     using Action = FlagRule::Action;
     if (rule.action == Action::HaLabOnly)
         return "only nodes of HA Lab have this flag.";
-    if (rule.action == Action::RefersToSecretFile)
-        return "this file is not exported. Add the file and the flag by hand.";
     if (rule.action == Action::Obsolete)
         return "current releases no longer have this flag, and do not need it.";
     if (rule.action == Action::AgentOnly)
@@ -198,7 +206,7 @@ void planArguments(
         for (const ServerFlag& flag : member.server->flags) {
             const bool isSuperseded = // both flags existed until 3.0
                 flag.name == "storage.tsdb.retention" && member.server->flag("storage.tsdb.retention.time") != nullptr;
-            if (flag.name == "like" || isSuperseded)
+            if (flag.name == "like" || isSuperseded || isOperatorDetail(group, *member.server, flag))
                 continue; // --like means nothing to a real program
             const FlagRule rule = findFlagRule(group.kind, flag.name);
             const std::string text = formatFlag(flag);
@@ -210,6 +218,8 @@ void planArguments(
                 (rule.isSetByKubernetesTargets && platform.isKubernetes) ||
                 std::ranges::find(group.arguments, text) != group.arguments.end())
                 continue;
+            else if (!flag.value.known)
+                reportOmission("`" + text + "`: your files do not give its value. Add the flag by hand.");
             else if (!isOnAllMembers(flag))
                 reportOmission("`" + text + "`: only " + member.name +
                     " has this flag, but all servers of a kind use the same flags.");

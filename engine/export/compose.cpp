@@ -11,6 +11,7 @@ constexpr std::string_view composeHeaderTemplate =
     R"(# @WHO@ on one machine. This is fine for a test.
 # To survive the failure of a machine, run one of each on two machines (see README.md).
 
+@PROJECT@
 services:
 )";
 
@@ -26,6 +27,7 @@ constexpr std::string_view composeAlertmanagerTemplate = R"(  @NAME@:
     - @URL@
     @MORE@
     @PEERS@
+    @ENV@
     @WHY-PORTS@
     ports: ["127.0.0.1:@PORT@:9093"]
     volumes:
@@ -33,6 +35,7 @@ constexpr std::string_view composeAlertmanagerTemplate = R"(  @NAME@:
     - ./@CONF@:/etc/alertmanager:ro
     @WHY-VOLUME@
     - @NAME@:/alertmanager
+    @TAIL@
 
 )";
 
@@ -52,11 +55,13 @@ constexpr std::string_view composePrometheusTemplate = R"(  @NAME@:
     environment:
       @WHY-REPLICA@
       REPLICA: @NAME@
+      @ENV@
     ports: ["127.0.0.1:@PORT@:9090"]
     volumes:
     - ./@CONF@:/etc/prometheus:ro
     @WHY-VOLUME@
     - @NAME@:/prometheus
+    @TAIL@
 
 )";
 
@@ -113,12 +118,16 @@ std::string renderComposeService(const ExportPlan& plan, const ServerGroup& grou
                 i == 0 ? "      # Becomes the label that tells " + std::string(group.size() == 2 ? "the two" : "them") +
                         " apart. Everything else is the same.\n"
                        : ""},
+            {"TAIL", composeServiceTail(group, group.members[i].name)},
+            {"ENV",
+                (isPrometheus || group.environment.empty() ? "" : "    environment:\n") +
+                    formatEnvironment(group, "      @K@: '@V@'\n")},
             {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
             {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)}, {"CONF", configFolderOf(group, i)},
             {"URL",
-                quotedForCompose(
-                    "--web.external-url=" + (url.empty() ? "http://127.0.0.1:" + port + externalUrlPath(group) : url))},
+                quotedForCompose("--web.external-url=" +
+                    (url.empty() ? group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) : url))},
             {"PORT", port}, {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
             {"NAME", group.members[i].name}});
 }
@@ -127,7 +136,8 @@ std::string renderComposeService(const ExportPlan& plan, const ServerGroup& grou
 
 void writeCompose(const ExportPlan& plan, ExportResult& out)
 {
-    std::string text = fillPlaceholders(composeHeaderTemplate, {{"WHO", describeServerCounts(plan)}});
+    std::string text = fillPlaceholders(
+        composeHeaderTemplate, {{"WHO", describeServerCounts(plan)}, {"PROJECT", composeProjectName(plan)}});
     std::string volumes = "volumes:\n";
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         for (std::size_t i = 0; i < group->size(); ++i) {
@@ -148,7 +158,9 @@ void writeCompose(const ExportPlan& plan, ExportResult& out)
             .logs = usesLabReceiver(plan) ? "docker compose logs --follow " + plan.labReceiverHost + " &" : "",
             .stop = "docker compose stop @NAME@",
             .start = "docker compose start @NAME@",
-            .reload = "docker compose kill --signal HUP " + servers});
+            .reload = containerReloadCommand("docker compose exec @NAME@ ", servers)});
+    out.prerequisites.emplace_back("Docker with Compose 2 or later, and no other Compose project of the same name.");
+    out.removal = {"docker compose down", "The volumes stay."};
 }
 
 } // namespace halab::deploy

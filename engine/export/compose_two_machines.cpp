@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::string_view multiMachineHeaderTemplate = R"(# @WHO@. Use the same file on @BOTH@. Only .env differs.
 
+@PROJECT@
 services:
 )";
 
@@ -29,7 +30,7 @@ constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     # they cannot reach. It must be an IP address, not a name.
     - --cluster.advertise-address=${ADDRESS}:9094
     @PEERS@
-    @ZONE@
+    @ENV@
     ports:
     - "${ADDRESS}:9093:9093"
     # Gossip needs both: UDP for probes, TCP for full state syncs. With only one, the Alertmanagers lose each other.
@@ -38,6 +39,7 @@ constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     volumes:
     - ./@CONF@:/etc/alertmanager:ro
     - alertmanager:/alertmanager
+    @TAIL@
 
 )";
 
@@ -55,7 +57,7 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     @MORE@
     environment:
       REPLICA: ${REPLICA:?set it in .env}
-      @ZONE@
+      @ENV@
     ports: ["${ADDRESS}:9090:9090"]
     # Resolves the names in the configuration files without DNS, which may have failed.
     extra_hosts:
@@ -63,6 +65,7 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     volumes:
     - ./@CONF@:/etc/prometheus:ro
     - prometheus:/prometheus
+    @TAIL@
 
 )";
 
@@ -131,14 +134,14 @@ bool hasZones(const ExportPlan& plan)
 
 std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
 {
-    std::string out = "# Copy this file to .env on machine " + std::to_string(machine + 1) + ".\n";
+    std::string out = "# Copy this file to .env on " + plan.machineNames[machine] + ".\n";
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
-        out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machineAddresses[i] + "\n";
-    out += "ADDRESS=" + plan.machineAddresses[machine] + "\n";
+        out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machineHost(i) + "\n";
+    out += "ADDRESS=" + plan.machineHost(machine) + "\n";
     const PlannedServer *server = plan.prometheus.memberOnMachine(machine),
                         *member = plan.alertmanager.memberOnMachine(machine);
     if (const auto& pair = plan.alertmanager.members; pair.size() == 2)
-        out += "PEER=" + plan.machineAddresses[pair[member == pair.data() ? 1 : 0].machineIndex] + "\n";
+        out += "PEER=" + plan.machineHost(pair[member == pair.data() ? 1 : 0].machineIndex) + "\n";
     if (!plan.prometheus.empty()) // compose.yaml requires REPLICA on every machine
         out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
@@ -155,12 +158,12 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
     const std::string profile = !needsProfile(group, plan)
         ? ""
         : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(group) + "]\n";
-    const std::string zone = fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}});
+    const std::string variables =
+        (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}}) : "") +
+        formatEnvironment(group, "      @K@: '@V@'\n");
     return fillPlaceholders(isPrometheus ? multiMachinePrometheusTemplate : multiMachineAlertmanagerTemplate,
-        {{"ZONE",
-             !hasZones(plan)    ? ""
-                 : isPrometheus ? zone
-                                : "    environment:\n" + zone},
+        {{"ENV", (isPrometheus || variables.empty() ? "" : "    environment:\n") + variables},
+            {"TAIL", composeServiceTail(group, isPrometheus ? "${REPLICA}" : "${MEMBER}")},
             {"HOSTS", renderExtraHosts(plan)}, {"PEERS", renderComposePeerFlags(plan)}, {"PROFILE", profile},
             {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)},
             {"CONF",
@@ -170,8 +173,8 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
             {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
             {"URL",
-                url.empty() ? "--web.external-url=http://${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) +
-                        externalUrlPath(group)
+                url.empty() ? "--web.external-url=" + group.web.urlPrefix() +
+                        "${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) + externalUrlPath(group)
                             : quotedForCompose("--web.external-url=" + url)},
             {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)}});
 }
@@ -192,42 +195,51 @@ std::string describeMachineLayout(const ExportPlan& plan)
 void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
 {
     std::string text = fillPlaceholders(multiMachineHeaderTemplate,
-        {{"WHO", describeMachineLayout(plan)}, {"BOTH", bothOrAll(plan.machineAddresses.size())}});
+        {{"WHO", describeMachineLayout(plan)}, {"PROJECT", composeProjectName(plan)},
+            {"BOTH", bothOrAll(plan.machineAddresses.size())}});
     std::string volumes = "volumes:\n";
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         if (!group->empty()) {
             text += renderMultiMachineService(*group, plan);
             volumes += group->kind == ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
         }
+    if (std::ranges::any_of(
+            plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; })) {
+        text +=
+            "# Without it, the containers cannot reach an IPv6 address.\nnetworks:\n  default: {enable_ipv6: true}\n\n";
+        out.prerequisites.emplace_back("For IPv6: Docker 27 and Compose 2.24, or later.");
+    }
     addGeneratedFile(out, "compose.yaml", text + volumes);
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
-        addGeneratedFile(out, "machine-" + std::to_string(i + 1) + ".env", renderEnvFile(plan, i));
+        addGeneratedFile(out, plan.machineNames[i] + ".env", renderEnvFile(plan, i));
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 
-    const std::string amtoolCommand =
-        "docker compose exec alertmanager amtool --alertmanager.url=http://127.0.0.1:9093" +
-        routePrefixOf(plan.alertmanager) + " ";
+    const std::string amtool = "docker compose exec alertmanager " + amtoolCommand(plan, "127.0.0.1");
     const std::string both = bothOrAll(plan.machineAddresses.size());
     const std::string others = otherMachinesHint(plan, ".env");
-    out.verificationSteps.push_back({"cp machine-1.env .env",
+    out.verificationSteps.push_back({"cp " + plan.machineNames.front() + ".env .env",
         "First write your own addresses into the .env files." + (others.empty() ? "" : " " + others)});
     out.verificationSteps.push_back(
         {"docker compose up --detach", "Starts the containers. Run this on " + both + " machines."});
     if (plan.alertmanager.size() > 1)
-        out.verificationSteps.push_back({amtoolCommand + "cluster show -o extended",
+        out.verificationSteps.push_back({amtool + "cluster show -o extended",
             "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
             ExportPromise::ClusterForms});
     if (!plan.alertmanager.empty())
-        out.verificationSteps.push_back({amtoolCommand + testAlertArguments(plan),
+        out.verificationSteps.push_back({amtool + testAlertArguments(plan),
             "Sends a test alert. Run this on " + both + " machines at once. You get one notification.",
             ExportPromise::TestAlert});
-    if (!plan.prometheusDownAlert.empty())
-        out.verificationSteps.push_back({"docker compose stop prometheus",
-            "Run this on one machine. You get one notification for " + plan.prometheusDownAlert + ".",
-            ExportPromise::PrometheusStops});
-    out.verificationSteps.push_back({"docker compose kill --signal HUP",
-        "Reloads the files in conf/ after a change. Run this on " + both + " machines."});
+    addOutageSteps(
+        plan, out, "docker compose stop prometheus", "docker compose start prometheus", "Run this on one machine. ");
+    out.prerequisites.emplace_back(
+        "On each machine: Docker with Compose 2 or later, and no other Compose project of the same name.");
+    if (plan.alertmanager.web.hasTls)
+        out.prerequisites.emplace_back("A `server_name` in the `tls_config` for amtool, which connects to 127.0.0.1.");
+    out.removal = {"docker compose down", "The volumes stay."};
+    out.verificationSteps.push_back(
+        {containerReloadCommand("docker compose exec @NAME@ ", "$(docker compose ps --services)"),
+            "Reloads the files in conf/ after a change. Run this on " + both + " machines."});
 }
 
 } // namespace halab::deploy

@@ -10,7 +10,7 @@ constexpr std::string_view prometheusDefaultsTemplate =
     R"(# Only REPLICA and the address differ from the other @MACHINES@. systemd passes both variables to the server.
 REPLICA=@NAME@
 
-# Prometheus listens on the machine's own address. It has no password, so keep it off public networks.
+# Prometheus listens on the machine's own address. Keep it off public networks.
 # expand-external-labels fills in ${REPLICA} in prometheus.yml. 2.x needs the flag. 3.x works with and without it.
 ARGS="--web.listen-address=@ADDRESS@:9090 --storage.tsdb.retention.time=@RETENTION@@MORE@ --enable-feature=expand-external-labels"
 )";
@@ -65,30 +65,42 @@ std::string withoutQuoting(std::string_view text) { return std::string(text); }
 std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
 {
     const bool isPrometheus = group.kind == ServerKind::Prometheus;
-    const std::string &address = plan.machineAddresses[group.members[i].machineIndex],
-                      &zone = plan.machinePlacements[group.members[i].machineIndex].zone;
+    const std::string address = plan.machineHost(group.members[i].machineIndex);
+    const std::string& zone = plan.machinePlacements[group.members[i].machineIndex].zone;
     std::string peers;
     for (std::size_t k = 0; group.size() > 1 && k < group.size(); ++k)
-        peers += " --cluster.peer=" + plan.machineAddresses[group.members[k].machineIndex] + ":9094";
+        peers += " --cluster.peer=" + plan.machineHost(group.members[k].machineIndex) + ":9094";
     std::string peersComment = group.size() == 2
         ? "# Both machines know both peers. So the last one to start finds the other.\n"
         : "# All machines know all peers. So the last one to start finds the others.\n";
     peersComment += "# Port 9094 must be open between them, for TCP and UDP.\n";
     const std::string size = group.flagValue("storage.tsdb.retention.size", ""), path = externalUrlPath(group);
     std::string url = customExternalUrl(group, i);
-    if (url.empty() && !path.empty())
-        url = "http://" + address + ":" + std::to_string(defaultWebPort(group.kind)) + path;
-    const std::string text = fillPlaceholders(isPrometheus ? prometheusDefaultsTemplate : alertmanagerDefaultsTemplate,
-        {{"MACHINES", plan.machineAddresses.size() == 2 ? "machine" : "machines"}, {"NAME", group.members[i].name},
-            {"ADDRESS", address}, {"RETENTION", retentionTime(group)},
-            {"MORE",
-                (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) +
-                    formatExtraFlags(group, " @A@", withoutQuoting) +
-                    (url.empty() ? "" : " --web.external-url=" + url)},
-            {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers}});
+    if (url.empty() && (!path.empty() || group.web.hasTls))
+        url = group.web.urlPrefix() + address + ":" + std::to_string(defaultWebPort(group.kind)) + path;
+    const std::string text =
+        fillPlaceholders(isPrometheus ? prometheusDefaultsTemplate : alertmanagerDefaultsTemplate,
+            {{"MACHINES", plan.machineAddresses.size() == 2 ? "machine" : "machines"}, {"NAME", group.members[i].name},
+                {"ADDRESS", address}, {"RETENTION", retentionTime(group)},
+                {"MORE",
+                    (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) +
+                        formatExtraFlags(group, " @A@", withoutQuoting) +
+                        (url.empty() ? "" : " --web.external-url=" + url)},
+                {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers}}) +
+        formatEnvironment(group, "@K@=@V@\n");
     return zone.empty()
         ? text
         : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + zoneVariable + "=" + zone + "\n";
+}
+
+std::string renderUnitOverride(const ExportPlan& plan, const ServerGroup& group)
+{
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    std::string out(isPrometheus ? prometheusUnitOverride : alertmanagerUnitOverride);
+    if (const ServerGroup& other = isPrometheus ? plan.alertmanager : plan.prometheus; !other.secretFiles.empty())
+        out += "# Both programs run as the same user. This hides the secrets of the other one.\nInaccessiblePaths=-" +
+            plan.platform.secretsFolderOf(other.kind) + "\n";
+    return out + formatResourceLines(group, {"MemoryMax=@SIZE@\n", "MemoryLow=@SIZE@\n", "CPUQuota=@PERCENT@%\n"});
 }
 
 } // namespace
@@ -100,7 +112,7 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
         const bool isPrometheus = group->kind == ServerKind::Prometheus;
         const std::string service = isPrometheus ? "prometheus" : "prometheus-alertmanager";
         for (std::size_t i = 0; i < group->size(); ++i) {
-            const std::string etc = "machine-" + std::to_string(group->members[i].machineIndex + 1) + "/etc/";
+            const std::string etc = plan.machineNames[group->members[i].machineIndex] + "/etc/";
             const std::string unit = etc + "systemd/system/" + service;
             for (ExportedFile file : group->filesOf(i)) {
                 file.path = etc + "prometheus/" + file.path;
@@ -109,8 +121,7 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
             }
             addGeneratedFile(
                 out, std::string(etc).append("default/").append(service), renderDefaultsFile(plan, *group, i));
-            addGeneratedFile(
-                out, unit + ".service.d/ha.conf", isPrometheus ? prometheusUnitOverride : alertmanagerUnitOverride);
+            addGeneratedFile(out, unit + ".service.d/ha.conf", renderUnitOverride(plan, *group));
         }
     }
     const ServerGroup& alertmanagers = plan.alertmanager;
@@ -128,35 +139,34 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
                     : "")});
     out.verificationSteps.push_back(
         {"cat hosts >> /etc/hosts", "Now the servers find each other by name. Run this on " + both + " machines."});
-    out.verificationSteps.push_back({"cp -r machine-1/etc/. /etc/",
-        "Installs the files." + (plan.machineAddresses.size() == 1 ? "" : " " + otherMachinesHint(plan, {}))});
+    out.verificationSteps.push_back({"cp -r --backup=numbered " + plan.machineNames.front() + "/etc/. /etc/",
+        "Installs the files, and keeps a backup of those that it replaces." +
+            (plan.machineAddresses.size() == 1 ? "" : " " + otherMachinesHint(plan, {}))});
     if (!plan.prometheus.empty())
         out.verificationSteps.push_back({"promtool check config /etc/prometheus/prometheus.yml", "You see SUCCESS."});
     if (!alertmanagers.empty())
         out.verificationSteps.push_back({"amtool check-config /etc/prometheus/alertmanager.yml", "You see SUCCESS."});
-    out.verificationSteps.push_back(
-        {"systemctl daemon-reload && systemctl restart " + packages, "The servers start with these files."});
+    out.verificationSteps.push_back({"systemctl daemon-reload && systemctl restart " + packages,
+        "The servers start with these files. Finish one machine before you restart the next."});
     out.verificationSteps.push_back(
         {"timedatectl show --property NTPSynchronized", "You see yes if the clock is synchronised."});
     if (alertmanagers.size() > 1) {
-        const std::string path = routePrefixOf(alertmanagers);
         const std::string names = hasSequentialNames(alertmanagers) ? "alertmanager-$n" : "$n";
-        out.verificationSteps.push_back({"amtool --alertmanager.url=http://" + alertmanagers.members.front().name +
-                ":9093" + path + " cluster show -o extended",
-            "You see the status ready, and " + std::to_string(alertmanagers.size()) + " addresses.",
-            ExportPromise::ClusterForms});
+        out.verificationSteps.push_back(
+            {amtoolCommand(plan, alertmanagers.members.front().name) + "cluster show -o extended",
+                "You see the status ready, and " + std::to_string(alertmanagers.size()) + " addresses.",
+                ExportPromise::ClusterForms});
         out.verificationSteps.push_back({"for n in " +
                 (hasSequentialNames(alertmanagers) ? numberSequence(alertmanagers.size())
                                                    : joinMemberNames(alertmanagers)) +
-                "; do amtool --alertmanager.url=http://" + names + ":9093" + path + " " + testAlertArguments(plan) +
-                "; done",
+                "; do " + amtoolCommand(plan, names) + testAlertArguments(plan) + "; done",
             "Sends a test alert to " + bothOrAll(alertmanagers.size()) + " Alertmanagers. You get one notification.",
             ExportPromise::TestAlert});
     }
-    if (!plan.prometheusDownAlert.empty())
-        out.verificationSteps.push_back({"systemctl stop prometheus",
-            "Run this on one machine. You get one notification for " + plan.prometheusDownAlert + ".",
-            ExportPromise::PrometheusStops});
+    addOutageSteps(plan, out, "systemctl stop prometheus", "systemctl start prometheus", "Run this on one machine. ");
+    out.prerequisites.emplace_back("On each machine: Debian 12 or 13, and root access. These files replace an existing "
+                                   "configuration of the packages.");
+    out.removal = {"systemctl disable --now " + packages, "The files and the data stay."};
     out.verificationSteps.push_back({"systemctl reload " + packages, "Reloads the files after a change."});
 }
 

@@ -247,12 +247,6 @@ std::optional<YamlElement> findUnsupportedRule(const yaml::Node& root)
     return std::nullopt;
 }
 
-void addOmissionOnce(ExportPlan& plan, const std::string& sentence)
-{
-    if (std::ranges::find(plan.omissionNotes, sentence) == plan.omissionNotes.end())
-        plan.omissionNotes.push_back(sentence);
-}
-
 } // namespace
 
 void commentOutKeysUnknownToDebian(
@@ -271,7 +265,7 @@ void commentOutKeysUnknownToDebian(
         if (const auto rule = isRules ? findUnsupportedRule(*root) : std::nullopt) {
             const yaml::Node* name = memberOf(rule->value, "alert");
             name = name != nullptr ? name : memberOf(rule->value, "record");
-            addOmissionOnce(plan,
+            addNoteOnce(plan.omissionNotes,
                 "`" + (name == nullptr ? "" : name->scalar) + "` in " + displayName +
                     ": Debian 12 does not know what its expression uses. The rule is a comment now.");
             disableElement(lines, *rule);
@@ -290,7 +284,7 @@ void commentOutKeysUnknownToDebian(
             ? loadErrorInRelease(text, kind, isRules, newest).find("field " + name + " not") == std::string::npos
             : containsKeyName(debian13OnlyKeys, name);
         const bool isReceiver = !isPrometheus && name.ends_with("_configs");
-        addOmissionOnce(plan,
+        addNoteOnce(plan.omissionNotes,
             "`" + name + "` in " + displayName + ": " +
                 (isInDebian13 ? program + " of Debian 12 does not know it"
                               : "not every " + program + " of Debian 12 and 13 knows it") +
@@ -299,7 +293,8 @@ void commentOutKeysUnknownToDebian(
         disableElement(lines, *found);
     }
     if (!loadError.empty())
-        addOmissionOnce(plan, program + " of Debian 12 does not accept " + displayName + " yet: " + loadError);
+        addNoteOnce(
+            plan.omissionNotes, program + " of Debian 12 does not accept " + displayName + " yet: " + loadError);
 }
 
 } // namespace halab::deploy

@@ -16,17 +16,17 @@ constexpr std::string_view clusterRoleTemplate = R"yaml(---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: @NAME@-discovery
+  name: @NAMESPACE@:@NAME@-discovery
 rules:
 @RULES@
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: @NAME@-discovery
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: @NAME@-discovery}
+  name: @NAMESPACE@:@NAME@-discovery
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "@NAMESPACE@:@NAME@-discovery"}
 subjects:
-- {kind: ServiceAccount, name: @NAME@, namespace: monitoring}
+- {kind: ServiceAccount, name: @NAME@, namespace: @NAMESPACE@}
 )yaml";
 
 struct DiscoveryPermissions {
@@ -110,11 +110,12 @@ std::string discoveryRbacManifests(const ExportPlan& plan, const std::string& ac
 {
     const auto permissions = requiredPermissions(plan);
     const std::string serviceAccount =
-        "apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: " + account + "\n  namespace: monitoring\n---\n";
-    return permissions.isEmpty() ? ""
-                                 : fillPlaceholders(clusterRoleTemplate,
-                                       {{"ACCOUNT", createAccount ? serviceAccount : ""}, {"NAME", account},
-                                           {"RULES", renderRbacRules(permissions)}});
+        "apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: " + account + "\n  namespace: @NAMESPACE@\n---\n";
+    return permissions.isEmpty()
+        ? ""
+        : fillPlaceholders(clusterRoleTemplate,
+              {{"ACCOUNT", createAccount ? serviceAccount : ""}, {"NAME", account},
+                  {"NAMESPACE", plan.platform.nameSpace}, {"RULES", renderRbacRules(permissions)}});
 }
 
 } // namespace halab::deploy

@@ -14,7 +14,7 @@ set -eu
 cd "$(dirname "$0")"
 @VERSIONS@
 
-docker network create prometheus
+docker network create --label halab.export=@NETWORK@ @NETWORK@
 
 )sh";
 
@@ -22,11 +22,13 @@ constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@FOR@; do
   # Each Alertmanager needs its own volume, for silences and the notification log.
   @WHY-PEERS@
   # Mount the folder, not the file. If an editor replaces the file, the container would keep the old one.
-  docker run --detach --name "@NAME@" --hostname "@NAME@" --network prometheus \
+  docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
+    --network-alias "@NAME@" --label halab.export=@NETWORK@ \
     --restart unless-stopped --stop-timeout 60 \
     --publish "127.0.0.1:@PORT@:9093" \
-    --volume "@NAME@:/alertmanager" \
+    --volume "@PREFIX@@NAME@:/alertmanager" \
     --volume "$PWD/@CONF@:/etc/alertmanager:ro" \
+    @OPTIONS@
     "$ALERTMANAGER" \
     --config.file=/etc/alertmanager/alertmanager.yml \
     --storage.path=/alertmanager \
@@ -40,12 +42,14 @@ done
 constexpr std::string_view dockerPrometheusTemplate = R"sh(@FOR@; do
   # Each server needs its own volume. Two servers would destroy each other's data.
   # REPLICA becomes the label that tells @THEM@ apart. Everything else is the same.
-  docker run --detach --name "@NAME@" --hostname "@NAME@" --network prometheus \
+  docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
+    --network-alias "@NAME@" --label halab.export=@NETWORK@ \
     --restart unless-stopped --stop-timeout 300 \
     --publish "127.0.0.1:@PORT@:9090" \
-    --volume "@NAME@:/prometheus" \
+    --volume "@PREFIX@@NAME@:/prometheus" \
     --volume "$PWD/@CONF@:/etc/prometheus:ro" \
     --env "REPLICA=@NAME@" \
+    @OPTIONS@
     "$PROMETHEUS" \
     --config.file=/etc/prometheus/prometheus.yml \
     --storage.tsdb.path=/prometheus \
@@ -59,8 +63,9 @@ done
 )sh";
 
 constexpr std::string_view dockerReceiverTemplate =
-    R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @NAME@
-docker run --detach --name @NAME@ --network prometheus --volume "$PWD/webhook:/www:ro" \
+    R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @PREFIX@@NAME@
+docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @NAME@ \
+  --label halab.export=@NETWORK@ --volume "$PWD/webhook:/www:ro" \
   busybox:@VERSION@ httpd -f -p 8080 -h /www
 )sh";
 
@@ -82,13 +87,20 @@ std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group
         : "  # All Alertmanagers know all peers. So the last one to start finds the others.\n"
           "  # Gossip (9094, TCP and UDP) stays inside the network.\n";
     const std::string size = group.flagValue("storage.tsdb.retention.size", "");
+    const std::string options =
+        (group.secretFiles.empty() ? "" : "    --volume \"$PWD/" + secretsMount(group, name) + "\" \\\n") +
+        formatEnvironment(group, "    --env @K@=@V@ \\\n") +
+        formatResourceLines(
+            group, {"    --memory @SIZE@ \\\n", "    --memory-reservation @SIZE@ \\\n", "    --cpus @CORES@ \\\n"});
     return fillPlaceholders(isPrometheus ? dockerPrometheusTemplate : dockerAlertmanagerTemplate,
         {{"FOR",
              isNumbered ? "for n in " + numberSequence(group.size())
                         : "port=" + std::to_string(firstPort) + "\nfor name in " + joinMemberNames(group)},
             {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers},
-            {"URL", url.empty() ? "\"http://127.0.0.1:" + port + externalUrlPath(group) + "\"" : quotedForShell(url)},
-            {"PORT", port}, {"NEXT", isNumbered ? "" : "  port=$((port + 1))\n"},
+            {"URL",
+                url.empty() ? "\"" + group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) + "\""
+                            : quotedForShell(url)},
+            {"PORT", port}, {"OPTIONS", options}, {"NEXT", isNumbered ? "" : "  port=$((port + 1))\n"},
             {"THEM", group.size() == 2 ? "the two" : "them"},
             {"CONF", group.areFilesShared() ? "conf" : "conf/" + name},
             {"MORE", formatExtraFlags(group, "    @A@ \\\n", quotedForShell)},
@@ -110,25 +122,30 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         if (!group->empty())
             text += renderDockerRunLoop(plan, *group);
-    const std::string receiver = usesLabReceiver(plan) ? " " + plan.labReceiverHost : "";
+    const std::string receiver = usesLabReceiver(plan) ? " " + plan.platform.namePrefix + plan.labReceiverHost : "";
     if (!receiver.empty())
         text += fillPlaceholders(
             dockerReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
-    addGeneratedFile(out, "start.sh", text, true);
+    const std::string& prefix = plan.platform.namePrefix;
+    addGeneratedFile(
+        out, "start.sh", fillPlaceholders(text, {{"NETWORK", plan.platform.name}, {"PREFIX", prefix}}), true);
     addConfigFiles(plan, out);
     addReceiverScript(plan, out);
     reportDifferingExternalUrls(plan, out);
     const std::string servers = joinAllServerNames(plan);
     addVerificationSteps(plan, out,
         {.deployCommand = "./start.sh",
-            .execPrefix = "docker exec @NAME@ ",
+            .execPrefix = "docker exec " + prefix + "@NAME@ ",
             .logs = receiver.empty() ? "" : "docker logs --follow" + receiver + " &",
-            .stop = "docker stop @NAME@",
-            .start = "docker start @NAME@",
-            .reload = "docker kill --signal HUP " + servers});
-    out.verificationSteps.push_back(
-        {"docker rm --force " + servers + receiver + " && docker network rm prometheus && docker volume rm " + servers,
-            "Removes everything, including samples and silences."});
+            .stop = "docker stop " + prefix + "@NAME@",
+            .start = "docker start " + prefix + "@NAME@",
+            .reload = containerReloadCommand("docker exec " + prefix + "@NAME@ ", servers)});
+    out.prerequisites.emplace_back("Docker, without a network, containers or volumes of the names in `start.sh`. If "
+                                   "you have some, export again with `--name`.");
+    const std::string filter = "--filter label=halab.export=" + plan.platform.name;
+    out.removal = {
+        "docker rm --force $(docker ps --all --quiet " + filter + ") && docker network prune --force " + filter,
+        "The volumes stay."};
 }
 
 } // namespace halab::deploy

@@ -1,159 +1,256 @@
 // Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
+#include "base/text.h"
+#include "export/operator_fields.h"
 #include "export/operator_translator.h"
 #include "export/reasons.h"
 #include "export/versions.h"
 #include "export/writers.h"
+#include "export/yaml_nodes.h"
 
 #include <algorithm>
-#include <iterator>
+#include <array>
+#include <set>
+#include <utility>
 
 namespace halab::deploy {
 
 namespace {
 
-constexpr std::string_view prometheusValuesTemplate =
-    R"yaml(# For the chart kube-prometheus-stack @CHART@. Contains the settings for high availability, and your own alerts.
+constexpr std::string_view releaseValuesTemplate =
+    R"yaml(# For the chart kube-prometheus-stack @CHART@, installed as the release @NAME@.
+fullnameOverride: @FULLNAME@
+prometheusOperator:
+  # Set this to false if your cluster has an operator already.
+  enabled: true
+  # Keeps this operator away from the servers of others.
+  prometheusInstanceSelector: release=@NAME@
+  alertmanagerInstanceSelector: release=@NAME@
+  thanosRulerInstanceSelector: release=@NAME@
+
+@COMPONENTS@
+)yaml";
+
+constexpr std::string_view prometheusValuesTemplate = R"yaml(
 prometheus:
   prometheusSpec:
     image: {tag: @VERSION@}
     # The default of the chart is a single server.
     replicas: @REPLICAS@
-    @LABELS@
     # Never two on one node. If your cluster has only one node, use "soft".
     podAntiAffinity: hard
     @ZONES@
-    @GLOBAL@
-    retention: @RETENTION@
-    retentionSize: @SIZE@
-    @SECRETS@
-    @LISTS@
-    @JOBS@
+    @RESOURCES@
+    @FIELDS@
     # Keeps the samples when the pod is deleted.
     storageSpec:
       volumeClaimTemplate:
         spec:
-          resources:
-            requests: {storage: 20Gi}
+          @CLAIM@
+  @MONITOR@
   podDisruptionBudget:
-    enabled: true
+    enabled: @BUDGET@
   service:
     # The servers hold slightly different samples. Without affinity, graphs would jump at each refresh.
     sessionAffinity: ClientIP
-
 )yaml";
 
-constexpr std::string_view alertmanagerValuesTemplate = R"yaml(alertmanager:
+constexpr std::string_view alertmanagerValuesTemplate = R"yaml(
+alertmanager:
   alertmanagerSpec:
     image: {tag: @VERSION@}
     @WHY-THREE@
     replicas: @REPLICAS@
     podAntiAffinity: hard
     @ZONES@
-    retention: @RETENTION@
-    @SECRETS@
+    @RESOURCES@
+    # By default, every AlertmanagerConfig of the cluster would add its routes.
+    alertmanagerConfigSelector:
+      matchLabels: {release: @NAME@}
+    @FIELDS@
     storage:
       volumeClaimTemplate:
         spec:
-          resources:
-            requests: {storage: 1Gi}
-  @TEMPLATES@
+          @CLAIM@
+  @MONITOR@
   podDisruptionBudget:
-    enabled: true
+    enabled: @BUDGET@
     minAvailable: @LEAST@
-  # Your alertmanager.yml. Helm merges it into the chart's own file, which sends no notifications. The inhibition rules
-  # of the chart stay. "stringConfig" would not work here: it needs "tplConfig", and then Helm replaces {{ }} in texts.
+  # Helm merges this into the chart's own configuration, so it sets every key that the chart has a value for.
   config:
 )yaml";
 
-/// A Helm values template that disables Prometheus or Alertmanager. The chart starts both by default.
-constexpr std::string_view disabledProgramTemplate = R"yaml(# The chart starts one by default.
-@PROGRAM@:
-  enabled: false
-
-)yaml";
-
-constexpr std::string_view additionalRulesHeader =
-    R"yaml(# The chart already has a Watchdog and rules for its own servers.
-additionalPrometheusRulesMap:
-  high-availability:
-    groups:
-)yaml";
-
-constexpr std::string_view targetsConfigMapHeader =
-    R"yaml(# The target lists that jobs read. Prometheus notices changes by itself.
+constexpr std::string_view targetsConfigMapHeader = R"yaml(
+# The target lists that jobs read. Prometheus notices changes by itself.
 extraManifests:
 - apiVersion: v1
   kind: ConfigMap
   metadata:
-    name: prometheus-ha-targets
+    name: prometheus-@NAME@-targets
   data:
 )yaml";
-
-/// Escapes every "{{", because the chart evaluates extraManifests as a template.
-AnnotatedLines escapeHelmTemplates(AnnotatedLines lines)
-{
-    constexpr std::string_view open = "{{", quoted = "{{ \"{{\" }}";
-    for (AnnotatedLine& line : lines)
-        for (auto at = line.text.find(open); at != std::string::npos; at = line.text.find(open, at + quoted.size()))
-            line.text.replace(at, open.size(), quoted);
-    return lines;
-}
-
-void appendValueLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
 
 /// Rule group that alerts when a Prometheus stops. The chart discovers its servers, so a missing pod has no `up` series
 /// that could be 0. The rule therefore counts the running servers. The endpoint filter excludes each pod's config
 /// reloader, which the chart scrapes under the same job.
-constexpr std::string_view chartPrometheusDownRule = R"yaml(    - name: servers
-      rules:
-      - alert: PrometheusDown
-        expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
-        for: 5m
-        labels:
-          severity: @SEVERITY@
-        annotations:
-          summary: "Only {{ $value }} of @N@ Prometheus servers are up."
+constexpr std::string_view chartPrometheusDownRule = R"yaml(- name: servers
+  rules:
+  - alert: PrometheusDown
+    expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
+    for: 5m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "Only {{ $value }} of @N@ Prometheus servers are up."
 )yaml";
 
-/// Returns the `prometheus` section of values.yaml. Reports untranslatable settings in `exported`.
-AnnotatedLines prometheusValues(const ExportPlan& plan, ExportResult& exported)
+/// The parts that the chart installs unless they are disabled.
+constexpr auto chartComponents =
+    std::to_array<std::string_view>({"grafana", "kubeStateMetrics", "nodeExporter", "kubernetesServiceMonitors"});
+
+/// Returns the values that switch the chart's other parts and its rules on or off. They are all off, unless the input
+/// is a release of this chart.
+yaml::Node componentValues(const ExportPlan& plan)
 {
-    const ServerGroup& group = plan.prometheus;
-    const OperatorTranslator translator(plan, exported);
-    AnnotatedLines jobs; // the chart scrapes its own servers
-    for (const OperatorTranslator::Job& job : translator.jobs())
-        if (!job.isSelfMonitoring)
-            appendValueLines(jobs, job.text);
-    return annotateGeneratedText(fillPlaceholders(prometheusValuesTemplate,
-        {{"REPLICAS", std::to_string(group.size())}, {"LABELS", indentedText(translator.externalLabelsYaml(), 4)},
-            {"ZONES", zoneSpreadYaml(group, "", 4)}, {"GLOBAL", indentedText(translator.intervalsYaml(false), 4)},
-            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
-            {"SECRETS", indentedText(operatorSecretsYaml(plan.prometheusSecrets) + operatorFlagsYaml(group), 4)},
-            {"LISTS", targetFileEntries(group).empty() ? "" : "    configMaps: [prometheus-ha-targets]\n"},
-            {"JOBS", jobs.empty() ? "" : "    additionalScrapeConfigs:\n" + indentedText(textOf(jobs), 4)},
-            {"VERSION", std::string(versions::prometheus)}, {"CHART", std::string(versions::kubePrometheusStack)}}));
+    const auto& input =
+        (plan.prometheus.empty() ? plan.alertmanager : plan.prometheus).members.front().server->platform.chartValues;
+    const yaml::Node disabled = parseResolvedYaml("enabled: false");
+    yaml::Node out;
+    if (!input) {
+        out = parseResolvedYaml("defaultRules: {create: false}");
+        for (const std::string_view component : chartComponents)
+            ensureMember(out, component) = disabled;
+        return out;
+    }
+    for (const auto& [key, value] : input->members)
+        if (key.scalar == "defaultRules")
+            ensureMember(out, key.scalar) = value;
+        else if (memberText(&value, "enabled") == "false" && key.scalar != "alertmanager" &&
+            !key.scalar.starts_with("prometheus"))
+            ensureMember(out, key.scalar) = disabled;
+    return out;
 }
 
-/// Returns the `alertmanager` section of values.yaml.
-AnnotatedLines alertmanagerValues(const ExportPlan& plan)
+std::string escapeHelmTemplate(std::string text)
 {
-    const ServerGroup& group = plan.alertmanager;
+    replaceAll(text, "{{", escapedHelmBraces);
+    return text;
+}
+
+/// Returns the group's operator fields under the names that the chart has for them.
+std::string chartSpecYaml(const ServerGroup& group)
+{
+    yaml::Node fields = group.operatorFields;
+    for (const std::string label : {"replicaExternalLabelName", "prometheusExternalLabelName"})
+        if (memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
+            takeMember(fields, label);
+            ensureMember(fields, label + "Clear") = parseResolvedYaml("true");
+        }
+    if (yaml::Node alerting = takeMember(fields, "alerting"); !alerting.isNull())
+        ensureMember(fields, "alertingEndpoints") = takeMember(alerting, "alertmanagers");
+    const char* const withoutValue = group.kind == ServerKind::Prometheus ? "rules" : "enableFeatures";
+    if (yaml::Node value = takeMember(fields, withoutValue); !value.isNull())
+        ensureMember(ensureMember(fields, "additionalConfig"), withoutValue) = std::move(value);
+    return textOf(embeddableLines({}, fields));
+}
+
+/// Returns whether a job has only static targets, and all of them are exported servers.
+bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
+{
+    for (const yaml::Node& config : itemsOf(memberOf(&job, "static_configs")))
+        for (const yaml::Node& target : itemsOf(memberOf(&config, "targets")))
+            if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
+                !isAddressOfGroup(plan.alertmanager, target.scalar))
+                return false;
+    return !usesServiceDiscovery(job);
+}
+
+/// Returns additionalScrapeConfigs. The chart scrapes its servers itself, so a job for them stays only if a rule names
+/// it.
+std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>& jobs)
+{
+    const auto& setup = plan.prometheus.members.front().server->prometheus;
+    const std::string expressions = !setup ? ""
+                                           : joined(setup->recordingRules) +
+            joined(setup->alerts, "\n", [](const AlertRule& rule) { return rule.expression.value; });
+    std::string out;
+    for (const EmbeddedJob& job : jobs) {
+        const auto isNamed = [&](char before) { return expressions.find(before + job.name) != std::string::npos; };
+        if (!isSelfMonitoringJob(plan, job.node) || std::ranges::any_of(std::string_view("\"'|*"), isNamed))
+            out += textOf(job.lines);
+    }
+    return out.empty() ? out : "additionalScrapeConfigs:\n" + out;
+}
+
+/// Returns the TLS settings for the chart's ServiceMonitor of `group`, taken from the job that scrapes the group.
+std::string chartMonitorYaml(const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
+{
+    const std::string& host = group.members.front().host;
+    const auto job = std::ranges::find_if(
+        jobs, [&](const EmbeddedJob& candidate) { return textOf(candidate.lines).find(host) != std::string::npos; });
+    if (!group.web.hasTls || job == jobs.end())
+        return {};
+    yaml::Node tls = toOperatorTlsConfig(memberOf(&job->node, "tls_config"));
+    if (memberOf(&tls, "serverName") == nullptr)
+        ensureMember(tls, "serverName") = makeStringNode(host);
+    return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + indentedText(formatYaml(tls), 6);
+}
+
+/// Returns the `prometheus` or `alertmanager` section of values.yaml.
+AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
+{
+    if (group.empty())
+        return linesOf("\n# The chart starts one by default.\n" + programName(group.kind) + ":\n  enabled: false\n");
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
+        isPrometheus ? prometheusValuesTemplate : alertmanagerValuesTemplate,
+        {{"NAME", plan.platform.name},
+            {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
+            {"WHY-THREE", indentedText(threeReplicasComment(group), 4)}, {"REPLICAS", std::to_string(group.size())},
+            {"ZONES", zoneSpreadYaml(group, plan.platform.selectorOf(group.kind), 4)},
+            {"RESOURCES", kubernetesResourcesYaml(group, 4)}, {"CLAIM", claimSpecYaml(group, 10)},
+            {"BUDGET", group.size() > 1 ? "true" : "false # it would block every drain of the only pod"},
+            {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)},
+            {"MONITOR", chartMonitorYaml(group, jobs)},
+            {"FIELDS",
+                indentedText(
+                    escapeHelmTemplate(chartSpecYaml(group) + (isPrometheus ? chartJobsYaml(plan, jobs) : "")), 4)}}));
+    if (isPrometheus)
+        return out;
     const ConfigFiles& files = group.files.front();
-    std::string templates;
-    for (std::size_t i = 0; i + 1 < files.size(); ++i)
-        templates += "    " + files[i].path + ": |\n" + indentedText(textOf(files[i].lines), 6);
-    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(alertmanagerValuesTemplate,
-        {{"WHY-THREE", indentedText(threeReplicasComment(group), 4)}, {"REPLICAS", std::to_string(group.size())},
-            {"RETENTION", group.flagValue("data.retention", "120h")}, {"ZONES", zoneSpreadYaml(group, "", 4)},
-            {"SECRETS", indentedText(operatorSecretsYaml(plan.alertmanagerSecrets) + operatorFlagsYaml(group), 4)},
-            {"TEMPLATES", templates.empty() ? "" : "  templateFiles:\n" + templates},
-            {"VERSION", std::string(versions::alertmanager)},
-            {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)}}));
     AnnotatedLines configuration = files.back().lines;
-    if (!configuration.empty() && configuration.front().reason.text == reasons::sharedFile.text)
-        configuration.erase(configuration.begin()); // drop the "use the same file" header: a chart has only one
-    appendValueLines(out, indented(std::move(configuration), 4));
+    std::erase_if(
+        configuration, [](const AnnotatedLine& line) { return line.reason.text == reasons::sharedFile.text; });
+    appendLines(out, indented(embeddableLines(configuration, parseResolvedYaml(textOf(configuration))), 4));
+    if (files.size() > 1)
+        out.push_back({.text = "  templateFiles:"});
+    for (std::size_t i = 0; i + 1 < files.size(); ++i)
+        appendLines(out, indented(fileEntry(files[i].path, files[i].lines), 2));
+    return out;
+}
+
+/// `hasChartRules` means that the chart's own rules watch the servers and send the heartbeat.
+AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
+{
+    auto files = collectRuleFiles(plan.prometheus);
+    std::erase_if(files, [&](const EmbeddedRuleFile& file) { return file.isGenerated && hasChartRules; });
+    std::set<std::string> names;
+    bool countsServers = false; // an earlier export may have added the alert
+    for (const EmbeddedRuleFile& file : files) {
+        names.insert(file.name);
+        countsServers =
+            countsServers || textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos;
+    }
+    if (plan.prometheus.size() > 1 && !countsServers)
+        files.push_back({.name = claimResourceName("servers", names),
+            .groups = linesOf(fillPlaceholders(chartPrometheusDownRule,
+                {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}}))});
+    std::ranges::sort(files, {}, &EmbeddedRuleFile::name);
+    AnnotatedLines out = linesOf(files.empty() ? "" : "\nadditionalPrometheusRulesMap:\n");
+    for (EmbeddedRuleFile& file : files) {
+        appendLines(out, linesOf("  " + quotedForYaml(file.name) + ":\n    groups:\n"));
+        appendLines(out, indented(std::move(file.groups), 4));
+    }
     return out;
 }
 
@@ -161,55 +258,40 @@ AnnotatedLines alertmanagerValues(const ExportPlan& plan)
 
 void writeHelm(const ExportPlan& plan, ExportResult& out)
 {
-    AnnotatedLines values;
-    if (!plan.prometheus.empty())
-        values = prometheusValues(plan, out);
-    else
-        values = linesOf(fillPlaceholders(disabledProgramTemplate, {{"PROGRAM", "prometheus"}}));
-    if (!plan.alertmanager.empty())
-        appendValueLines(values, alertmanagerValues(plan));
-    else
-        appendValueLines(values, linesOf(fillPlaceholders(disabledProgramTemplate, {{"PROGRAM", "alertmanager"}})));
-    AnnotatedLines groups =
-        plan.prometheus.empty() ? AnnotatedLines{} : indented(collectRuleGroups(plan.prometheus, false), 4);
-    const auto isPrometheusDownAlert = [](const AnnotatedLine& line) {
-        return line.text.ends_with("- alert: PrometheusDown");
-    };
-    // an earlier export may already have added the alert
-    if (plan.prometheus.size() > 1 && std::ranges::none_of(groups, isPrometheusDownAlert)) {
-        groups.resize(groups.empty() ? 0 : groups.size() + 1);
-        appendValueLines(groups,
-            linesOf(fillPlaceholders(chartPrometheusDownRule,
-                {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}})));
+    const PlatformTraits& platform = plan.platform;
+    const std::string version(versions::kubePrometheusStack);
+    const yaml::Node components = componentValues(plan);
+    const bool hasChartRules = memberText(memberOf(&components, "defaultRules"), "create") != "false";
+    AnnotatedLines values = linesOf(fillPlaceholders(releaseValuesTemplate,
+        {{"CHART", version}, {"NAME", platform.name}, {"FULLNAME", platform.chartFullName},
+            {"COMPONENTS",
+                "# The chart's other parts and its own alerts are on only if you had them before.\n" +
+                    formatYaml(components)}}));
+    const auto jobs = plan.prometheus.empty() ? std::vector<EmbeddedJob>{} : collectScrapeJobs(plan.prometheus);
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        appendLines(values, programValues(plan, *group, jobs));
+    if (!plan.prometheus.empty()) {
+        appendLines(values, ruleValues(plan, hasChartRules));
+        if (const AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
+            appendLines(values,
+                linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
+                    indentedText(escapeHelmTemplate(textOf(lists)), 2)));
+        out.omissionNotes.emplace_back(
+            "A fixed list of the servers: the chart discovers them, so `up == 0` does not notice a missing pod. With "
+            "several replicas, the alert `PrometheusDown` in values.yaml does.");
     }
-    if (plan.heartbeatAlert != "Watchdog")
-        appendValueLines(values,
-            linesOf("\n# Your rules have a heartbeat of their own.\ndefaultRules:\n  disabled:\n    Watchdog: true\n"));
-    if (!groups.empty()) {
-        values.emplace_back();
-        appendValueLines(values, linesOf(additionalRulesHeader));
-        appendValueLines(values, std::move(groups));
-    }
-    if (AnnotatedLines lists = plan.prometheus.empty() ? AnnotatedLines{} : targetFileEntries(plan.prometheus);
-        !lists.empty()) {
-        if (!values.back().text.empty())
-            values.emplace_back();
-        appendValueLines(values, linesOf(targetsConfigMapHeader));
-        appendValueLines(values, indented(escapeHelmTemplates(std::move(lists)), 2));
-    }
-    out.trialPlan.prometheusDownAlert = plan.prometheus.size() > 1 ? "PrometheusDown" : "";
     out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
     reportDifferingExternalUrls(plan, out);
-    out.omissionNotes.emplace_back(
-        "The targets and rules with which the servers watch themselves: the chart has its own. "
-        "It discovers its servers, so `up == 0` does not notice a missing pod. The alert "
-        "`PrometheusDown` in values.yaml does.");
-    addOperatorVerificationSteps(plan, out,
-        "helm repo add prometheus-community https://prometheus-community.github.io/helm-charts && "
-        "helm upgrade --install monitoring prometheus-community/kube-prometheus-stack --version " +
-            std::string(versions::kubePrometheusStack) +
-            " --namespace monitoring --create-namespace --values values.yaml",
-        "monitoring-kube-prometheus-alertmanager");
+    out.prerequisites.emplace_back(
+        "Helm 3 or later, and the right to create resource definitions and cluster roles. If the cluster has a "
+        "prometheus-operator already, set `prometheusOperator.enabled` to `false` in values.yaml.");
+    if (memberOf(&components, "nodeExporter") == nullptr)
+        out.prerequisites.emplace_back("A namespace that allows privileged pods, for the chart's node exporter.");
+    const std::string release = platform.name +
+        " kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts --version " + version +
+        " --namespace " + platform.nameSpace + " --values values.yaml";
+    addKubernetesSteps(plan, out, "helm install " + release, "helm upgrade " + release);
+    out.removal.command = "helm uninstall " + platform.name + " --namespace " + platform.nameSpace;
 }
 
 } // namespace halab::deploy

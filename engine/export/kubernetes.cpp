@@ -10,9 +10,9 @@ namespace {
 
 constexpr std::string_view kustomizationTemplate = R"yaml(apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: monitoring
+# The namespace is not among the resources, so that removing them leaves it alone.
+namespace: @NAMESPACE@
 resources:
-- namespace.yaml
 @RESOURCES@
 # The generated names contain a hash of the content. If you change a file, the pods restart one by one.
 @GENERATORS@
@@ -23,24 +23,18 @@ images:
   newTag: @ALERTMANAGER@
 )yaml";
 
-constexpr std::string_view namespaceManifest = R"yaml(apiVersion: v1
-kind: Namespace
-metadata:
-  name: monitoring
-)yaml";
-
 constexpr std::string_view alertmanagerManifestTemplate = R"yaml(# Gives each Alertmanager its own name: @PODS@.
 # This is not a load balancer. Do not put one between Prometheus and the Alertmanagers.
 apiVersion: v1
 kind: Service
 metadata:
-  name: alertmanager
-  labels: {app.kubernetes.io/name: alertmanager}
+  name: @PREFIX@alertmanager
+  labels: @ALERTMANAGER-PODS@
 spec:
   clusterIP: None
   # The Alertmanagers must find each other before they are ready.
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: alertmanager}
+  selector: @ALERTMANAGER-PODS@
   ports:
   - {name: web, port: 9093}
   # Gossip needs both: UDP for probes, TCP for full state syncs.
@@ -50,20 +44,20 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: alertmanager
+  name: @PREFIX@alertmanager
 spec:
   # Draining nodes stops only one Alertmanager at a time.
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: alertmanager}
+    matchLabels: @ALERTMANAGER-PODS@
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: alertmanager
-  labels: {app.kubernetes.io/name: alertmanager}
+  name: @PREFIX@alertmanager
+  labels: @ALERTMANAGER-PODS@
 spec:
-  serviceName: alertmanager
+  serviceName: @PREFIX@alertmanager
   replicas: @REPLICAS@
   # Numbers the pods from 1, as in the lab. This needs Kubernetes 1.27. Older versions start with 0. Then also change
   # the numbers in the configuration.
@@ -72,10 +66,10 @@ spec:
   # A new pod has time to get the notification log before the next one stops.
   minReadySeconds: 30
   selector:
-    matchLabels: {app.kubernetes.io/name: alertmanager}
+    matchLabels: @ALERTMANAGER-PODS@
   template:
     metadata:
-      labels: {app.kubernetes.io/name: alertmanager}
+      labels: @ALERTMANAGER-PODS@
     spec:
       automountServiceAccountToken: false
       affinity:
@@ -85,7 +79,7 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - topologyKey: kubernetes.io/hostname
             labelSelector:
-              matchLabels: {app.kubernetes.io/name: alertmanager}
+              matchLabels: @ALERTMANAGER-PODS@
       @ZONES@
       securityContext:
         runAsNonRoot: true
@@ -102,27 +96,29 @@ spec:
         - --storage.path=/alertmanager
         @MORE@
         # Without this flag, Alertmanager looks for a private address. In some clusters, pods have none.
-        - --cluster.advertise-address=$(POD_IP):9094
+        # The brackets suit IPv4 and IPv6.
+        - --cluster.advertise-address=[$(POD_IP)]:9094
         @PEERS@
         # Pod addresses are reused. The label keeps Alertmanagers of other clusters out. The timeout makes Alertmanager
         # forget a dead address after 5 minutes, not after 6 hours.
-        - --cluster.label=monitoring/alertmanager
+        - --cluster.label=@NAMESPACE@/@PREFIX@alertmanager
         - --cluster.reconnect-timeout=5m
         env:
+        - name: POD_NAME
+          valueFrom: {fieldRef: {fieldPath: metadata.name}}
         - name: POD_IP
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
+        @ENV@
         ports:
         - {name: web, containerPort: 9093}
         - {name: gossip-tcp, containerPort: 9094, protocol: TCP}
         - {name: gossip-udp, containerPort: 9094, protocol: UDP}
         readinessProbe:
-          httpGet: {path: @PATH@/-/ready, port: web}
+          @READY@
         livenessProbe:
-          httpGet: {path: @PATH@/-/healthy, port: web}
+          @HEALTHY@
           failureThreshold: 10
-        resources:
-          requests: {cpu: 10m, memory: 64Mi}
-          limits: {memory: 256Mi}
+        @RESOURCES@
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -138,19 +134,18 @@ spec:
   - metadata: {name: data}
     spec:
       accessModes: [ReadWriteOnce]
-      resources:
-        requests: {storage: 1Gi}
+      @CLAIM@
 )yaml";
 
 constexpr std::string_view prometheusManifestTemplate = R"yaml(# Gives each server its own name: @PODS@.
 apiVersion: v1
 kind: Service
 metadata:
-  name: prometheus
-  labels: {app.kubernetes.io/name: prometheus}
+  name: @PREFIX@prometheus
+  labels: @PROMETHEUS-PODS@
 spec:
   clusterIP: None
-  selector: {app.kubernetes.io/name: prometheus}
+  selector: @PROMETHEUS-PODS@
   ports:
   - {name: web, port: 9090}
 ---
@@ -158,40 +153,40 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: prometheus-query
-  labels: {app.kubernetes.io/name: prometheus}
+  name: @PREFIX@prometheus-query
+  labels: @PROMETHEUS-PODS@
 spec:
   sessionAffinity: ClientIP
-  selector: {app.kubernetes.io/name: prometheus}
+  selector: @PROMETHEUS-PODS@
   ports:
   - {name: web, port: 9090, targetPort: web}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: prometheus
+  name: @PREFIX@prometheus
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: prometheus}
+    matchLabels: @PROMETHEUS-PODS@
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: prometheus
-  labels: {app.kubernetes.io/name: prometheus}
+  name: @PREFIX@prometheus
+  labels: @PROMETHEUS-PODS@
 spec:
-  serviceName: prometheus
+  serviceName: @PREFIX@prometheus
   replicas: @REPLICAS@
   ordinals: {start: 1}
   podManagementPolicy: Parallel
   # A new server has time to scrape and evaluate before the next one stops.
   minReadySeconds: 120
   selector:
-    matchLabels: {app.kubernetes.io/name: prometheus}
+    matchLabels: @PROMETHEUS-PODS@
   template:
     metadata:
-      labels: {app.kubernetes.io/name: prometheus}
+      labels: @PROMETHEUS-PODS@
     spec:
       @ACCOUNT@
       affinity:
@@ -199,7 +194,7 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - topologyKey: kubernetes.io/hostname
             labelSelector:
-              matchLabels: {app.kubernetes.io/name: prometheus}
+              matchLabels: @PROMETHEUS-PODS@
       @ZONES@
       securityContext:
         runAsNonRoot: true
@@ -215,28 +210,26 @@ spec:
         - --config.file=/etc/prometheus/prometheus.yml
         - --storage.tsdb.path=/prometheus
         - --storage.tsdb.retention.time=@RETENTION@
-        # Deletes the oldest blocks before the volume is full.
-        - --storage.tsdb.retention.size=@SIZE@
+        @SIZE@
         @MORE@
         env:
         # Becomes the label that tells @THEM@ apart. Everything else is the same.
         - name: REPLICA
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
+        @ENV@
         ports:
         - {name: web, containerPort: 9090}
         # Replaying the write-ahead log can take minutes. Until then, Kubernetes must not restart the server.
         startupProbe:
-          httpGet: {path: @PATH@/-/ready, port: web}
+          @READY@
           periodSeconds: 15
           failureThreshold: 60
         readinessProbe:
-          httpGet: {path: @PATH@/-/ready, port: web}
+          @READY@
         livenessProbe:
-          httpGet: {path: @PATH@/-/healthy, port: web}
+          @HEALTHY@
           failureThreshold: 6
-        resources:
-          requests: {cpu: 100m, memory: 512Mi}
-          limits: {memory: 2Gi}
+        @RESOURCES@
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -252,8 +245,7 @@ spec:
   - metadata: {name: data}
     spec:
       accessModes: [ReadWriteOnce]
-      resources:
-        requests: {storage: 20Gi}
+      @CLAIM@
 )yaml";
 
 constexpr std::string_view networkPolicyManifest =
@@ -261,20 +253,20 @@ constexpr std::string_view networkPolicyManifest =
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: alertmanager
+  name: @PREFIX@alertmanager
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: alertmanager}
+    matchLabels: @ALERTMANAGER-PODS@
   policyTypes: [Ingress]
   ingress:
   - from:
     - podSelector:
-        matchLabels: {app.kubernetes.io/name: prometheus}
+        matchLabels: @PROMETHEUS-PODS@
     ports:
     - {port: web, protocol: TCP}
   - from:
     - podSelector:
-        matchLabels: {app.kubernetes.io/name: alertmanager}
+        matchLabels: @ALERTMANAGER-PODS@
     ports:
     # Gossip needs both. With only one, the Alertmanagers lose each other.
     - {port: gossip-tcp, protocol: TCP}
@@ -293,21 +285,24 @@ std::string formatConfigFileList(const ServerGroup& group)
 
 std::string secretGeneratorEntry(const std::vector<std::string>& secretFiles, const std::string& program)
 {
-    const auto list = joined(secretFiles, ", ", [](const std::string& name) { return "secrets/" + name; });
-    return secretFiles.empty() ? "" : "- name: " + program + "-secrets\n  files: [" + list + "]\n";
+    const auto list =
+        joined(secretFiles, ", ", [&](const std::string& name) { return "secrets/" + program + "/" + name; });
+    return secretFiles.empty() ? "" : "- name: @PREFIX@" + program + "-secrets\n  files: [" + list + "]\n";
 }
 
 std::string kustomizeGenerators(const ExportPlan& plan)
 {
     std::string out;
     if (!plan.prometheus.empty())
-        out = "configMapGenerator:\n- name: prometheus\n  files: [" + formatConfigFileList(plan.prometheus) + "]\n";
+        out = "configMapGenerator:\n- name: @PREFIX@prometheus\n  files: [" + formatConfigFileList(plan.prometheus) +
+            "]\n";
     std::string secrets;
     if (!plan.alertmanager.empty())
-        secrets = "# A Secret, because the URLs of receivers are usually secret.\n- name: alertmanager\n  files: [" +
+        secrets =
+            "# A Secret, because the URLs of receivers are usually secret.\n- name: @PREFIX@alertmanager\n  files: [" +
             formatConfigFileList(plan.alertmanager) + "]\n";
-    secrets += secretGeneratorEntry(plan.alertmanagerSecrets, "alertmanager") +
-        secretGeneratorEntry(plan.prometheusSecrets, "prometheus");
+    secrets += secretGeneratorEntry(plan.alertmanager.secretFiles, "alertmanager") +
+        secretGeneratorEntry(plan.prometheus.secretFiles, "prometheus");
     return out + (secrets.empty() ? "" : "secretGenerator:\n" + secrets);
 }
 
@@ -315,10 +310,10 @@ std::string kustomizeGenerators(const ExportPlan& plan)
 /// configuration and secret files.
 std::string configVolumeSource(const std::vector<std::string>& secrets, bool isPrometheus)
 {
-    const std::string name = isPrometheus ? "prometheus" : "alertmanager";
+    const std::string name = isPrometheus ? "@PREFIX@prometheus" : "@PREFIX@alertmanager";
     if (secrets.empty())
-        return isPrometheus ? "        configMap: {name: prometheus}\n"
-                            : "        secret: {secretName: alertmanager}\n";
+        return isPrometheus ? "        configMap: {name: @PREFIX@prometheus}\n"
+                            : "        secret: {secretName: @PREFIX@alertmanager}\n";
     std::string out = "        projected:\n          sources:\n          - " +
         std::string(isPrometheus ? "configMap" : "secret") + ": {name: " + name +
         "}\n          - secret:\n              name: " + name + "-secrets\n              items:\n";
@@ -330,20 +325,41 @@ std::string configVolumeSource(const std::vector<std::string>& secrets, bool isP
 /// Returns the --web.external-url value for the pods of `group`. If the user set the same URL on all servers, returns
 /// that URL. Otherwise, if the servers have a path prefix, returns a per-pod URL, because a prefix requires the flag.
 /// Returns an empty string if the flag is not needed.
-std::string podExternalUrl(const ServerGroup& group)
+std::string podExternalUrl(const ExportPlan& plan, const ServerGroup& group)
 {
     std::string url = sharedExternalUrl(group);
     const std::string path = externalUrlPath(group);
     if (!url.empty() || path.empty())
         return url;
-    return (group.kind == ServerKind::Prometheus ? "http://$(REPLICA).prometheus:9090" : "http://$(POD_IP):9093") +
-        path;
+    return group.web.urlPrefix() +
+        plan.platform.hostNameOf(group.kind, group.kind == ServerKind::Prometheus ? "$(REPLICA)" : "$(POD_NAME)") +
+        ":" + std::to_string(defaultWebPort(group.kind)) + path;
+}
+
+std::string renderProbeAction(const ServerGroup& group, const std::string& path)
+{
+    if (group.web.mayNeedCredentials)
+        return "tcpSocket: {port: web} # an HTTP probe has no credentials";
+    return "httpGet: {path: " + routePrefixOf(group) + path + ", port: web" +
+        (group.web.hasTls ? ", scheme: HTTPS}" : "}");
+}
+
+/// Adds a file after filling in the names and labels of this export.
+void addManifestFile(const ExportPlan& plan, ExportResult& out, const std::string& path, std::string_view text)
+{
+    const PlatformTraits& platform = plan.platform;
+    addGeneratedFile(out, path,
+        fillPlaceholders(text,
+            {{"PREFIX", platform.namePrefix}, {"NAMESPACE", platform.nameSpace},
+                {"PROMETHEUS-PODS", platform.selectorOf(ServerKind::Prometheus)},
+                {"ALERTMANAGER-PODS", platform.selectorOf(ServerKind::Alertmanager)}}));
 }
 
 std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group)
 {
-    const std::string url = podExternalUrl(group);
+    const std::string url = podExternalUrl(plan, group);
     const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const std::string size = group.flagValue("storage.tsdb.retention.size", "");
     std::string pods, peers;
     for (const PlannedServer& member : group.members) {
         pods.append(pods.empty() ? "" : ", ").append(member.host);
@@ -352,17 +368,24 @@ std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group
     }
     return fillPlaceholders(isPrometheus ? prometheusManifestTemplate : alertmanagerManifestTemplate,
         {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(group.size())},
-            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
+            {"RETENTION", retentionTime(group)},
+            {"SIZE",
+                size.empty() ? ""
+                             : "        # Deletes the oldest blocks before the volume is full.\n        - "
+                               "--storage.tsdb.retention.size=" +
+                        size + "\n"},
             {"THEM", group.size() == 2 ? "the two" : "them"}, {"THE-TWO", group.size() == 2 ? "The two" : "They"},
             {"MORE",
                 formatExtraFlags(group, "        - @A@\n", quotedForYaml) +
                     (url.empty() ? "" : "        - " + quotedForYaml("--web.external-url=" + url) + "\n")},
-            {"PATH", routePrefixOf(group)}, {"ZONES", zoneSpreadYaml(group, "", 6)},
+            {"READY", renderProbeAction(group, "/-/ready")}, {"HEALTHY", renderProbeAction(group, "/-/healthy")},
+            {"ZONES", zoneSpreadYaml(group, plan.platform.selectorOf(group.kind), 6)},
+            {"RESOURCES", kubernetesResourcesYaml(group, 8)}, {"CLAIM", claimSpecYaml(group, 6)},
+            {"ENV", formatEnvironment(group, "        - {name: @K@, value: '@V@'}\n")},
             {"ACCOUNT",
-                usesInClusterDiscovery(plan) ? "      serviceAccountName: prometheus\n"
+                usesInClusterDiscovery(plan) ? "      serviceAccountName: @PREFIX@prometheus\n"
                                              : "      automountServiceAccountToken: false\n"},
-            {"CONFIG",
-                configVolumeSource(isPrometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets, isPrometheus)}});
+            {"CONFIG", configVolumeSource(group.secretFiles, isPrometheus)}});
 }
 
 } // namespace
@@ -376,15 +399,17 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
         const std::string name = group->kind == ServerKind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
         resources += "- " + name + "\n";
         const bool isPrometheus = group->kind == ServerKind::Prometheus;
-        addGeneratedFile(out, name,
-            renderGroupManifest(plan, *group) + (isPrometheus ? discoveryRbacManifests(plan, "prometheus", true) : ""));
+        addManifestFile(plan, out, name,
+            renderGroupManifest(plan, *group) +
+                (isPrometheus ? discoveryRbacManifests(plan, plan.platform.statefulSetOf(group->kind), true) : ""));
     }
     if (!plan.alertmanager.empty()) {
         resources += "- network-policy.yaml\n";
-        addGeneratedFile(out, "network-policy.yaml", networkPolicyManifest);
+        out.prerequisites.emplace_back("A rule in `network-policy.yaml` for each other client of the Alertmanagers, "
+                                       "such as Grafana or an Ingress. It lets only these Prometheus servers in.");
+        addManifestFile(plan, out, "network-policy.yaml", networkPolicyManifest);
     }
-    addGeneratedFile(out, "namespace.yaml", namespaceManifest);
-    addGeneratedFile(out, "kustomization.yaml",
+    addManifestFile(plan, out, "kustomization.yaml",
         fillPlaceholders(kustomizationTemplate,
             {{"RESOURCES", resources}, {"GENERATORS", kustomizeGenerators(plan)},
                 {"PROMETHEUS", std::string(versions::prometheus)},
@@ -392,17 +417,9 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 
-    const std::string kubectl = "kubectl --namespace monitoring ";
-    addVerificationSteps(plan, out,
-        {.deployCommand = "kubectl apply --kustomize .",
-            .execPrefix = kubectl + "exec @NAME@ -- ",
-            .logs = "",
-            .stop = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size() - 1),
-            .start = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size()),
-            .reload = "kubectl apply --kustomize ."});
-    if (!plan.prometheus.empty())
-        out.verificationSteps.push_back({kubectl + "port-forward prometheus-1 9090",
-            "Now the web page of prometheus-1 is at http://127.0.0.1:9090" + routePrefixOf(plan.prometheus) + "."});
+    addKubernetesSteps(plan, out, "kubectl create --dry-run=server --kustomize . && kubectl apply --kustomize .",
+        "kubectl apply --kustomize .");
+    out.removal.command = "kubectl delete --kustomize .";
 }
 
 } // namespace halab::deploy

@@ -64,6 +64,25 @@ void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& mac
     }
 }
 
+/// Names each machine as in the design, as far as that is a safe and unique file name. Numbers the others.
+std::vector<std::string> chooseMachineNames(const std::vector<ServerPlacement>& machines)
+{
+    std::set<std::string> taken{"", "hosts", "etc", "secrets"}; // these mean something else in an export
+    std::vector<std::string> out;
+    for (const ServerPlacement& machine : machines) {
+        std::string name = machine.machine;
+        std::ranges::replace_if(
+            name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+        name.erase(0, name.find_first_not_of("-."));
+        out.push_back(taken.insert(name).second ? name : "");
+    }
+    for (std::size_t i = 0; i < out.size(); ++i)
+        for (std::size_t number = i + 1; out[i].empty(); ++number)
+            if (const std::string name = "machine-" + std::to_string(number); taken.insert(name).second)
+                out[i] = name;
+    return out;
+}
+
 } // namespace
 
 const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
@@ -77,23 +96,24 @@ void assignMachines(ExportPlan& plan)
     addDesignedMachines(plan);
     assignGroupToMachines(plan.prometheus, plan.machinePlacements);
     assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
+    plan.machineNames = chooseMachineNames(plan.machinePlacements);
 }
 
-std::size_t machinesNeeded(const Deployment& deployment)
+std::vector<std::string> exportedMachineNames(const Deployment& deployment)
 {
     ExportPlan plan;
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const DeployedServer* server : deployment.serversOfKind(group->kind))
             group->members.push_back({.server = server, .name = {}, .host = {}});
     assignMachines(plan);
-    return plan.machineCount();
+    return plan.machineNames;
 }
 
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out)
 {
     if (plan.platform.hasTestReceiver) // single-machine target; its README says so
         return;
-    const auto nameOf = [](std::size_t machine) { return "machine-" + std::to_string(machine + 1); };
+    const auto nameOf = [&](std::size_t machine) { return plan.machineNames[machine]; };
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members) {
             const std::string designedMachine = designedPlacement(member).machine;
@@ -107,10 +127,10 @@ void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, 
         if (const std::string& name = plan.machinePlacements[i].machine; !name.empty() && name != nameOf(i))
             renamed.push_back("`" + name + "` is `" + nameOf(i) + "`");
     if (!renamed.empty())
-        out.changeNotes.push_back("The machines have numbers here: " + joined(renamed) + ".");
+        out.changeNotes.push_back("These machine names cannot be file names: " + joined(renamed) + ".");
 }
 
-std::string zoneSpreadYaml(const ServerGroup& group, std::string_view labels, std::size_t indent)
+std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, std::size_t indent)
 {
     std::set<std::string> zones;
     for (const PlannedServer& member : group.members)
@@ -126,12 +146,10 @@ std::string zoneSpreadYaml(const ServerGroup& group, std::string_view labels, st
 @_@  minDomains: @N@
 @_@  whenUnsatisfiable: DoNotSchedule
 @_@  labelSelector:
-@_@    matchLabels: {app.kubernetes.io/name: @NAME@@MORE@}
+@_@    matchLabels: @SELECTOR@
 )";
     return fillPlaceholders(text,
-        {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())},
-            {"NAME", group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"},
-            {"MORE", std::string(labels)}});
+        {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())}, {"SELECTOR", std::string(selector)}});
 }
 
 } // namespace halab::deploy

@@ -4,10 +4,11 @@
 #include "export/reasons.h"
 #include "export/versions.h"
 #include "export/writers.h"
+#include "export/yaml_nodes.h"
 
 #include <algorithm>
 #include <array>
-#include <iterator>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -20,17 +21,14 @@ constexpr std::string_view alertmanagerResourceTemplate =
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
 metadata:
-  name: ha
-  namespace: monitoring
+  name: @NAME@
+  namespace: @NAMESPACE@
 spec:
   version: @VERSION@
   @WHY-THREE@
   replicas: @REPLICAS@
-  configSecret: alertmanager-ha
-  @SECRETS@
-  @MORE@
-  # Must be longer than every repeat_interval. Otherwise forgotten notifications are sent again.
-  retention: @RETENTION@
+  configSecret: alertmanager-@NAME@
+  @FIELDS@
   @WRITABLE@
   affinity:
     podAntiAffinity:
@@ -39,87 +37,89 @@ spec:
       requiredDuringSchedulingIgnoredDuringExecution:
       - topologyKey: kubernetes.io/hostname
         labelSelector:
-          matchLabels: {app.kubernetes.io/name: alertmanager, alertmanager: ha}
+          matchLabels: @PODS@
   @ZONES@
-  resources:
-    requests: {cpu: 10m, memory: 64Mi}
-    limits: {memory: 256Mi}
+  @RESOURCES@
   # Keeps silences and the notification log when the pods are deleted.
   storage:
     volumeClaimTemplate:
       spec:
-        resources:
-          requests: {storage: 1Gi}
+        @CLAIM@
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: alertmanager-ha
-  namespace: monitoring
+  name: alertmanager-@NAME@
+  namespace: @NAMESPACE@
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: alertmanager, alertmanager: ha}
+    matchLabels: @PODS@
+---
+# Prometheus sends alerts to each pod behind this Service. The operator's own Service would also select all other
+# Alertmanagers of the namespace.
+apiVersion: v1
+kind: Service
+metadata:
+  name: alertmanager-@NAME@
+  namespace: @NAMESPACE@
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: @PODS@
+  ports:
+  - {name: web, port: 9093, targetPort: web}
 ---
 # Contains alertmanager.yml. An AlertmanagerConfig would not work here: it adds a namespace matcher to each route, and
 # these alerts have no namespace.
 apiVersion: v1
 kind: Secret
 metadata:
-  name: alertmanager-ha
-  namespace: monitoring
+  name: alertmanager-@NAME@
+  namespace: @NAMESPACE@
 stringData:
 )yaml";
 
 constexpr std::string_view prometheusResourceTemplate = R"yaml(apiVersion: monitoring.coreos.com/v1
 kind: Prometheus
 metadata:
-  name: ha
-  namespace: monitoring
+  name: @NAME@
+  namespace: @NAMESPACE@
 spec:
   version: @VERSION@
   # @WHO@
   replicas: @REPLICAS@
-  @GLOBAL@
-  retention: @RETENTION@
-  retentionSize: @SIZE@
-  @ALERTING@
-  @SECRETS@
-  @LISTS@
-  @JOBS@
-  serviceAccountName: prometheus-ha
+  @FIELDS@
+  serviceAccountName: prometheus-@NAME@
   @WRITABLE@
   ruleSelector:
-    matchLabels: {prometheus: ha}
+    matchLabels: {app.kubernetes.io/instance: halab-@NAME@}
   scrapeConfigSelector:
-    matchLabels: {prometheus: ha}
+    matchLabels: {app.kubernetes.io/instance: halab-@NAME@}
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
       - topologyKey: kubernetes.io/hostname
         labelSelector:
-          matchLabels: {app.kubernetes.io/name: prometheus, prometheus: ha}
+          matchLabels: @PODS@
   @ZONES@
   # A new server has time to scrape and evaluate before the next one stops.
   minReadySeconds: 120
-  resources:
-    requests: {cpu: 100m, memory: 512Mi}
-    limits: {memory: 2Gi}
+  @RESOURCES@
   storage:
     volumeClaimTemplate:
       spec:
-        resources:
-          requests: {storage: 20Gi}
+        @CLAIM@
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: prometheus-ha
-  namespace: monitoring
+  name: prometheus-@NAME@
+  namespace: @NAMESPACE@
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: prometheus, prometheus: ha}
+    matchLabels: @PODS@
 ---
 )yaml";
 
@@ -135,29 +135,19 @@ constexpr std::string_view podSecurityContext =
     seccompProfile: {type: RuntimeDefault}
 )yaml";
 
-constexpr std::string_view prometheusRuleHeader = R"yaml(apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: ha
-  namespace: monitoring
-  labels: {prometheus: ha}
-spec:
-  groups:
-)yaml";
-
-constexpr std::string_view serviceAccountManifests = R"yaml(---
-# Prometheus needs these rights to find the Alertmanagers behind alertmanager-operated.
+constexpr std::string_view serviceAccountManifests =
+    R"yaml(# Prometheus needs these rights to find the Alertmanagers behind their Service.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: prometheus-ha
-  namespace: monitoring
+  name: prometheus-@NAME@
+  namespace: @NAMESPACE@
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: prometheus-ha
-  namespace: monitoring
+  name: prometheus-@NAME@
+  namespace: @NAMESPACE@
 rules:
 - apiGroups: [""]
   resources: [services, endpoints, pods]
@@ -169,149 +159,120 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: prometheus-ha
-  namespace: monitoring
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: prometheus-ha}
+  name: prometheus-@NAME@
+  namespace: @NAMESPACE@
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: prometheus-@NAME@}
 subjects:
-- {kind: ServiceAccount, name: prometheus-ha, namespace: monitoring}
+- {kind: ServiceAccount, name: prometheus-@NAME@, namespace: @NAMESPACE@}
 )yaml";
 
-/// Converts a job name into a valid Kubernetes resource name.
-std::string toResourceName(std::string_view job)
+/// Fills in a template for the resource of `group`.
+AnnotatedLines renderOperatorTemplate(
+    const ExportPlan& plan, const ServerGroup& group, std::string_view text, const yaml::Node& fields)
 {
-    std::string out;
-    for (const char c : job)
-        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
-            out += c;
-        else if (c >= 'A' && c <= 'Z')
-            out += static_cast<char>(c - 'A' + 'a');
-        else if (!out.empty() && out.back() != '-')
-            out += '-';
-    while (out.ends_with('-'))
-        out.pop_back();
-    return out.empty() ? "job" : out.substr(0, 60);
+    const std::string pods = plan.platform.selectorOf(group.kind);
+    return annotateGeneratedText(fillPlaceholders(text,
+        {{"NAME", plan.platform.name}, {"NAMESPACE", plan.platform.nameSpace}, {"PODS", pods},
+            {"WHO",
+                group.size() == 1
+                    ? "A single server."
+                    : "The servers are independent: each one scrapes all targets and evaluates all rules."},
+            {"WHY-THREE", indentedText(threeReplicasComment(group), 2)}, {"REPLICAS", std::to_string(group.size())},
+            {"WRITABLE", std::string(podSecurityContext)}, {"ZONES", zoneSpreadYaml(group, pods, 2)},
+            {"RESOURCES", kubernetesResourcesYaml(group, 2)}, {"CLAIM", claimSpecYaml(group, 8)},
+            {"VERSION",
+                std::string(group.kind == ServerKind::Prometheus ? versions::prometheus : versions::alertmanager)},
+            {"FIELDS", indentedText(formatYaml(fields), 2)}}));
 }
 
-std::string renderScrapeConfig(const OperatorTranslator::Job& job, const std::string& name)
+/// Returns an object that belongs to the Prometheus resource, with `body` under the top-level key `section`.
+AnnotatedLines renderOwnedObject(const ExportPlan& plan, const std::string& apiVersion, const std::string& kind,
+    const std::string& name, const std::string& section, AnnotatedLines body)
 {
-    static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> keyMapping{
-        {{"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"}, {"metrics_path", "metricsPath"},
-            {"scheme", "scheme"}}};
-    std::string out = "apiVersion: monitoring.coreos.com/v1alpha1\nkind: ScrapeConfig\nmetadata:\n  name: " + name +
-        "\n  namespace: monitoring\n  labels: {prometheus: ha}\nspec:\n  jobName: " + quotedForYaml(job.name) + "\n";
-    for (const auto& [prometheusKey, operatorKey] : keyMapping)
-        if (const yaml::Node* value = job.node->find(prometheusKey))
-            out += "  " + std::string(operatorKey) + ": " + quotedForYaml(value->scalar) + "\n";
-    out += "  staticConfigs:\n";
-    const yaml::Node* configs = job.node->find("static_configs");
-    for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
-        out += "  - targets:\n";
-        if (const yaml::Node* targets = configs->items[i].find("targets"))
-            for (const yaml::Node& target : targets->items)
-                out += "    - " + quotedForYaml(target.scalar) + "\n";
-        const yaml::Node* labels = configs->items[i].find("labels");
-        out += labels != nullptr ? "    labels:\n" : "";
-        for (std::size_t k = 0; labels != nullptr && k < labels->members.size(); ++k)
-            out += "      " + quotedForYaml(labels->members[k].key.scalar) + ": " +
-                quotedForYaml(labels->members[k].value.scalar) + "\n";
-    }
-    return out + "---\n";
+    AnnotatedLines out = linesOf("apiVersion: " + apiVersion + "\nkind: " + kind + "\nmetadata:\n  name: " + name +
+        "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {app.kubernetes.io/instance: halab-" +
+        plan.platform.name + "}\n" + section + ":\n");
+    appendLines(out, std::move(body));
+    out.push_back({.text = "---"});
+    return out;
 }
 
-void appendManifestLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
+/// Returns the spec of a ScrapeConfig for a job with only static targets and basic settings, or std::nullopt.
+std::optional<yaml::Node> toScrapeConfigSpec(yaml::Node job)
+{
+    static constexpr auto fields = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"job_name", "jobName"}, {"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"},
+            {"metrics_path", "metricsPath"}, {"scheme", "scheme"}, {"static_configs", "staticConfigs"}});
+    yaml::Node spec;
+    for (const auto& [key, field] : fields)
+        if (yaml::Node value = takeMember(job, key); !value.isNull())
+            ensureMember(spec, field) = std::move(value);
+    // The resource needs a non-empty set of targets, and its jobName would overwrite a label `job`.
+    const auto fitsResource = [](const yaml::Node& config) {
+        const auto& targets = itemsOf(memberOf(&config, "targets"));
+        std::set<std::string> distinct;
+        for (const yaml::Node& target : targets)
+            distinct.insert(target.scalar);
+        return !targets.empty() && distinct.size() == targets.size() && memberAt(&config, "labels.job") == nullptr &&
+            config.find("labels") == memberOf(&config, "labels");
+    };
+    if (!job.members.empty() || !std::ranges::all_of(itemsOf(memberOf(&spec, "staticConfigs")), fitsResource))
+        return std::nullopt;
+    convertToStrings(spec);
+    return spec;
+}
 
 AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
 {
     const ServerGroup& group = plan.alertmanager;
-    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(alertmanagerResourceTemplate,
-        {{"WHY-THREE", indentedText(threeReplicasComment(group), 2)}, {"REPLICAS", std::to_string(group.size())},
-            {"SECRETS", indentedText(operatorSecretsYaml(plan.alertmanagerSecrets), 2)},
-            {"WRITABLE", std::string(podSecurityContext)}, {"MORE", indentedText(operatorFlagsYaml(group), 2)},
-            {"ZONES", zoneSpreadYaml(group, ", alertmanager: ha", 2)},
-            {"RETENTION", group.flagValue("data.retention", "120h")},
-            {"VERSION", std::string(versions::alertmanager)}}));
+    AnnotatedLines out = renderOperatorTemplate(plan, group, alertmanagerResourceTemplate, group.operatorFields);
     const ConfigFiles& files = group.files.front();
-    for (std::size_t i = files.size(); i-- > 0;) { // main configuration first
-        const std::string name = files[i].path == "alertmanager.yml" ? "alertmanager.yaml" : files[i].path;
-        appendManifestLines(out, linesOf("  " + name + ": |\n"));
-        appendManifestLines(out, indented(files[i].lines, 4));
-    }
+    appendLines(out, fileEntry("alertmanager.yaml", files.back().lines));
+    for (std::size_t i = 0; i + 1 < files.size(); ++i)
+        appendLines(out, fileEntry(files[i].path, files[i].lines));
     return out;
 }
 
-/// Returns the Prometheus Operator manifests for the scrape jobs. A job with only static targets and basic settings
-/// becomes a ScrapeConfig resource. All other jobs are copied verbatim into a Secret.
-AnnotatedLines renderScrapeJobs(const OperatorTranslator& translator)
-{
-    constexpr std::string_view headerComment =
-        "# These targets are listed by name. With discovery, a missing pod would "
-        "disappear from the list, and no alert would fire.\n";
-    AnnotatedLines out, additionalJobs;
-    std::set<std::string> names;
-    for (const OperatorTranslator::Job& job : translator.jobs()) {
-        if (!job.isSimple) {
-            appendManifestLines(additionalJobs, indented(job.text, 4));
-            continue;
-        }
-        std::string name = toResourceName(job.name);
-        while (!names.insert(name).second)
-            name += "-2";
-        appendManifestLines(
-            out, linesOf((out.empty() ? std::string(headerComment) : std::string()) + renderScrapeConfig(job, name)));
-    }
-    if (!additionalJobs.empty()) {
-        appendManifestLines(out,
-            linesOf("apiVersion: v1\nkind: Secret\nmetadata:\n  name: prometheus-ha-jobs\n  namespace: "
-                    "monitoring\nstringData:\n  "
-                    "jobs.yaml: |\n"));
-        appendManifestLines(out, std::move(additionalJobs));
-        appendManifestLines(out, linesOf("---\n"));
-    }
-    return out;
-}
-
-AnnotatedLines renderPrometheusResources(const ExportPlan& plan, ExportResult& exported)
+AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
 {
     const ServerGroup& group = plan.prometheus;
-    const OperatorTranslator translator(plan, exported);
-    const bool hasAdditionalJobs =
-        std::ranges::any_of(translator.jobs(), [](const auto& job) { return !job.isSimple; });
-    const std::string path = routePrefixOf(plan.alertmanager);
-    const std::string alerting = plan.alertmanager.empty()
-        ? ""
-        : "  alerting:\n    alertmanagers:\n"
-          "    # The operator creates this headless service. Prometheus sends alerts to every Alertmanager behind it.\n"
-          "    - {namespace: monitoring, name: alertmanager-operated, port: web" +
-            (path.empty() ? "" : ", pathPrefix: " + path) + "}\n";
-    AnnotatedLines lists = targetFileEntries(group);
-    const std::string replicasComment = group.size() == 1
-        ? "A single server."
-        : "The servers are independent: each one scrapes all targets and evaluates all rules.";
-    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(prometheusResourceTemplate,
-        {{"WHO", replicasComment}, {"ZONES", zoneSpreadYaml(group, ", prometheus: ha", 2)},
-            {"WRITABLE", std::string(podSecurityContext)}, {"REPLICAS", std::to_string(group.size())},
-            {"GLOBAL", indentedText(translator.externalLabelsYaml() + translator.intervalsYaml(true), 2)},
-            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
-            {"ALERTING", alerting},
-            {"SECRETS", indentedText(operatorSecretsYaml(plan.prometheusSecrets) + operatorFlagsYaml(group), 2)},
-            {"LISTS", lists.empty() ? "" : "  configMaps: [prometheus-ha-targets]\n"},
-            {"JOBS",
-                hasAdditionalJobs ? "  additionalScrapeConfigs: {name: prometheus-ha-jobs, key: jobs.yaml}\n" : ""},
-            {"VERSION", std::string(versions::prometheus)}}));
-    appendManifestLines(out, renderScrapeJobs(translator));
-    if (!lists.empty()) {
-        appendManifestLines(out,
-            linesOf("# The target lists that jobs read. Prometheus notices changes by itself.\napiVersion: v1\nkind: "
-                    "ConfigMap\nmetadata:\n  name: prometheus-ha-targets\n  namespace: monitoring\ndata:\n"));
-        appendManifestLines(out, std::move(lists));
-        appendManifestLines(out, linesOf("---\n"));
+    const std::string name = plan.platform.name, account = "prometheus-" + name;
+    AnnotatedLines objects, otherJobs, secretEntries;
+    std::set<std::string> jobNames;
+    for (const EmbeddedJob& job : collectScrapeJobs(group))
+        if (const auto spec = toScrapeConfigSpec(job.node))
+            appendLines(objects,
+                renderOwnedObject(plan, "monitoring.coreos.com/v1alpha1", "ScrapeConfig",
+                    name + "-" + claimResourceName(job.name, jobNames), "spec",
+                    indented(linesOf(formatYaml(*spec)), 2)));
+        else
+            appendLines(otherJobs, job.lines);
+    yaml::Node fields = group.operatorFields;
+    const auto storeInSecret = [&](const std::string& field, const std::string& key, AnnotatedLines list) {
+        if (list.empty())
+            return;
+        appendLines(secretEntries, fileEntry(key, std::move(list)));
+        ensureMember(fields, field) = parseResolvedYaml("{name: " + account + "-jobs, key: " + key + "}");
+    };
+    storeInSecret("additionalScrapeConfigs", "jobs.yaml", std::move(otherJobs));
+    for (const std::string field : {"additionalAlertRelabelConfigs", "additionalAlertManagerConfigs"})
+        storeInSecret(field, field + ".yaml", linesOf(formatYaml(takeMember(fields, field))));
+    if (!secretEntries.empty())
+        appendLines(objects,
+            renderOwnedObject(plan, "v1", "Secret", account + "-jobs", "stringData", std::move(secretEntries)));
+    if (AnnotatedLines lists = targetFileEntries(group); !lists.empty())
+        appendLines(
+            objects, renderOwnedObject(plan, "v1", "ConfigMap", account + "-targets", "data", std::move(lists)));
+    for (EmbeddedRuleFile& file : collectRuleFiles(group)) {
+        file.groups.insert(file.groups.begin(), {.text = "groups:"});
+        appendLines(objects,
+            renderOwnedObject(plan, "monitoring.coreos.com/v1", "PrometheusRule",
+                file.isGenerated ? name : name + "-" + file.name, "spec", indented(std::move(file.groups), 2)));
     }
-    if (AnnotatedLines groups = collectRuleGroups(group, true); !groups.empty()) {
-        appendManifestLines(out, linesOf(prometheusRuleHeader));
-        appendManifestLines(out, indented(std::move(groups), 2));
-    }
-    appendManifestLines(
-        out, linesOf(std::string(serviceAccountManifests) + discoveryRbacManifests(plan, "prometheus-ha", false)));
+    AnnotatedLines out = renderOperatorTemplate(plan, group, prometheusResourceTemplate, fields);
+    appendLines(out, std::move(objects));
+    appendLines(out, renderOperatorTemplate(plan, group, serviceAccountManifests, {}));
+    appendLines(out, linesOf(discoveryRbacManifests(plan, account, false)));
     return out;
 }
 
@@ -322,9 +283,17 @@ void writeOperator(const ExportPlan& plan, ExportResult& out)
     if (!plan.alertmanager.empty())
         out.files.push_back({.path = "alertmanager.yaml", .lines = renderAlertmanagerResources(plan)});
     if (!plan.prometheus.empty())
-        out.files.push_back({.path = "prometheus.yaml", .lines = renderPrometheusResources(plan, out)});
+        out.files.push_back({.path = "prometheus.yaml", .lines = renderPrometheusResources(plan)});
+    std::string files; // by name, because the folder may hold other manifests
+    for (const ExportedFile& file : out.files)
+        files += " --filename " + file.path;
     reportDifferingExternalUrls(plan, out);
-    addOperatorVerificationSteps(plan, out, "kubectl create namespace monitoring; kubectl apply --filename .", "ha");
+    out.prerequisites.emplace_back(
+        "prometheus-operator 0.93 or later with its resource definitions, watching this namespace. To install it, see "
+        "https://prometheus-operator.dev/docs/getting-started/installation/.");
+    addKubernetesSteps(
+        plan, out, "kubectl create --dry-run=server" + files + " && kubectl apply" + files, "kubectl apply" + files);
+    out.removal.command = "kubectl delete" + files;
 }
 
 } // namespace halab::deploy

@@ -1,8 +1,10 @@
 #include "export/plan.h"
 
+#include "base/ranges.h"
 #include "base/url.h"
 #include "check/releases.h"
 #include "check/server_facts.h"
+#include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/versions.h"
@@ -12,6 +14,7 @@
 #include "promql/engine.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <fnmatch.h>
 #include <set>
@@ -31,11 +34,6 @@ bool isPlainName(std::string_view name)
     return !name.empty() && name.size() <= 63 && name.front() != '-' && std::ranges::all_of(name, isPlain);
 }
 
-std::string numberedServerName(ServerKind kind, std::size_t number)
-{
-    return (kind == ServerKind::Prometheus ? "prometheus-" : "alertmanager-") + std::to_string(number);
-}
-
 void addGroupMembers(const Deployment& deployment, const PlatformTraits& platform, ServerGroup& group,
     std::vector<std::string>& omissionNotes)
 {
@@ -52,10 +50,9 @@ void addGroupMembers(const Deployment& deployment, const PlatformTraits& platfor
         (deployment.isLab || peerWaitFitsGroupIntervals(*servers.front(), platform.minAlertmanagers)))
         servers.resize(platform.minAlertmanagers, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        const bool hasName = servers[i] != nullptr && !platform.isKubernetes && isPlainName(servers[i]->name);
-        const std::string name = hasName ? servers[i]->name : numberedServerName(group.kind, i + 1);
-        group.members.push_back(
-            {.server = servers[i], .name = name, .host = platform.makeHostName(group.kind, name, i + 1)});
+        const bool hasName = servers[i] != nullptr && isPlainName(servers[i]->name);
+        const std::string name = platform.serverNameOf(group.kind, hasName ? servers[i]->name : "", i);
+        group.members.push_back({.server = servers[i], .name = name, .host = platform.hostNameOf(group.kind, name)});
     }
 }
 
@@ -69,6 +66,8 @@ Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
         return fail(ErrorKind::InvalidInput,
             std::to_string(count) + " machines are needed, but the number of addresses is " +
                 std::to_string(plan.machineAddresses.size()));
+    if (std::set(plan.machineAddresses.begin(), plan.machineAddresses.end()).size() != count)
+        return fail(ErrorKind::InvalidInput, "two machines have the same address; give each its own");
     return {};
 }
 
@@ -160,18 +159,73 @@ std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, c
 
 std::string exportedRelativePath(const PlatformTraits& platform, const ServerFile& main, const std::string& path)
 {
-    const std::string folder = main.path.substr(0, main.path.rfind('/') + 1);
-    std::string out = path;
-    if (!folder.empty() && path.starts_with(folder))
-        out = path.substr(folder.size());
-    else if (path.starts_with('/'))
-        out = path.substr(path.rfind('/') + 1);
+    const std::string folder = folderOf(main.path), resolved = resolvePath(folder, path);
+    std::string out(folder.empty() ? resolved : relativeToFolder(normalizePath(folder), resolved));
+    if (out.empty() || out.starts_with('/') || out.starts_with("../"))
+        out = fileNameOf(resolved);
+    const auto isInvalidInKey = [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) == 0 && !containsValue(std::string_view("._*?[]"), c);
+    };
     if (platform.isKubernetes)
-        std::ranges::replace(out, '/', '-');
+        std::ranges::replace_if(out, isInvalidInKey, '-');
     return out;
 }
 
+std::vector<const ServerFile*> filesMatching(const DeployedServer& server, const std::string& pattern)
+{
+    const ServerFile* main = mainConfigFile(server);
+    const std::string resolved = resolvePath(main != nullptr ? folderOf(main->path) : "", pattern);
+    std::vector<const ServerFile*> out;
+    for (const ServerFile& file : server.files)
+        if (file.document.known && ::fnmatch(resolved.c_str(), normalizePath(file.path).c_str(), FNM_PATHNAME) == 0)
+            out.push_back(&file);
+    return out;
+}
+
+const ServerFile* fileNamedByFlag(const DeployedServer& server, std::string_view flag)
+{
+    const SourceValue* path = server.flag(flag);
+    const ServerFile* file = path != nullptr ? server.file(normalizePath(path->value)) : nullptr;
+    return file != nullptr && file->document.known && file->document.root ? file : nullptr;
+}
+
+std::map<std::string, std::string> auxiliaryFileTexts(const DeployedServer& server)
+{
+    std::map<std::string, std::string> out;
+    for (const ServerFile* file : filesReferencedBy(server, *mainConfigFile(server)))
+        out[file->path] = file->document.text;
+    for (const SecurityFileKind& kind : securityFileKinds)
+        if (const ServerFile* file = fileNamedByFlag(server, kind.flag))
+            out[std::string(kind.flag)] = file->document.text;
+    return out;
+}
+
+void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
+{
+    if (!containsValue(notes, note))
+        notes.push_back(note);
+}
+
+std::string ExportPlan::machineHost(std::size_t machine) const
+{
+    const std::string& address = machineAddresses[machine];
+    return containsValue(address, ':') ? "[" + address + "]" : address;
+}
+
 namespace {
+
+/// Returns an error if two files of a server get the same path in the export.
+Status verifyDistinctPaths(const ServerGroup& group)
+{
+    for (const ConfigFiles& files : group.files) {
+        std::set<std::string> paths;
+        for (const ExportedFile& file : files)
+            if (!paths.insert(file.path).second)
+                return fail(ErrorKind::Unsupported,
+                    "two files would both be exported as " + file.path + "; rename one of them");
+    }
+    return {};
+}
 
 /// Returns the name of the user's heartbeat alert, or std::nullopt. If there are several heartbeat alerts, prefers a
 /// well-known name.
@@ -248,9 +302,16 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         planArguments(*group, platform, plan.isLab, plan.omissionNotes);
         reportVersionChanges(*group, platform, plan.omissionNotes);
+        planSizing(plan, *group);
+        HALAB_TRY(planWebSecurity(plan, *group));
     }
     HALAB_TRY(planAlertmanagerFiles(deployment, plan));
     HALAB_TRY(planPrometheusFiles(deployment, plan));
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        HALAB_TRY(verifyDistinctPaths(*group));
+        if (platform.hasOperator && !group->empty())
+            planOperatorFields(plan, *group);
+    }
     reportUnexportedServices(deployment, plan);
     return plan;
 }

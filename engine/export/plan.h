@@ -10,8 +10,9 @@
 #include "export/target.h"
 #include "redact/redactor.h"
 
+#include <array>
 #include <cstdint>
-#include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -22,8 +23,6 @@ namespace halab::deploy {
 
 /// The naming rules, folders and capabilities that differ between export targets.
 struct PlatformTraits {
-    /// Returns a server's host name in the exported configuration files. `number` starts at 1.
-    std::function<std::string(ServerKind kind, const std::string& name, std::size_t number)> makeHostName;
     /// True if the export is for Kubernetes. The servers are then numbered pods, and all replicas of a program share
     /// the same files.
     bool isKubernetes = false;
@@ -32,9 +31,12 @@ struct PlatformTraits {
     /// single Alertmanager is never turned into a cluster.
     std::size_t minAlertmanagers = 0;
     std::string alertmanagerFolder = "/etc/alertmanager"; ///< Alertmanager's configuration folder.
-    /// The folder from which the exported servers read secret files, relative to each server's configuration folder.
-    std::string secretsFolder = "secrets/";
-    std::string secretsSourceFolder = "conf/secrets/"; ///< Where the user must create the secret files.
+    /// The folder from which a server reads its secret files. @PROGRAM@ stands for the program's name.
+    std::string secretsFolder = "/run/secrets/";
+    std::string name = {}; ///< The name of the export: the user's choice, or the target's default.
+    std::string namePrefix = {}; ///< Starts the names of containers and plain Kubernetes objects. Empty by default.
+    std::string nameSpace = {};
+    std::string chartFullName = {}; ///< Starts the names of the chart's objects. Empty for the other targets.
     /// Path prefix of notification templates. Empty if they are next to the configuration.
     std::string templatesFolder = {};
     /// Path prefix of file_sd target files. Empty if they are next to the configuration.
@@ -44,6 +46,20 @@ struct PlatformTraits {
     bool isForDebian = false; ///< Uses the packages of Debian 12 or later.
     /// True if the export includes a test receiver: a container that prints the notifications it gets.
     bool hasTestReceiver = false;
+
+    bool isForChart() const { return !chartFullName.empty(); }
+    /// Returns the value of app.kubernetes.io/instance on the pods. With the operator, it is the resource's name.
+    std::string instanceOf(ServerKind kind) const;
+    std::string statefulSetOf(ServerKind kind) const;
+    /// Returns the labels that select only this export's pods of one program, as a YAML flow map.
+    std::string selectorOf(ServerKind kind) const;
+    std::string secretsFolderOf(ServerKind kind) const;
+    /// Returns a server's name in the export. `preferred` is used except in Kubernetes. `index` starts at 0.
+    std::string serverNameOf(ServerKind kind, const std::string& preferred, std::size_t index) const;
+    /// Returns the host name by which the other servers reach the server with this name.
+    std::string hostNameOf(ServerKind kind, const std::string& server) const;
+    /// Returns the exported file that holds a server's `file`. The operator's targets embed all of them.
+    std::string containerOfFile(ServerKind kind, const std::string& file) const;
 };
 
 /// One Prometheus or Alertmanager in the export.
@@ -60,6 +76,22 @@ struct PlannedServer {
 /// comes last.
 using ConfigFiles = std::vector<ExportedFile>;
 
+/// A file with TLS settings or passwords, and the flag that names it.
+struct SecurityFileKind {
+    std::string_view flag, name;
+};
+inline constexpr std::array<SecurityFileKind, 2> securityFileKinds{
+    {{"web.config.file", "web"}, {"cluster.tls-config", "gossip"}}};
+
+/// How the web port of a program is protected.
+struct WebSecurity {
+    bool hasTls = false;
+    bool mayNeedCredentials = false; ///< Clients need a password or a certificate, or the settings are unknown.
+    std::string clientYaml = {}; ///< The scheme, TLS settings and credentials with which Prometheus connects.
+
+    std::string urlPrefix() const { return hasTls ? "https://" : "http://"; }
+};
+
 /// All exported servers of one kind: the Prometheus servers or the Alertmanagers.
 struct ServerGroup {
     ServerKind kind = ServerKind::Other;
@@ -69,6 +101,15 @@ struct ServerGroup {
     std::vector<std::string> arguments = {};
     /// The servers' configuration files. Holds one shared set, or one set per server if their files differ.
     std::vector<ConfigFiles> files = {};
+    std::vector<std::string> secretFiles = {}; ///< Names of the secret files that the program reads.
+    WebSecurity web = {};
+    /// For the operator: the content of the security files, by SecurityFileKind::name.
+    yaml::Node securitySettings = {};
+    /// For the operator: the spec fields that express the configuration and the flags.
+    yaml::Node operatorFields = {};
+    std::map<std::string, std::string> environment = {};
+    std::map<std::string, std::string> resources = {}; ///< As in PlatformSettings.
+    std::string volumeSize = {}, storageClass = {}; ///< For Kubernetes. An empty class is the cluster's default.
 
     std::size_t size() const { return members.size(); }
     bool empty() const { return members.empty(); }
@@ -83,6 +124,8 @@ struct ServerGroup {
 /// Replaces a secret in the export if the servers cannot read that secret from a file. The user must fill in the real
 /// value.
 inline constexpr std::string_view secretPlaceholder = "REPLACE-ME";
+/// Stands for "{{" in the values that the chart evaluates as a template.
+inline constexpr std::string_view escapedHelmBraces = "{{`{{`}}";
 
 /// Everything that an export target needs to write its files.
 struct ExportPlan {
@@ -101,10 +144,9 @@ struct ExportPlan {
     /// Name and zone of each machine in the lab's design, in the order of `machineAddresses`. The name is empty for a
     /// machine that the design does not have.
     std::vector<ServerPlacement> machinePlacements;
+    std::vector<std::string> machineNames; ///< The machines' names as folder and file names, in the same order.
     /// Notes for the user: what was left out, what was changed, and which secrets to supply.
     std::vector<std::string> omissionNotes, changeNotes, secretNotes;
-    /// Names of the secret files that each program reads.
-    std::vector<std::string> prometheusSecrets, alertmanagerSecrets;
     /// The name of the always-firing heartbeat alert. The alert is either the user's own or added by the export.
     std::string heartbeatAlert = "Watchdog";
     bool hasOwnHeartbeat = false; ///< One of the user's exported rule files defines `heartbeatAlert`.
@@ -113,12 +155,15 @@ struct ExportPlan {
     std::string prometheusDownAlert;
 
     std::size_t machineCount() const { return machinePlacements.size(); }
+    ServerGroup& groupOf(ServerKind kind) { return kind == ServerKind::Prometheus ? prometheus : alertmanager; }
+    /// Returns a machine's address for use before a port: an IPv6 address is in brackets.
+    std::string machineHost(std::size_t machine) const;
 };
 
-PlatformTraits platformTraitsOf(const ExportTarget& target);
+PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions& options = {});
 /// Returns a copy of `deployment` in which servers managed by the Prometheus Operator have ordinary configuration files
 /// and flags. See operated.cpp.
-Deployment withoutOperator(const Deployment& deployment, bool isForChart);
+Result<Deployment> withoutOperator(Deployment deployment);
 Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor);
 
@@ -134,9 +179,21 @@ void assignMachines(ExportPlan& plan);
 /// Adds notes to `out` on how the export's server placement differs from the lab's: which servers moved to another
 /// machine, and which machines were renamed.
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);
-/// Returns topologySpreadConstraints for the group's pods, selected by program name and `labels`. Returns an empty
+/// Returns topologySpreadConstraints for the group's pods, which `selector` selects. Returns an empty
 /// string unless the group spans several zones.
-std::string zoneSpreadYaml(const ServerGroup& group, std::string_view labels, std::size_t indent);
+std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, std::size_t indent);
+/// Sets the group's resources, volume and environment variables. See sizing.cpp.
+void planSizing(ExportPlan& plan, ServerGroup& group);
+/// Sets `group.web`. Returns an error if the target cannot protect the servers as they are protected now.
+Status planWebSecurity(ExportPlan& plan, ServerGroup& group);
+/// Exports the server's security files: into `files` with their flags, or into ServerGroup::securitySettings.
+/// `ownFolder` is as for moveSecretsToFiles().
+Status addSecurityFiles(
+    ExportPlan& plan, const DeployedServer& server, const std::string& ownFolder, ConfigFiles& files);
+/// Sets ServerGroup::operatorFields. See operator_spec.cpp.
+void planOperatorFields(ExportPlan& plan, ServerGroup& group);
+/// Replaces a lab's scrape and evaluation intervals if they are too short for real servers. See scrape_timings.cpp.
+Status applyProductionScrapeTimings(YamlEditor& file, const DeployedServer& server, ExportPlan& plan);
 /// Adapts the Prometheus configuration and rule files for the export, and stores them in `plan`.
 Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan);
 /// Adapts the Alertmanager configuration and templates for the export, and stores them in `plan`.
@@ -155,10 +212,14 @@ std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& 
 /// files. `displayName` is the file's name in messages.
 Status moveSecretsToFiles(
     YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder, const std::string& displayName);
+/// Asks the user for a secret file with this `content`. Returns the path at which the server reads it. A number is
+/// added to `name` if it is taken.
+std::string requestSecretFile(
+    ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content);
 /// Replaces the secrets in all flags by `secretPlaceholder`. Returns a note for the user about each such flag.
 std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor);
 /// Replaces all remaining secrets in one of the user's files by `secretPlaceholder`.
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& displayName);
+void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& path);
 /// Comments out settings that Debian's older releases do not support. `displayName` names the file in messages.
 void commentOutKeysUnknownToDebian(
     AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& displayName);
@@ -196,6 +257,15 @@ std::string findPagingSeverity(const Deployment& deployment);
 
 // Helpers shared by the steps.
 
+/// Returns "prometheus" or "alertmanager".
+std::string programName(ServerKind kind);
+/// Returns the parsed file that `flag` names, or nullptr if the flag is not set or the file is unavailable.
+const ServerFile* fileNamedByFlag(const DeployedServer& server, std::string_view flag);
+/// Returns the texts of a server's files other than its main configuration, for comparison with another replica.
+std::map<std::string, std::string> auxiliaryFileTexts(const DeployedServer& server);
+/// Returns the available files that a path or glob in the server's configuration matches.
+std::vector<const ServerFile*> filesMatching(const DeployedServer& server, const std::string& pattern);
+void addNoteOnce(std::vector<std::string>& notes, const std::string& note);
 /// Returns the server's configuration file, or nullptr if its content is unavailable.
 const ServerFile* mainConfigFile(const DeployedServer& server);
 /// Returns the files that the configuration `main` refers to, except secret files.

@@ -1,4 +1,4 @@
-// Defines each export target's host names, folders and platform requirements.
+// Defines each export target's names, folders and platform requirements.
 
 #include "export/plan.h"
 
@@ -6,47 +6,81 @@ namespace halab::deploy {
 
 namespace {
 
-std::string programNameOfKind(ServerKind kind)
+/// Follows the `fullname` template of kube-prometheus-stack.
+std::string chartFullNameOf(const std::string& release)
 {
-    return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
-}
-
-std::string unchangedHostName(ServerKind /*kind*/, const std::string& name, std::size_t /*number*/) { return name; }
-
-/// Returns the DNS name of a pod behind its headless Service. The StatefulSet numbers its pods from 1.
-std::string statefulSetPodHost(ServerKind kind, const std::string& /*name*/, std::size_t number)
-{
-    return programNameOfKind(kind) + "-" + std::to_string(number) + "." + programNameOfKind(kind);
-}
-
-/// Returns the DNS name of a pod run by the operator. `number` starts at 1, but these pods are numbered from 0.
-std::string operatorPodHost(ServerKind kind, const std::string& /*name*/, std::size_t number)
-{
-    return programNameOfKind(kind) + "-ha-" + std::to_string(number - 1) + "." + programNameOfKind(kind) + "-operated";
+    constexpr std::size_t lengthMax = 26;
+    const std::string name = (release + "-kube-prometheus-stack").substr(0, lengthMax);
+    return name.substr(0, name.find_last_not_of('-') + 1);
 }
 
 } // namespace
 
-PlatformTraits platformTraitsOf(const ExportTarget& target)
+std::string programName(ServerKind kind) { return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"; }
+
+std::string PlatformTraits::instanceOf(ServerKind kind) const
 {
-    PlatformTraits out{.makeHostName = unchangedHostName};
+    if (isForChart())
+        return chartFullName + "-" + programName(kind);
+    return hasOperator ? name : "halab-" + name; // an operator resource may have the same name
+}
+
+std::string PlatformTraits::statefulSetOf(ServerKind kind) const
+{
+    return hasOperator ? programName(kind) + "-" + instanceOf(kind) : namePrefix + programName(kind);
+}
+
+std::string PlatformTraits::selectorOf(ServerKind kind) const
+{
+    return "{app.kubernetes.io/name: " + programName(kind) + ", app.kubernetes.io/instance: " + instanceOf(kind) + "}";
+}
+
+std::string PlatformTraits::secretsFolderOf(ServerKind kind) const
+{
+    return fillPlaceholders(secretsFolder, {{"PROGRAM", programName(kind)}});
+}
+
+std::string PlatformTraits::serverNameOf(ServerKind kind, const std::string& preferred, std::size_t index) const
+{
+    if (isKubernetes)
+        return statefulSetOf(kind) + "-" + std::to_string(hasOperator ? index : index + 1);
+    return preferred.empty() ? programName(kind) + "-" + std::to_string(index + 1) : preferred;
+}
+
+std::string PlatformTraits::hostNameOf(ServerKind kind, const std::string& server) const
+{
+    if (!isKubernetes)
+        return server;
+    return server + "." + (hasOperator ? programName(kind) + "-operated" : statefulSetOf(kind));
+}
+
+std::string PlatformTraits::containerOfFile(ServerKind kind, const std::string& file) const
+{
+    if (!hasOperator)
+        return file;
+    return isForChart() ? "values.yaml" : programName(kind) + ".yaml";
+}
+
+PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions& options)
+{
+    PlatformTraits out;
+    out.name = options.name.empty() ? target.defaultName : options.name;
+    out.namePrefix = out.name == target.defaultName ? "" : out.name + "-";
+    out.nameSpace = options.nameSpace.empty() ? defaultExportNamespace : options.nameSpace;
+    out.isKubernetes = target.hasNamespace;
     if (target.name == "kubernetes") {
-        out.makeHostName = statefulSetPodHost;
-        out.isKubernetes = true;
-        out.secretsSourceFolder = "secrets/";
-    } else if (target.name == "operator" || target.name == "helm") {
-        out.makeHostName = operatorPodHost;
-        out.isKubernetes = true;
+        out.secretsFolder = "/etc/@PROGRAM@/secrets/";
+    } else if (out.isKubernetes) {
         out.hasOperator = true;
+        out.chartFullName = target.name == "helm" ? chartFullNameOf(out.name) : "";
         out.minAlertmanagers = 3;
-        out.secretsFolder = "secrets/ha-secrets/";
-        out.secretsSourceFolder = "secrets/";
+        out.secretsFolder = "/etc/@PROGRAM@/secrets/@PROGRAM@-" + out.name + "-secrets/";
         out.templatesFolder = "/etc/alertmanager/config/";
-        out.targetsFolder = "/etc/prometheus/configmaps/prometheus-ha-targets/";
+        out.targetsFolder = "/etc/prometheus/configmaps/prometheus-" + out.name + "-targets/";
     } else if (target.name == "debian") {
         out.alertmanagerFolder = "/etc/prometheus";
         out.isForDebian = true;
-        out.secretsSourceFolder = "/etc/prometheus/secrets/";
+        out.secretsFolder = "/etc/prometheus/secrets/@PROGRAM@/";
     } else {
         out.hasTestReceiver = target.name != "compose-two-machines";
     }

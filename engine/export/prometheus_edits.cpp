@@ -1,5 +1,6 @@
 #include "export/prometheus_edits.h"
 
+#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
@@ -7,10 +8,9 @@
 #include "deploy/yaml_values.h"
 #include "export/reasons.h"
 #include "export/writers.h"
-#include "host/disk.h"
+#include "export/yaml_nodes.h"
 
 #include <algorithm>
-#include <fnmatch.h>
 #include <iterator>
 #include <utility>
 
@@ -194,30 +194,53 @@ Status PrometheusConfigEditor::resolveLabelVariables()
     return {};
 }
 
-Status PrometheusConfigEditor::rewriteTargetFilePaths(const ServerFile& main)
+Status PrometheusConfigEditor::removeEmptySections()
 {
-    const auto count = [this](const YamlPath& path) {
-        return file.at(path) == nullptr ? std::size_t{0} : file.at(path)->items.size();
-    };
-    for (std::size_t job = 0; job < count({"scrape_configs"}); ++job) {
-        const YamlPath lists = YamlPath{"scrape_configs", std::to_string(job), "file_sd_configs"};
-        for (std::size_t list = 0; list < count(lists); ++list) {
-            const YamlPath names = lists / list / "files";
-            for (std::size_t i = 0; i < count(names); ++i) {
-                const std::string name = file.at(names / i)->scalar;
-                const std::string newPath =
-                    plan.platform.targetsFolder + exportedRelativePath(plan.platform, main, name);
-                const auto matchesPattern = [&](const ServerFile& candidate) {
-                    return candidate.document.known &&
-                        ::fnmatch(relativeTo(main.path, name).c_str(), candidate.path.c_str(), FNM_PATHNAME) == 0;
-                };
-                if (std::ranges::none_of(server.files, matchesPattern))
-                    missingTargetFiles.push_back(name);
-                if (newPath != name)
-                    HALAB_TRY(file.replace(names / i, newPath, reasons::exportedName));
-            }
+    for (const YamlPath& path :
+        {YamlPath{"rule_files"}, scrapeConfigsPath, alertmanagersPath, YamlPath{"alerting", "alert_relabel_configs"}})
+        if (file.at(path) == nullptr)
+            HALAB_TRY(file.removeMember(path));
+    return {};
+}
+
+/// A glob for another folder is replaced with the names of its files. They end up next to prometheus.yml, which the
+/// glob would match, too.
+Status PrometheusConfigEditor::rewritePathList(const YamlPath& list, const std::string& folder)
+{
+    const ServerFile& main = *mainConfigFile(server);
+    const std::size_t count = itemsOf(file.at(list)).size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::string pattern = file.at(list)->items[i].scalar;
+        const auto matches = filesMatching(server, pattern);
+        const auto pathOf = [&](const std::string& path) {
+            return folder + exportedRelativePath(plan.platform, main, path);
+        };
+        const std::string relative = exportedRelativePath(plan.platform, main, pattern);
+        if (!relative.starts_with('*') || relative == pattern) {
+            HALAB_TRY(file.replace(list / i, folder + relative, reasons::exportedPath));
+            continue;
         }
+        for (const ServerFile* match : matches)
+            HALAB_TRY(match == matches.front()
+                    ? file.replace(list / i, pathOf(match->path), reasons::exportedPath)
+                    : file.addItem(list, "- " + quotedForYaml(pathOf(match->path)) + "\n", reasons::exportedPath));
     }
+    return {};
+}
+
+Status PrometheusConfigEditor::rewriteFilePaths()
+{
+    HALAB_TRY(rewritePathList({"rule_files"}, {}));
+    HALAB_TRY(rewritePathList({"scrape_config_files"}, {}));
+    for (const YamlPath& entries : {alertmanagersPath, scrapeConfigsPath})
+        for (std::size_t i = 0; i < itemsOf(file.at(entries)).size(); ++i)
+            for (std::size_t k = 0; k < itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
+                const YamlPath list = entries / i / "file_sd_configs" / k / "files";
+                for (const std::string& pattern : listValuesAt(file, list))
+                    if (filesMatching(server, pattern).empty())
+                        missingTargetFiles.push_back(pattern);
+                HALAB_TRY(rewritePathList(list, plan.platform.targetsFolder));
+            }
     return {};
 }
 
@@ -295,6 +318,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
             commentText + "\n  - targets:\n";
         for (const std::string& address : missing)
             block += "    - " + address + "\n";
+        block += indentedText(plan.alertmanager.web.clientYaml, 2);
         return file.at(alertmanagersPath) != nullptr
             ? file.addItem(alertmanagersPath, block, reasons::everyAlertmanager)
             : file.addMembers({"alerting"}, "alertmanagers:\n" + block, reasons::everyAlertmanager);
@@ -303,7 +327,12 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
     for (std::size_t i = 0; i < file.at(lists.front())->items.size() && !missing.empty(); ++i) {
         const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
         const DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
-        if (proxy == nullptr || proxy->kind != ServerKind::Other)
+        const auto isServiceOfServers = [&](const ServiceFrontend& frontend) {
+            return parts && containsValue(frontend.names, parts->first) &&
+                containsValue(frontend.servers, plan.alertmanager.members.front().server->name);
+        };
+        if (proxy != nullptr ? proxy->kind != ServerKind::Other
+                             : std::ranges::none_of(deployment.frontends, isServiceOfServers))
             continue;
         HALAB_TRY(file.replace(lists.front() / i, missing.front(), reasons::everyAlertmanager));
         missing.erase(missing.begin());
@@ -331,17 +360,21 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
     std::set<std::string> scraped;
     for (const YamlPath& list : lists)
         scraped.merge(listValuesAt(file, list));
-    // Group the missing servers by metrics path, which includes their route prefix.
-    std::vector<std::pair<std::string, std::vector<std::string>>> missing;
+    // Both programs can share a job if they have the same route prefix, TLS settings and credentials.
+    struct MissingTargets {
+        std::string path, clientYaml;
+        std::vector<std::string> addresses = {};
+    };
+    std::vector<MissingTargets> missing;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         const std::string path = routePrefixOf(*group) + "/metrics";
-        if (missing.empty() || missing.back().first != path)
-            missing.emplace_back(path, std::vector<std::string>{});
-        std::ranges::move(missingAddresses(*group, scraped), std::back_inserter(missing.back().second));
+        if (missing.empty() || missing.back().path != path || missing.back().clientYaml != group->web.clientYaml)
+            missing.push_back({.path = path, .clientYaml = group->web.clientYaml});
+        std::ranges::move(missingAddresses(*group, scraped), std::back_inserter(missing.back().addresses));
     }
-    for (const auto& [path, addresses] : missing) {
-        const bool isFirst = path == missing.front().first;
-        if (const YamlPath* bestList = findListWithMostServers(lists, path)) {
+    for (const auto& [path, clientYaml, addresses] : missing) {
+        const bool isFirst = &path == &missing.front().path;
+        if (const YamlPath* bestList = clientYaml.empty() ? findListWithMostServers(lists, path) : nullptr) {
             for (const std::string& address : addresses)
                 HALAB_TRY(file.addItem(*bestList, "- " + address + "\n", reasons::selfMonitoring));
             if (isFirst)
@@ -355,8 +388,8 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
             while (std::ranges::any_of(itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
             std::string block = "- job_name: " + name + "\n" +
-                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + "  static_configs:\n" +
-                (isFirst ? "  # " + commentText + ".\n" : "") + "  - targets:\n";
+                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
+                "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") + "  - targets:\n";
             for (const std::string& address : addresses)
                 block += "    - " + address + "\n";
             HALAB_TRY(file.at(scrapeConfigsPath) != nullptr

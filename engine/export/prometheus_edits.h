@@ -26,7 +26,8 @@ struct PrometheusConfigEditor {
     std::vector<std::string> unresolvedLabels = {};
 
     Status rewriteAddresses(); ///< Replaces the servers' addresses with their exported ones.
-    Status rewriteTargetFilePaths(const ServerFile& main); ///< Points file_sd_configs at the exported target files.
+    Status rewriteFilePaths(); ///< Points rule_files, scrape_config_files and file_sd_configs at the exported files.
+    Status removeEmptySections(); ///< Removes the keys without a value that later steps may add.
     Status migrateObsoleteSettings(); ///< Replaces settings that current releases reject.
     /// Sets evaluation_interval to the scrape_interval if only the latter is set.
     Status addEvaluationInterval();
@@ -39,11 +40,12 @@ struct PrometheusConfigEditor {
     Status dropReplicaLabelsFromAlerts();
     Status addMissingAlertmanagers(); ///< Ensures that alerts are sent to every Alertmanager.
     Status addSelfMonitoringTargets(); ///< Ensures that every exported server is scraped.
-    Status rewriteRuleFilePaths(const ServerFile& main); ///< Points rule_files at the exported files.
     /// Adds the file to rule_files unless an entry already matches it.
     Status addRuleFile(const std::string& fileName);
 
 private:
+    /// Rewrites one list of paths and globs. `folder` is put before each.
+    Status rewritePathList(const YamlPath& list, const std::string& folder);
     /// Returns the exported address of the server at `address`, or an empty string if there is none.
     std::string translateAddress(const std::string& address) const;
     /// Returns the "host:port" address of each server in `group`, omitting the addresses that are already in

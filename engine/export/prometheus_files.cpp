@@ -9,45 +9,11 @@
 #include "export/writers.h"
 
 #include <algorithm>
-#include <fnmatch.h>
 #include <map>
 #include <set>
 #include <utility>
 
 namespace halab::deploy {
-
-/// Rewrites the rule_files entries to their exported paths. An absolute glob is replaced with individual file names if
-/// its files end up next to prometheus.yml. In that folder, the glob would also match prometheus.yml.
-Status PrometheusConfigEditor::rewriteRuleFilePaths(const ServerFile& main)
-{
-    const YamlPath ruleFilesPath{"rule_files"};
-    const auto files = filesReferencedBy(server, main);
-    std::vector<std::string> additionalFiles;
-    for (std::size_t i = 0; file.at(ruleFilesPath / std::to_string(i)) != nullptr; ++i) {
-        const auto path = ruleFilesPath / std::to_string(i);
-        const std::string pattern = file.at(path)->scalar;
-        std::string newPath = exportedRelativePath(plan.platform, main, pattern);
-        if (pattern.starts_with('/') && newPath.starts_with('*')) {
-            const auto folder = pattern.substr(0, pattern.rfind('/'));
-            // fallback if no file matches: loads nothing
-            newPath = folder.substr(folder.rfind('/') + 1) + "/" + newPath;
-            bool isFirst = true;
-            for (const ServerFile* candidate : files) {
-                if (::fnmatch(pattern.c_str(), candidate->path.c_str(), FNM_PATHNAME) != 0)
-                    continue;
-                const auto name = exportedRelativePath(plan.platform, main, candidate->path);
-                if (std::exchange(isFirst, false))
-                    newPath = name;
-                else
-                    additionalFiles.push_back(name);
-            }
-        }
-        HALAB_TRY(file.replace(path, newPath, reasons::exportedName));
-    }
-    for (const std::string& name : additionalFiles)
-        HALAB_TRY(file.addItem(ruleFilesPath, "- " + name + "\n", reasons::exportedName));
-    return {};
-}
 
 namespace {
 
@@ -77,7 +43,8 @@ Result<AnnotatedLines> adaptReferencedYamlFile(
     if (editor->at({"scrape_configs"}) == nullptr)
         return editor->lines();
     const std::string name = file.path.substr(file.path.rfind('/') + 1); // one of scrape_config_files
-    HALAB_TRY(moveSecretsToFiles(*editor, plan, ServerKind::Prometheus, ownFolder, name));
+    HALAB_TRY(moveSecretsToFiles(
+        *editor, plan, ServerKind::Prometheus, ownFolder, plan.platform.containerOfFile(ServerKind::Prometheus, name)));
     return editor->lines();
 }
 
@@ -120,25 +87,6 @@ std::size_t countConfiguredAlertmanagers(const YamlEditor& file, const ExportPla
     return out;
 }
 
-void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
-{
-    if (std::ranges::find(notes, note) == notes.end())
-        notes.push_back(note);
-}
-
-/// Adds notes about operator behaviour that the export loses: the `prometheus` label on alerts, and additional alert
-/// relabelling rules.
-void reportLostOperatorLabels(const DeployedServer& server, ExportPlan& plan)
-{
-    if (!server.isOperatorManaged || !server.prometheus)
-        return;
-    const PrometheusSetup& setup = *server.prometheus;
-    if (setup.externalLabels.contains("prometheus") && !plan.platform.hasOperator)
-        addNoteOnce(plan.changeNotes, "Alerts no longer have the label `prometheus`, which the operator added.");
-    if (setup.alertRelabelling.size() > 1 || !setup.isAlertRelabellingKnown)
-        addNoteOnce(plan.omissionNotes, "`additionalAlertRelabelConfigs`: add these rules by hand.");
-}
-
 /// Returns all exported files of one server, with prometheus.yml last.
 Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPlan& plan, const DeployedServer& server,
     const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
@@ -146,6 +94,9 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     const ServerFile* main = mainConfigFile(server);
     auto opened = YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
     HALAB_TRY(opened);
+    if (plan.isLab && !plan.options->keepLabTimings)
+        HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));
+    const std::string ownFolder = isShared ? "" : plan.prometheus.members[plan.prometheus.files.size()].name;
     const Duration minForDuration = 2 * scrapeInterval(*opened);
     ConfigFiles out;
     std::string haRulesFile = "ha.yml";
@@ -156,10 +107,10 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
             continue; // regenerated below
         haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
         const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
-        auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, isShared ? "" : server.name)
+        auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, ownFolder)
                              : Result<AnnotatedLines>(linesOf(file->document.text));
         HALAB_TRY(lines);
-        redactRemainingSecrets(*lines, plan, path);
+        redactRemainingSecrets(*lines, plan, server.kind, path);
         if (isRules && plan.platform.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
             commentOutKeysUnknownToDebian(*lines, plan, ServerKind::Prometheus, path);
         else if (isRules && !plan.platform.isForDebian)
@@ -172,10 +123,10 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
         .file = std::move(*opened),
         .replicaLabelNames = labels.replicas,
         .hasUniqueSiteLabels = hasUniqueSiteLabels};
+    HALAB_TRY(editor.removeEmptySections());
     HALAB_TRY(editor.rewriteAddresses());
     HALAB_TRY(editor.migrateObsoleteSettings());
-    HALAB_TRY(editor.rewriteRuleFilePaths(*main));
-    HALAB_TRY(editor.rewriteTargetFilePaths(*main));
+    HALAB_TRY(editor.rewriteFilePaths());
     for (const std::string& name : editor.missingTargetFiles)
         addNoteOnce(plan.omissionNotes, "`" + name + "`: this list of targets is missing. Add it by hand.");
     HALAB_TRY(editor.addEvaluationInterval());
@@ -189,7 +140,6 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     // the operator drops the pod name label even for a single server
     if (plan.prometheus.size() > 1 || server.isOperatorManaged)
         HALAB_TRY(editor.dropReplicaLabelsFromAlerts());
-    reportLostOperatorLabels(server, plan);
     if (!plan.alertmanager.empty())
         HALAB_TRY(editor.addMissingAlertmanagers());
     HaRuleOptions ruleOptions{.alertmanagerCount = countConfiguredAlertmanagers(editor.file, plan),
@@ -197,7 +147,10 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     if (ruleOptions.alertmanagerCount > 0)
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     HALAB_TRY(editor.addSelfMonitoringTargets());
-    if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
+    if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
+        plan.prometheusDownAlert =
+            ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1 ? "PrometheusDown" : "";
+    } else if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
         plan.prometheusDownAlert = findPrometheusDownAlert(plan, editor.file.root(), out);
         ruleOptions.upSelector = plan.prometheusDownAlert.empty() ? prometheusUpSelector(plan, editor.file.root()) : "";
         plan.prometheusDownAlert = plan.prometheusDownAlert.empty() ? "PrometheusDown" : plan.prometheusDownAlert;
@@ -208,14 +161,15 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     }
     if (ruleOptions.alertmanagerCount > 0 || !ruleOptions.upSelector.empty())
         out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
-    HALAB_TRY(
-        moveSecretsToFiles(editor.file, plan, ServerKind::Prometheus, isShared ? "" : server.name, "prometheus.yml"));
+    HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
+    HALAB_TRY(moveSecretsToFiles(
+        editor.file, plan, server.kind, ownFolder, plan.platform.containerOfFile(server.kind, "prometheus.yml")));
     if (isShared && plan.prometheus.size() > 1)
         editor.file.addHeaderComment("Use the same file on " + bothOrAll(plan.prometheus.size()) +
                 " Prometheus servers. Only the variable REPLICA differs.",
             reasons::sharedFile);
     out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
-    redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
+    redactRemainingSecrets(out.back().lines, plan, server.kind, "prometheus.yml");
     if (plan.platform.isForDebian)
         commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Prometheus, "prometheus.yml");
     return out;
@@ -248,11 +202,8 @@ bool haveEquivalentConfigs(const DeployedServer& a, const DeployedServer& b)
 {
     const auto contentsByPath = [](const DeployedServer& server) {
         const ServerFile& main = *mainConfigFile(server);
-        std::map<std::string, std::string> out{
-            {"", main.document.root ? settingsWithoutLabels(*main.document.root) : main.document.text}};
-        for (const ServerFile* file : filesReferencedBy(server, main))
-            out[file->path] = file->document.text;
-        return out;
+        return std::pair(main.document.root ? settingsWithoutLabels(*main.document.root) : main.document.text,
+            auxiliaryFileTexts(server));
     };
     return contentsByPath(a) == contentsByPath(b);
 }

@@ -3,7 +3,8 @@
 #include "base/display_escape.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
-#include "export/reasons.h"
+#include "base/text.h"
+#include "export/markdown.h"
 #include "export/versions.h"
 #include "export/writers.h"
 
@@ -19,58 +20,62 @@ std::string markdownBulletList(const std::vector<std::string>& items)
 {
     std::string out;
     for (const std::string& item : items)
-        out += "- " + item + "\n";
+        out += "- " + escapeMarkdownLine(item) + "\n";
     return out;
 }
 
-/// Returns a note such as "Line 12 of `values.yaml` has changed". Used when the changed line cannot be quoted. Searches
-/// the exported files for a line that ends with the text of `line`, because a manifest adds indentation.
-std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult& exported)
+std::string listSection(
+    const std::string& title, const std::string& introduction, const std::vector<std::string>& items)
 {
-    const auto isSameLine = [&](const AnnotatedLine& candidate) { return candidate.text.ends_with(line.text); };
-    for (const ExportedFile& file : exported.files)
-        if (const auto found = std::ranges::find_if(file.lines, isSameLine); found != file.lines.end())
-            return "Line " + std::to_string(found - file.lines.begin() + 1) + " of `" + file.path + "` has changed";
-    return "A long line has changed";
+    return items.empty() ? ""
+                         : "## " + title + "\n\n" + (introduction.empty() ? "" : introduction + "\n\n") +
+            markdownBulletList(items) + "\n";
 }
 
-/// Adds notes about the changed lines of the user's files, grouped by reason. Does nothing for a lab, because the user
-/// did not choose the lab's values.
-void addChangeNotes(const ExportPlan& plan, ExportResult& exported)
+/// Returns what the user needs, with the needs that all targets share.
+std::vector<std::string> allPrerequisites(
+    const ExportTarget& target, const ExportPlan& plan, std::vector<std::string> items)
 {
-    constexpr std::size_t maxExamples = 3, maxQuotedLength = 100;
-    std::vector<std::pair<std::string_view, std::vector<std::string>>> changes;
-    const auto add = [&](const AnnotatedLine& line) {
-        const auto trimmed = [](const std::string& text) { return text.substr(std::min(indentOf(text), text.size())); };
-        const auto isQuotable = [](const std::string& text) {
-            return text.size() <= maxQuotedLength && text.find('`') == std::string::npos;
-        };
-        const bool isSecret = line.reason.text == reasons::secret.text ||
-            line.text.find("secrets/") != std::string::npos || line.text.find(secretPlaceholder) != std::string::npos;
-        if (line.origin != AnnotatedLine::Origin::Changed || isSecret || line.reason.text == reasons::notInDebian.text)
-            return;
-        auto reason = std::ranges::find(changes, line.reason.text, [](const auto& change) { return change.first; });
-        if (reason == changes.end())
-            reason = changes.emplace(changes.end(), line.reason.text, std::vector<std::string>{});
-        const std::string before = trimmed(line.originalText), after = trimmed(line.text);
-        const std::string text = isQuotable(before) && isQuotable(after) ? "`" + before + "` is now `" + after + "`"
-                                                                         : describeChangeLocation(line, exported);
-        if (std::ranges::find(reason->second, text) == reason->second.end())
-            reason->second.push_back(text);
-    };
-    const DeployedServer* first = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
-    const bool isGenerated = first != nullptr && first->isOperatorManaged; // the operator generated its prometheus.yml
-    for (const ServerGroup* fleet : {isGenerated ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
-        for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
-            for (const ExportedFile& file : files)
-                std::ranges::for_each(file.lines, add);
-    for (const auto& [reason, texts] : changes) {
-        std::string& out = exported.changeNotes.emplace_back();
-        for (std::size_t i = 0; i < std::min(texts.size(), maxExamples); ++i)
-            out += (i == 0 ? "" : ", ") + texts[i];
-        out += (texts.size() > maxExamples ? ", and " + std::to_string(texts.size() - maxExamples) + " more" : "") +
-            ". " + std::string(reason);
+    if (target.needsMachineAddresses && plan.machineCount() > 1)
+        items.emplace_back("Open ports between the machines: 9090, 9093 and 9094 for TCP, and 9094 for UDP.");
+    if (const std::string size = plan.prometheus.flagValue("storage.tsdb.retention.size", "");
+        !plan.platform.isKubernetes && !plan.prometheus.empty())
+        items.push_back("For each Prometheus: a local disk for " +
+            (size.empty() ? retentionTime(plan.prometheus) + " of samples."
+                          : size + " of samples, and a quarter more for compaction."));
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (group->web.hasTls)
+            items.push_back("A certificate for " + joined(group->members, ", ", [](const PlannedServer& member) {
+                return markdownCode(member.host);
+            }) + ", or for the `server_name` that your configuration sets.");
+    if (!plan.isLab)
+        items.emplace_back(
+            "A copy of your samples and silences, if you want to keep them. The export contains no data.");
+    return items;
+}
+
+/// Lists the machines with their servers. For a target without machines, lists those of the user's design.
+std::string machinesSection(const ExportTarget& target, const ExportPlan& plan)
+{
+    std::vector<std::string> items;
+    for (std::size_t i = 0; i < plan.machineCount(); ++i) {
+        const ServerPlacement& placement = plan.machinePlacements[i];
+        std::vector<std::string> servers;
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+            if (const PlannedServer* member = group->memberOnMachine(i))
+                servers.push_back(member->name);
+        const std::string rest =
+            (placement.zone.empty() ? "" : " in " + markdownCode(placement.zone)) + ": " + joined(servers);
+        if (target.needsMachineAddresses)
+            items.push_back(markdownCode(plan.machineNames[i]) + " (" + plan.machineAddresses[i] + ")" + rest);
+        else if (!placement.machine.empty())
+            items.push_back(markdownCode(placement.machine) + rest);
     }
+    return listSection("Machines",
+        target.needsMachineAddresses
+            ? ""
+            : "Your design has these machines. This target does not tie a server to one of them.",
+        items);
 }
 
 std::string secretsSection(const ExportPlan& plan, const ExportResult& exported)
@@ -81,16 +86,16 @@ std::string secretsSection(const ExportPlan& plan, const ExportResult& exported)
         "## Secrets\n\nSecrets are never exported. Add these before the first start. Write files without a "
         "line end, for example with `printf %s 'password' > FILE`: some receivers would send it, too.\n\n" +
         markdownBulletList(exported.secretNotes);
-    if (plan.platform.secretsFolder != "secrets/")
-        out += "\nThen run `kubectl create namespace monitoring`, if the namespace does not exist, and `kubectl "
-               "--namespace monitoring create secret generic ha-secrets --from-file=secrets/`.\n";
-    else if (!plan.platform.isKubernetes)
-        out += "\nOnly the servers should be able to read these files.\n";
+    if (!plan.platform.isKubernetes)
+        out += std::string("\nOnly the servers' user, ") + (plan.platform.isForDebian ? "prometheus" : "65534") +
+            ", should be able to read these files.\n";
+    out += "\n`.gitignore` keeps the secret files out of git. It does not protect a secret that you write into another "
+           "file.\n";
     return out + "\n";
 }
 
 /// Returns the README section with the findings of `halab check`, or an empty string if there are none.
-std::string findingsSection(const ExportResult& exported)
+std::string findingsSection(const ExportPlan& plan, const ExportResult& exported)
 {
     std::vector<std::string> items;
     for (const lint::CheckFinding& finding : exported.findings) {
@@ -100,10 +105,11 @@ std::string findingsSection(const ExportResult& exported)
         items.push_back("`" + location.file + "`" +
             (location.line > 0 ? ", line " + std::to_string(location.line) : "") + ", " +
             std::string(lint::severityName(finding.severity)) + ": " + finding.message + " " + finding.fix);
+        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+            replaceAll(items.back(), programName(kind) + ".yml",
+                plan.platform.containerOfFile(kind, programName(kind) + ".yml"));
     }
-    return items.empty()
-        ? std::string()
-        : "## Still to do\n\n`halab check` found this in the exported files:\n\n" + markdownBulletList(items) + "\n";
+    return listSection("Still to do", "`halab check` found this in the exported files:", items);
 }
 
 constexpr std::string_view trialHeading = "## What was tried";
@@ -120,11 +126,12 @@ std::string trialSection(const ExportResult& exported)
                "played your receivers and targets. It ran none of the commands below. Your times can differ by a "
                "scrape, an evaluation and a `group_interval`.\n\n";
     for (const PromiseOutcome& outcome : exported.outcomes)
-        out += "- " + escapeLineForDisplay(describeOutcome(outcome)) + "\n";
+        out += "- " + escapeMarkdownLine(describeOutcome(outcome)) + "\n";
     out += "\n## Prove that it works\n\nThe comment above each command says what you should see.\n\n```\n";
     for (const VerificationStep& proof : exported.verificationSteps)
-        out += "# " + proof.expectedResult + "\n" + proof.command + "\n";
-    return out + "```\n";
+        out += "# " + escapeLineForDisplay(proof.expectedResult) + "\n" + escapeLineForDisplay(proof.command) + "\n";
+    return out + "```\n\n## Remove it\n\n`" + exported.removal.command + "` ends this monitoring. " +
+        exported.removal.expectedResult + "\n";
 }
 
 } // namespace
@@ -156,7 +163,9 @@ void addReadme(const ExportTarget& target, const ExportPlan& plan, ExportResult&
     const bool needsReceiver = !plan.alertmanager.empty() && !plan.platform.hasTestReceiver && usesLabReceiver(plan);
     if (needsReceiver)
         out.omissionNotes.push_back("The receiver `" + plan.labReceiverHost +
-            "`: notifications still go there. Set your own receiver in `alertmanager.yml`.");
+            "`: " + (notifiesLabReceiver(plan) ? "notifications still go" : "the heartbeat goes") +
+            " there, but it does not exist. Set your own receiver in `" +
+            plan.platform.containerOfFile(ServerKind::Alertmanager, "alertmanager.yml") + "`.");
     std::string text = std::string(exportReadmeMarker) + "\n\n# " + describeServerCounts(plan) + ", for " +
         std::string(target.name) + "\n\n" +
         (plan.platform.isForDebian ? "These files are written for the packages of Debian 12 and 13: Prometheus 2.42 or "
@@ -165,22 +174,27 @@ void addReadme(const ExportTarget& target, const ExportPlan& plan, ExportResult&
                                    : "These files are written for Prometheus " + std::string(versions::prometheus) +
                     " and Alertmanager " + std::string(versions::alertmanager) +
                     ". If there is a newer patch release, use it on all servers.\n\n");
-    if (!out.omissionNotes.empty())
-        text += "## What was left out\n\n" + markdownBulletList(out.omissionNotes) + "\n";
+    text +=
+        listSection("Do not apply these files yet", "They have errors that your input does not have:", out.newErrors) +
+        listSection("What you need", {}, allPrerequisites(target, plan, out.prerequisites)) +
+        machinesSection(target, plan) + listSection("What was left out", {}, out.omissionNotes);
     if (needsReceiver)
         text += "Or export again, and set the receivers with `--notifications=URL` and `--heartbeat=URL`.\n\n";
-    addChangeNotes(plan, out);
-    if (!out.changeNotes.empty())
-        text += "## What was changed\n\n" + markdownBulletList(out.changeNotes) + "\n";
-    text += findingsSection(out) + secretsSection(plan, out);
+    text += listSection("What was changed",
+        "HA Lab read these files back, and compared their effective settings with those of your input.",
+        out.changeNotes);
+    text += findingsSection(plan, out) + secretsSection(plan, out);
     if (plan.platform.hasTestReceiver && plan.machineCount() > 1)
         text += "## One machine\n\nAll servers run on one machine, so they fail together. This is fine for a test. For "
                 "production, export again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n\n";
-    text +=
-        "## Before others can reach it\n\nBy default, both programs work without passwords and without encryption. "
-        "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
-        "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the traffic "
-        "between the Alertmanagers.\n\n";
+    if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
+        (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
+        text +=
+            "## Before others can reach it\n\nBy default, both programs work without passwords and without encryption. "
+            "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
+            "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the "
+            "traffic "
+            "between the Alertmanagers. An export keeps both if your input has them.\n\n";
     addGeneratedFile(out, "README.md", text + trialSection(out));
     for (AnnotatedLine& line : out.files.back().lines)
         line = {.text = line.text};

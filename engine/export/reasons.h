@@ -32,6 +32,10 @@ inline constexpr EditReason selfMonitoring{I18n::trNoop("Without it, nobody noti
 inline constexpr EditReason forDuration{
     I18n::trNoop("If it were shorter than two scrape intervals, one failed scrape would page you.")};
 inline constexpr EditReason exportedName{I18n::trNoop("The servers use this name for each other after the export.")};
+inline constexpr EditReason exportedPath{I18n::trNoop("The export keeps the file at this path.")};
+inline constexpr EditReason chartDefault{I18n::trNoop("Without it, Helm would add the chart's value.")};
+inline constexpr EditReason scrapeTiming{
+    I18n::trNoop("With the lab's short value, a slow target would count as down.")};
 inline constexpr EditReason groupWait{
     I18n::trNoop("The lab uses a short value. This one groups the alerts of an outage into one notification.")};
 inline constexpr EditReason groupInterval{I18n::trNoop(

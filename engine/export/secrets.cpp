@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <map>
 #include <set>
 #include <utility>
@@ -37,9 +38,9 @@ bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
 /// of service discovery or of remote write.
 bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
 {
-    constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>(
-        {{"basic_auth", "password"}, {"authorization", "credentials"}, {"oauth2", "client_secret"},
-            {"tls_config", "key"}, {"marathon_sd_configs", "auth_token"}, {"scaleway_sd_configs", "secret_key"}});
+    constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>({{"basic_auth", "password"},
+        {"authorization", "credentials"}, {"oauth2", "client_secret"}, {"tls_config", "key"},
+        {"tls_server_config", "key"}, {"marathon_sd_configs", "auth_token"}, {"scaleway_sd_configs", "secret_key"}});
     return key == "bearer_token" || std::ranges::find(known, std::pair(parent, key)) != known.end();
 }
 
@@ -70,7 +71,8 @@ std::string mappingKeyOf(const YamlPath& path, std::size_t levelsUp = 0)
 /// them.
 bool isNonSecretFileKey(std::string_view key)
 {
-    constexpr auto known = std::to_array<std::string_view>({"ca_file", "cert_file", "username_file", "chat_id_file"});
+    constexpr auto known =
+        std::to_array<std::string_view>({"ca_file", "client_ca_file", "cert_file", "username_file", "chat_id_file"});
     return std::ranges::find(known, key) != known.end();
 }
 
@@ -176,9 +178,9 @@ std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& reda
     return descriptions;
 }
 
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& displayName)
+void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& path)
 {
-    auto redacted = splitLines(plan.redactor.redactFile(displayName, textOf(lines)));
+    auto redacted = splitLines(plan.redactor.redactFile(path, textOf(lines)));
     redacted.resize(lines.size());
     for (std::size_t i = 0; i < lines.size(); ++i) {
         AnnotatedLine& line = lines[i];
@@ -191,11 +193,31 @@ void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::
         line.text = std::move(redacted[i]);
         line.origin = AnnotatedLine::Origin::Changed;
         line.reason = reasons::secret;
-        auto description = describePlaceholder(line.text, displayName);
+        auto description = describePlaceholder(line.text, plan.platform.containerOfFile(kind, path));
         if (line.text.find(secretPlaceholder) != std::string::npos &&
             std::ranges::count(plan.secretNotes, description) == 0)
             plan.secretNotes.push_back(std::move(description));
     }
+}
+
+std::string requestSecretFile(
+    ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content)
+{
+    std::ranges::replace_if(
+        name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+    const std::string folder = plan.platform.secretsFolderOf(kind), stem = name;
+    const auto noteStart = [&] {
+        if (plan.platform.isForDebian)
+            return inBackticks(folder + name) + (ownFolder.empty() ? "" : " for " + ownFolder) + ": ";
+        return inBackticks("secrets/" + (ownFolder.empty() ? programName(kind) : ownFolder) + "/" + name) + ": ";
+    };
+    for (int n = 2; std::ranges::any_of(
+             plan.secretNotes, [start = noteStart()](const std::string& note) { return note.starts_with(start); });
+         ++n)
+        name = stem + "-" + std::to_string(n);
+    plan.secretNotes.push_back(noteStart() + content + ".");
+    plan.groupOf(kind).secretFiles.push_back(name);
+    return folder + name;
 }
 
 Status moveSecretsToFiles(
@@ -203,20 +225,7 @@ Status moveSecretsToFiles(
 {
     std::vector<SecretSetting> secrets;
     collectSecretSettings(file, file.root(), {}, {}, secrets);
-    // Both programs may share one secrets folder, so file names must be unique across them.
-    const auto& otherProgramSecrets =
-        kind == ServerKind::Prometheus ? plan.alertmanagerSecrets : plan.prometheusSecrets;
-    std::set<std::string> names(otherProgramSecrets.begin(), otherProgramSecrets.end());
-    if (const auto& ownSecrets = kind == ServerKind::Prometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets;
-        ownFolder.empty())
-        names.insert(ownSecrets.begin(), ownSecrets.end()); // used by this program's other files
-    std::string sourceFolder = plan.platform.secretsSourceFolder;
-    if (constexpr std::string_view shared = "conf/"; !ownFolder.empty() && sourceFolder.starts_with(shared))
-        sourceFolder.insert(shared.size(), ownFolder + "/");
-    const std::string folder =
-        (kind == ServerKind::Prometheus ? std::string("/etc/prometheus") : plan.platform.alertmanagerFolder) + "/" +
-        plan.platform.secretsFolder;
-    std::map<std::string, std::string> moved; // original path -> exported path
+    std::map<std::string, std::string> moved; // original path or password -> exported path
     for (const SecretSetting& secret : secrets) {
         if (isPublicUrl(plan, secret))
             continue;
@@ -237,26 +246,20 @@ Status moveSecretsToFiles(
                 ": write it in place of " + std::string(secretPlaceholder) + ".");
             continue;
         }
-        const bool keepsOriginalPath = plan.platform.isForDebian && secret.value.find("/secrets/") == std::string::npos;
+        const bool keepsOriginalPath = plan.platform.isForDebian && secret.value.starts_with('/') &&
+            secret.value.find("/secrets/") == std::string::npos;
         if (secret.isFile && keepsOriginalPath) { // on a machine, the existing path remains valid
             if (moved.emplace(secret.value, secret.value).second)
                 plan.secretNotes.push_back(inBackticks(secret.value).append(": ").append(description) += ".");
             continue;
         }
-        if (const auto known = moved.find(secret.value); secret.isFile && known != moved.end()) {
-            HALAB_TRY(file.replace(secret.path, known->second, reasons::secret));
-            continue;
-        }
-        std::string name =
-            secret.isFile ? secret.value.substr(secret.value.rfind('/') + 1) : secretFileName(file, secret);
-        for (int n = 2; !names.insert(name).second; ++n)
-            name = secretFileName(file, secret) + "-" + std::to_string(n);
-        if (secret.isFile)
-            moved.emplace(secret.value, folder + name);
-        HALAB_TRY(secret.isFile ? file.replace(secret.path, folder + name, reasons::secret)
-                                : file.replaceMember(secret.path, key + "_file", folder + name, reasons::secret));
-        plan.secretNotes.push_back(inBackticks(sourceFolder + name).append(": ").append(description) += ".");
-        (kind == ServerKind::Prometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets).push_back(name);
+        // The jobs that scrape the servers repeat the password with which Prometheus sends alerts.
+        std::string& path = moved[secret.isFile || kind == ServerKind::Prometheus ? secret.value : joined(secret.path)];
+        if (path.empty())
+            path = requestSecretFile(plan, kind, ownFolder,
+                secret.isFile ? std::string(fileNameOf(secret.value)) : secretFileName(file, secret), description);
+        HALAB_TRY(secret.isFile ? file.replace(secret.path, path, reasons::secret)
+                                : file.replaceMember(secret.path, key + "_file", path, reasons::secret));
     }
     return {};
 }

@@ -19,11 +19,6 @@ echo >&2
 printf 'Content-Type: text/plain\r\n\r\nok\n'
 )";
 
-std::string programNameOfGroup(const ServerGroup& group)
-{
-    return group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
-}
-
 } // namespace
 
 void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript)
@@ -137,6 +132,22 @@ std::string formatExtraFlags(
     return out;
 }
 
+std::string secretsMount(const ServerGroup& group, const std::string& server)
+{
+    return "secrets/" + (group.areFilesShared() ? programName(group.kind) : server) + ":/run/secrets:ro";
+}
+
+std::string composeServiceTail(const ServerGroup& group, const std::string& server)
+{
+    return (group.secretFiles.empty() ? "" : "    - ./" + secretsMount(group, server) + "\n") +
+        formatResourceLines(group, {"    mem_limit: @SIZE@\n", "    mem_reservation: @SIZE@\n", "    cpus: @CORES@\n"});
+}
+
+std::string composeProjectName(const ExportPlan& plan)
+{
+    return plan.options->name.empty() ? "" : "name: " + plan.options->name + "\n";
+}
+
 std::string quotedForYaml(std::string_view text) { return yaml::quoteScalar(text); }
 
 std::string quotedForCompose(std::string_view text)
@@ -172,7 +183,7 @@ std::string numberSequence(std::size_t count)
 bool hasSequentialNames(const ServerGroup& group)
 {
     for (std::size_t i = 0; i < group.size(); ++i)
-        if (group.members[i].name != programNameOfGroup(group) + "-" + std::to_string(i + 1))
+        if (group.members[i].name != programName(group.kind) + "-" + std::to_string(i + 1))
             return false;
     return true;
 }

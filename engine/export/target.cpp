@@ -5,6 +5,7 @@
 #include "check/linter.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
+#include "export/changes.h"
 #include "export/plan.h"
 #include "export/writers.h"
 
@@ -39,12 +40,40 @@ std::string summarizeChanges(const ExportedFile& file)
 
 namespace {
 
-std::vector<lint::CheckFinding> lintExport(const ExportResult& exported)
+/// Returns the errors in the export of a kind that `halab check` does not find in the input.
+std::vector<std::string> findNewErrors(
+    const Deployment& input, const DeploymentInput& readBack, const std::vector<lint::CheckFinding>& findings)
 {
-    std::map<std::string, std::string> texts;
-    for (const ExportedFile& file : exported.files)
-        texts[file.path] = textOf(file.lines);
-    return lint::checkDeployment(readDeployment(std::move(texts)));
+    std::vector<std::string> out;
+    out.reserve(readBack.errors.size());
+    for (const Error& error : readBack.errors)
+        out.push_back(error.toString());
+    std::optional<std::vector<lint::CheckFinding>> before;
+    for (const lint::CheckFinding& finding : findings) {
+        // Like a secret, the address of a receiver is something that the README asks the user to fill in.
+        if (finding.severity != lint::Severity::Error || finding.rule == "lab-receiver-left")
+            continue;
+        if (!before) {
+            DeploymentInput source;
+            source.deployment = input;
+            before = lint::checkDeployment(source);
+        }
+        if (std::ranges::find(*before, finding.rule, &lint::CheckFinding::rule) == before->end())
+            addNoteOnce(out, finding.location.file + ": " + finding.message);
+    }
+    return out;
+}
+
+Status verifyOptionsFitTarget(const ExportTarget& target, const ExportOptions& options)
+{
+    const std::string subject = "the target " + std::string(target.name);
+    if (!target.needsMachineAddresses && !options.machineAddresses.empty())
+        return fail(ErrorKind::InvalidInput, subject + " does not need machine addresses; leave them out");
+    if (!target.hasNamespace && !options.nameSpace.empty())
+        return fail(ErrorKind::InvalidInput, subject + " has no namespace; leave it out");
+    if (target.defaultName.empty() && !options.name.empty())
+        return fail(ErrorKind::InvalidInput, subject + " takes no name; leave it out");
+    return {};
 }
 
 /// Chooses the guarantees (ExportPromise) to test in a simulated run of the exported files, and adds them to
@@ -88,13 +117,13 @@ Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
 std::span<const ExportTarget> exportTargets()
 {
     static constexpr std::array<ExportTarget, 7> table{{
-        {"docker", I18n::trNoop("docker run commands"), false, writeDocker},
-        {"compose", I18n::trNoop("one machine"), false, writeCompose},
-        {"compose-two-machines", I18n::trNoop("2 or more machines"), true, writeComposeTwoMachines},
+        {"docker", I18n::trNoop("docker run commands"), false, writeDocker, "prometheus"},
+        {"compose", I18n::trNoop("one machine"), false, writeCompose, "ha"},
+        {"compose-two-machines", I18n::trNoop("2 or more machines"), true, writeComposeTwoMachines, "ha"},
         {"debian", I18n::trNoop("packages and systemd"), true, writeDebian},
-        {"kubernetes", I18n::trNoop("plain manifests"), false, writeKubernetes},
-        {"operator", "prometheus-operator", false, writeOperator},
-        {"helm", "kube-prometheus-stack", false, writeHelm},
+        {"kubernetes", I18n::trNoop("plain manifests"), false, writeKubernetes, "ha", true},
+        {"operator", "prometheus-operator", false, writeOperator, "ha", true},
+        {"helm", "kube-prometheus-stack", false, writeHelm, "monitoring", true},
     }};
     return table;
 }
@@ -105,20 +134,27 @@ const ExportTarget* findExportTarget(std::string_view name)
     return found == exportTargets().end() ? nullptr : &*found;
 }
 
+DeploymentInput readExportBack(const ExportResult& exported)
+{
+    std::map<std::string, std::string> texts;
+    for (const ExportedFile& file : exported.files)
+        texts[file.path] = textOf(file.lines);
+    return readDeployment(std::move(texts));
+}
+
 Result<ExportResult> exportDeployment(
     const Deployment& deployment, const ExportTarget& target, const ExportOptions& options)
 {
-    if (!target.needsMachineAddresses && !options.machineAddresses.empty())
-        return fail(ErrorKind::InvalidInput,
-            "the target " + std::string(target.name) + " does not need machine addresses; leave them out");
-    const bool isOperated = std::ranges::any_of(deployment.servers, &DeployedServer::isOperatorManaged);
-    auto source = isOperated ? withoutOperator(deployment, target.name == "helm") : deployment;
+    HALAB_TRY(verifyOptionsFitTarget(target, options));
+    auto resolved = withoutOperator(deployment);
+    HALAB_TRY(resolved);
+    Deployment& source = *resolved;
     auto redactor = makeRedactor(source,
         {.scope = redact::RedactionScope::Recognized,
             .comments = redact::CommentHandling::Redact,
             .placeholder = std::string(secretPlaceholder)});
     const auto secretFlags = redactFlags(source, redactor);
-    const auto plan = makeExportPlan(source, platformTraitsOf(target), options, std::move(redactor));
+    const auto plan = makeExportPlan(source, platformTraitsOf(target, options), options, std::move(redactor));
     HALAB_TRY(plan);
     ExportResult out;
     out.omissionNotes = plan->omissionNotes;
@@ -133,7 +169,11 @@ Result<ExportResult> exportDeployment(
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
     addPromises(*plan, out);
-    out.findings = lintExport(out);
+    addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
+    const DeploymentInput readBack = readExportBack(out);
+    out.findings = lint::checkDeployment(readBack);
+    out.newErrors = findNewErrors(deployment, readBack, out.findings);
+    HALAB_TRY(reportChanges(source, readBack.deployment, *plan, out));
     addReadme(target, *plan, out);
     HALAB_TRY(verifyNoSecrets(out, *plan));
     std::ranges::sort(out.files, {}, &ExportedFile::path);

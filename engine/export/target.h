@@ -17,6 +17,8 @@
 
 namespace halab::deploy {
 
+inline constexpr std::string_view defaultExportNamespace = "monitoring";
+
 /// The user's choices for an export.
 struct ExportOptions {
     bool keepLabTimings = false; ///< If false, timings that are too short for production are raised.
@@ -27,13 +29,18 @@ struct ExportOptions {
     /// The URL of the dead man's switch service that receives the always-firing heartbeat alert. If empty, the lab's
     /// receiver is used.
     std::string heartbeatUrl;
+    std::string name = {}; ///< Tells this export from others in the same place. If empty, ExportTarget::defaultName.
+    std::string nameSpace = {}; ///< The Kubernetes namespace. If empty, defaultExportNamespace.
 };
 
-/// Returns an error unless `address` is an IPv4 address. The message does not repeat the value.
+/// Returns an error unless `address` is an IPv4 or IPv6 address. The message does not repeat the value.
 Status validateMachineAddress(const std::string& address);
 /// Returns an error unless `url` is an http or https URL without whitespace, quotes or backslashes. The message does
 /// not repeat the value.
 Status validateReceiverUrl(const std::string& url);
+/// Returns an error unless `name` can start the names of Kubernetes objects and containers.
+Status validateExportName(const std::string& name);
+Status validateNamespace(const std::string& name);
 
 struct ExportedFile {
     std::string path; ///< The file's path, relative to the export folder.
@@ -57,11 +64,15 @@ struct VerificationStep {
 struct ExportResult {
     std::vector<ExportedFile> files; ///< The generated files, sorted by path.
     std::vector<VerificationStep> verificationSteps;
+    std::vector<std::string> prerequisites; ///< What the user needs before the first command.
+    VerificationStep removal; ///< The command that removes this export and nothing else.
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
-    std::vector<std::string> changeNotes; ///< Settings that the export changed, and why.
+    std::vector<std::string> changeNotes; ///< How the effective settings differ from those of the input.
     /// Notes that tell the user which secret files to create and which placeholders to replace.
     std::vector<std::string> secretNotes;
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
+    /// The errors of the exported files that the input does not have. If there are any, the export has failed.
+    std::vector<std::string> newErrors;
     std::size_t serverCount = 0;
     TrialPlan trialPlan; ///< The expected behaviours to verify in a simulated test run of the export.
     /// The result of testing each high-availability guarantee on the exported files. Empty if they have not been
@@ -81,14 +92,20 @@ struct ExportTarget {
     bool needsMachineAddresses = false;
     /// The function that generates the export for this platform. It adds the files and verification steps to `out`.
     void (*write)(const ExportPlan& plan, ExportResult& out) = nullptr;
+    std::string_view defaultName = {}; ///< Empty if the target takes no name.
+    bool hasNamespace = false;
 };
 
 std::span<const ExportTarget> exportTargets();
 /// Returns the target with this name, or nullptr.
 const ExportTarget* findExportTarget(std::string_view name);
 
-/// Returns the number of addresses that ExportOptions::machineAddresses needs for this deployment.
-std::size_t machinesNeeded(const Deployment& deployment);
+/// Returns the machines for which ExportOptions::machineAddresses needs an address, in that order.
+std::vector<std::string> exportedMachineNames(const Deployment& deployment);
+
+struct DeploymentInput;
+/// Reads the exported files like those of any user.
+DeploymentInput readExportBack(const ExportResult& exported);
 
 /// Builds the exported files in memory, without testing them in a simulation. The same inputs produce identical files.
 Result<ExportResult> exportDeployment(

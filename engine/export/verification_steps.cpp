@@ -5,14 +5,21 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 namespace halab::deploy {
 
 namespace {
 
-std::string amtoolCommandPrefix(const ExportPlan& plan)
+/// Returns the URL of a server, followed by the flag for its TLS settings and credentials if it needs them.
+std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const std::string& host)
 {
-    return "amtool --alertmanager.url=http://127.0.0.1:9093" + routePrefixOf(plan.alertmanager) + " ";
+    const std::string url = group.web.urlPrefix() + host + ":" + std::to_string(defaultWebPort(group.kind)) +
+        quotedForShell(routePrefixOf(group));
+    if (!group.web.hasTls && !group.web.mayNeedCredentials)
+        return url + " ";
+    return url + " --http.config.file=" + plan.platform.secretsFolderOf(group.kind) + std::string(toolClientFileName) +
+        " ";
 }
 
 std::string spellNumber(std::size_t number)
@@ -27,11 +34,14 @@ std::string spellCount(std::size_t number, std::string_view singular, std::strin
     return spellNumber(number) + " " + std::string(number == 1 ? singular : plural);
 }
 
-/// Fills in the template `command` for the server at index `member` of `group`. @NAME@ becomes the server's name, and
-/// @N@ its 1-based number.
-std::string commandForMember(std::string_view command, const ServerGroup& group, std::size_t member)
+/// Returns the start of a command that runs amtool or a promtool query inside the server `name`.
+std::string toolInServer(
+    const ExportPlan& plan, const ServerGroup& group, const std::string& execPrefix, const std::string& name)
 {
-    return fillPlaceholders(command, {{"NAME", group.members[member].name}, {"N", std::to_string(member + 1)}});
+    const std::string host = group.web.hasTls ? plan.platform.hostNameOf(group.kind, name) : "127.0.0.1";
+    return fillPlaceholders(execPrefix, {{"NAME", name}, {"PROGRAM", programName(group.kind)}}) +
+        (group.kind == ServerKind::Prometheus ? "promtool query instant " + toolConnection(plan, group, host)
+                                              : amtoolCommand(plan, host));
 }
 
 } // namespace
@@ -43,7 +53,7 @@ std::string describeServerCounts(const ExportPlan& plan)
         out = spellCount(plan.prometheus.size(), "Prometheus server", "Prometheus servers");
     if (!plan.alertmanager.empty())
         out += (out.empty() ? "" : " and ") + spellCount(plan.alertmanager.size(), "Alertmanager", "Alertmanagers");
-    out.front() = static_cast<char>(out.front() - 'a' + 'A');
+    out.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(out.front())));
     return out;
 }
 
@@ -51,7 +61,7 @@ std::string otherMachinesHint(const ExportPlan& plan, const std::string& suffix)
 {
     std::string out;
     for (std::size_t i = 1; i < plan.machineAddresses.size(); ++i)
-        out += (i == 1 ? "" : ", ") + ("machine-" + std::to_string(i + 1)) + suffix;
+        out += (i == 1 ? "" : ", ") + plan.machineNames[i] + suffix;
     return out.empty() ? out
                        : (plan.machineAddresses.size() == 2 ? "On the other machine: " : "On the others: ") + out + ".";
 }
@@ -74,28 +84,30 @@ void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const Platf
     const ServerGroup& alertmanagers = plan.alertmanager;
     out.verificationSteps.push_back({commands.deployCommand, describeServerCounts(plan) + " start."});
     if (alertmanagers.size() > 1)
-        out.verificationSteps.push_back({commandForMember(commands.execPrefix, alertmanagers, 0) +
-                amtoolCommandPrefix(plan) + "cluster show -o extended",
-            "You see the status ready, and " + spellCount(alertmanagers.size(), "address", "addresses") + ".",
-            ExportPromise::ClusterForms});
+        out.verificationSteps.push_back(
+            {toolInServer(plan, alertmanagers, commands.execPrefix, alertmanagers.members.front().name) +
+                    "cluster show -o extended",
+                "You see the status ready, and " + spellCount(alertmanagers.size(), "address", "addresses") + ".",
+                ExportPromise::ClusterForms});
     if (!plan.prometheus.empty())
-        out.verificationSteps.push_back({commandForMember(commands.execPrefix, plan.prometheus, 0) +
-                "promtool query instant http://127.0.0.1:9090" + routePrefixOf(plan.prometheus) + " up",
-            "You see the value 1 for each server.", ExportPromise::AllServersScraped});
+        out.verificationSteps.push_back(
+            {toolInServer(plan, plan.prometheus, commands.execPrefix, plan.prometheus.members.front().name) + "up",
+                "You see the value 1 for each server.", ExportPromise::AllServersScraped});
     if (!commands.logs.empty())
         out.verificationSteps.push_back({commands.logs,
             notifiesLabReceiver(plan) ? "Prints every notification, in place of your pager."
                                       : "Prints the heartbeat. Notifications go to your own receivers."});
     if (!alertmanagers.empty()) {
-        std::string command = commandForMember(commands.execPrefix, alertmanagers, 0) + amtoolCommandPrefix(plan) +
+        std::string command =
+            toolInServer(plan, alertmanagers, commands.execPrefix, alertmanagers.members.front().name) +
             testAlertArguments(plan);
         if (alertmanagers.size() > 1) {
             const std::string names = hasSequentialNames(alertmanagers) ? "alertmanager-$n" : "$n";
             command = "for n in " +
                 (hasSequentialNames(alertmanagers) ? numberSequence(alertmanagers.size())
                                                    : joinMemberNames(alertmanagers)) +
-                "; do " + fillPlaceholders(commands.execPrefix, {{"NAME", names}, {"N", "$n"}}) +
-                amtoolCommandPrefix(plan) + testAlertArguments(plan) + "; done";
+                "; do " + toolInServer(plan, alertmanagers, commands.execPrefix, names) + testAlertArguments(plan) +
+                "; done";
         }
         out.verificationSteps.push_back({command,
             alertmanagers.size() == 1 ? "Sends a test alert. You get a notification."
@@ -103,37 +115,31 @@ void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const Platf
                     " Alertmanagers. You get one notification.",
             ExportPromise::TestAlert});
     }
-    if (!plan.prometheusDownAlert.empty()) {
-        const std::size_t last = plan.prometheus.size() - 1;
-        out.verificationSteps.push_back({commandForMember(commands.stop, plan.prometheus, last),
-            "You get one notification for " + plan.prometheusDownAlert + ".", ExportPromise::PrometheusStops});
-        out.verificationSteps.push_back({commandForMember(commands.start, plan.prometheus, last),
-            "You get one notification that it is resolved.", ExportPromise::PrometheusReturns});
-    }
+    addOutageSteps(plan, out, commands.stop, commands.start);
     out.verificationSteps.push_back({commands.reload, "Reloads the files on all servers after a change."});
 }
 
-void addOperatorVerificationSteps(
-    const ExportPlan& plan, ExportResult& out, const std::string& deployCommand, const std::string& name)
+void addOutageSteps(const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start,
+    const std::string& where)
 {
-    const std::string kubectl = "kubectl --namespace monitoring ";
-    const std::string pod = "alertmanager-" + name + "-";
-    const std::size_t count = plan.alertmanager.size();
-    out.verificationSteps.push_back({deployCommand, "The operator starts the pods."});
-    out.verificationSteps.push_back({kubectl + "get prometheus,alertmanager", "All replicas are ready."});
-    if (count == 0)
+    if (plan.prometheusDownAlert.empty() || stop.empty())
         return;
-    const std::string amtool = " -c alertmanager -- " + amtoolCommandPrefix(plan);
-    if (count > 1) // the operator disables gossip for a single replica
-        out.verificationSteps.push_back({kubectl + "exec " + pod + "0" + amtool + "cluster show -o extended",
-            "You see the status ready, and " + spellCount(count, "address", "addresses") + ".",
-            ExportPromise::ClusterForms});
-    std::string numbers = "0";
-    for (std::size_t i = 1; i < count; ++i)
-        numbers += " " + std::to_string(i);
-    out.verificationSteps.push_back({"for n in " + numbers + "; do " + kubectl + "exec " + pod + "$n" + amtool +
-            testAlertArguments(plan) + "; done",
-        "Sends a test alert to all Alertmanagers. You get one notification.", ExportPromise::TestAlert});
+    const std::vector<PlaceholderValue> last{{"NAME", plan.prometheus.members.back().name}};
+    out.verificationSteps.push_back({fillPlaceholders(stop, last),
+        where + "You get one notification for " + plan.prometheusDownAlert + ".", ExportPromise::PrometheusStops});
+    out.verificationSteps.push_back({fillPlaceholders(start, last),
+        "Starts it again. You get one notification that the alert is resolved.", ExportPromise::PrometheusReturns});
+}
+
+std::string amtoolCommand(const ExportPlan& plan, const std::string& host)
+{
+    return "amtool --alertmanager.url=" + toolConnection(plan, plan.alertmanager, host);
+}
+
+std::string containerReloadCommand(const std::string& execPrefix, const std::string& servers)
+{
+    return "for server in " + servers + "; do " + fillPlaceholders(execPrefix, {{"NAME", "$server"}}) +
+        "kill -HUP 1; done";
 }
 
 } // namespace halab::deploy

@@ -59,6 +59,26 @@ void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out);
 std::string formatExtraFlags(
     const ServerGroup& group, std::string_view lineTemplate, std::string (*quote)(std::string_view));
 
+/// Returns the `resources` of a container or an operator resource.
+std::string kubernetesResourcesYaml(const ServerGroup& group, std::size_t indent);
+/// Returns the size and the storage class for the spec of a claim.
+std::string claimSpecYaml(const ServerGroup& group, std::size_t indent);
+/// The lines that set resources for Docker or systemd. They can use @SIZE@ ("16G"), and @CORES@ or @PERCENT@.
+struct ResourceLineTemplates {
+    std::string_view memoryLimit, memoryRequest, cpuLimit;
+};
+std::string formatResourceLines(const ServerGroup& group, const ResourceLineTemplates& templates);
+/// Returns a copy of `lineTemplate` for each variable, with its name as @K@ and its value as @V@. No value needs
+/// escaping.
+std::string formatEnvironment(const ServerGroup& group, std::string_view lineTemplate);
+/// Returns the mount of a server's secret files for Docker, "secrets/prometheus:/run/secrets:ro". `server` is used if
+/// the replicas have different files.
+std::string secretsMount(const ServerGroup& group, const std::string& server);
+/// Returns the lines that follow the other volumes of a Compose service: its secrets and its resources.
+std::string composeServiceTail(const ServerGroup& group, const std::string& server);
+/// Returns the top-level `name` of a compose file, or an empty string if the user has chosen none.
+std::string composeProjectName(const ExportPlan& plan);
+
 /// Quotes `text` as a YAML scalar if necessary.
 std::string quotedForYaml(std::string_view text);
 /// Quotes `text` as a YAML scalar if necessary, and doubles each `$` so that Compose does not expand it.
@@ -74,26 +94,36 @@ std::string otherMachinesHint(const ExportPlan& plan, const std::string& suffix)
 std::string joinMemberNames(const ServerGroup& group);
 std::string joinAllServerNames(const ExportPlan& plan);
 
+/// The secret file with the TLS settings and credentials for amtool or promtool.
+inline constexpr std::string_view toolClientFileName = "http-client.yml";
+/// Returns amtool with the flags that connect it to the Alertmanager at `host`, and a trailing space.
+std::string amtoolCommand(const ExportPlan& plan, const std::string& host);
+/// Returns the amtool arguments that send a test alert: "alert add alertname=TryIt severity=page".
+std::string testAlertArguments(const ExportPlan& plan);
+
 /// Templates of the shell commands with which a user verifies an export on one platform. @NAME@ stands for a server's
-/// name, and @N@ for its number.
+/// name, and @PROGRAM@ for its program.
 struct PlatformCommands {
     /// `deployCommand` deploys the servers. `execPrefix` is prepended to a command to run that command inside a server.
     std::string deployCommand, execPrefix;
     /// The shell command that shows the received notifications. Empty if notifications go to the user's own receiver.
     std::string logs;
-    /// Shell command templates. `stop` stops one Prometheus, and `start` starts it again. `reload` makes all servers
-    /// reload their files.
+    /// `stop` stops one Prometheus, and `start` starts it again. `reload` makes all servers reload their files.
     std::string stop, start, reload;
-    bool hasNumberedNames = true; ///< Server names end in numbers, so a shell loop can generate them.
 };
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands);
-
-/// Returns the amtool arguments that send a test alert: "alert add alertname=TryIt severity=page".
-std::string testAlertArguments(const ExportPlan& plan);
-
-/// Adds the verification steps for operator-managed pods. `name` is the name of the Alertmanager resource.
-void addOperatorVerificationSteps(
-    const ExportPlan& plan, ExportResult& out, const std::string& deployCommand, const std::string& name);
+/// Adds the steps that stop one Prometheus and start it again, if an alert would report that. `where` starts their
+/// descriptions.
+void addOutageSteps(const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start,
+    const std::string& where = {});
+/// Returns a command that sends SIGHUP from inside each container. After `docker kill`, Docker would no longer restart
+/// them.
+std::string containerReloadCommand(const std::string& execPrefix, const std::string& servers);
+/// Returns "kubectl --namespace NAME ".
+std::string kubectlPrefix(const ExportPlan& plan);
+/// Adds the prerequisites and steps of a target for Kubernetes. `install` must fail rather than replace an object.
+void addKubernetesSteps(
+    const ExportPlan& plan, ExportResult& out, const std::string& install, const std::string& update);
 
 /// Returns the numbers from 1 to `count`: "1 2 3".
 std::string numberSequence(std::size_t count);

@@ -2,13 +2,14 @@
 // bind-mounted over /etc/prometheus and /etc/hosts. A shell script replaces systemd. Each machine is an address in
 // 127.0.0.0/8.
 
-#include "deploy/export_support.h"
+#include "deploy/production_pair.h"
 #include "oracle/processes.h"
 #include "support/real_time.h"
 
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <vector>
 
 using namespace halab::test;
 
@@ -43,6 +44,37 @@ halab::test::FileTextsByPath shortIntervalLabFiles()
                 .replace("timeout: 10s", "timeout: 1s")
                 .toStdString()},
         {"rules.yml", readConfig("rules.yml").replace("for: 1m", "for: 3s").toStdString()}};
+}
+
+/// The bcrypt hash of the password "lighthouse".
+constexpr char securedPairHash[] = "$2b$04$abcdefghijklmnopqrstuuEGbgdhRZjSsoMYY0uAr685IX/kS.7VC";
+
+/// Returns a Compose deployment with TLS and passwords on all web ports, and TLS for gossip.
+FileTextsByPath securedPairFiles()
+{
+    const std::string certificate = "cert_file: pair.pem, key_file: pair.key";
+    auto files = composePairFiles(
+        {.prometheusFlags = ", '--web.config.file=/etc/prometheus/web.yml', '--rules.alert.resend-delay=2s'",
+            .alertmanagerFlags = ", '--web.config.file=/etc/alertmanager/web.yml', '--cluster.peer-timeout=3s', "
+                                 "'--cluster.tls-config=/etc/alertmanager/mesh.yml'",
+            .prometheusConfig = R"(global: {scrape_interval: 1s}
+rule_files: [rules.yml]
+alerting:
+  alertmanagers:
+  - scheme: https
+    tls_config: {ca_file: pair.pem}
+    basic_auth: {username: keeper, password: lighthouse}
+    static_configs: [{targets: ['alertmanager-1:9093']}]
+)",
+            .alertmanagerConfig = "route: {receiver: crew, group_by: [alertname], group_wait: 1s}\nreceivers:\n- name: "
+                                  "crew\n  webhook_configs: [{url: 'http://webhook:8080/'}]\n",
+            .rules = "groups: [{name: a, rules: [{alert: Gone, for: 10s, expr: 'up{instance=~\".*:9090\"} == 0 and "
+                     "max_over_time(up[1h]) == 1'}]}]\n"});
+    files["conf/web.yml"] =
+        "tls_server_config: {" + certificate + "}\nbasic_auth_users:\n  keeper: " + securedPairHash + "\n";
+    files["conf/mesh.yml"] =
+        "tls_server_config: {" + certificate + "}\ntls_client_config: {" + certificate + ", ca_file: pair.pem}\n";
+    return files;
 }
 
 /// Replaces systemd: mounts the machine's files, loads its environment file, and execs the server.
@@ -173,6 +205,83 @@ private Q_SLOTS:
         // resend.
         QVERIFY2(eventually([&] { return receivedNotifications(heartbeatPort).contains("firing "); }, 120'000),
             "no heartbeat");
+    }
+
+    void securedPairSendsOneNotificationWhenMachineDies()
+    {
+        for (const char* program : {"prometheus", "prometheus-alertmanager", "amtool", "openssl", "curl"})
+            if (findInstalledProgram(program).isEmpty())
+                QSKIP(qPrintable(program + QString(" is not installed")));
+        const QTemporaryDir folder;
+        const QString certificate = folder.filePath("pair.pem"), key = folder.filePath("pair.key");
+        QCOMPARE(run("openssl",
+                     {"req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
+                         "/CN=pair", "-keyout", key, "-out", certificate, "-addext",
+                         "subjectAltName=DNS:prometheus-1,DNS:prometheus-2,DNS:alertmanager-1,DNS:alertmanager-2,IP:" +
+                             m_machineAddresses[0] + ",IP:" + m_machineAddresses[1]})
+                     .code,
+            0);
+        const int port = freePort(), heartbeatPort = freePort();
+        const auto exported = exportFiles(securedPairFiles(), "debian",
+            {.machineAddresses = {m_machineAddresses[0].toStdString(), m_machineAddresses[1].toStdString()},
+                .notificationUrl = "http://" + local(port).toStdString() + "/",
+                .heartbeatUrl = "http://" + local(heartbeatPort).toStdString() + "/"})
+                                  .value();
+
+        auto files = textsOf(exported); // Fill in the secrets, as the README says.
+        for (auto& [path, text] : files)
+            halab::replaceAll(text, "REPLACE-ME", securedPairHash);
+        for (const std::string& path : requestedSecretFiles(exported)) {
+            std::string text = "lighthouse";
+            if (path.ends_with(".yml"))
+                text = "{basic_auth: {username: keeper, password: lighthouse}, tls_config: {ca_file: " +
+                    certificate.toStdString() + "}}";
+            else if (path.find("password") == std::string::npos)
+                text = run("cat", {path.find(".key") != std::string::npos ? key : certificate}).out.toStdString();
+            files["machine-1" + path] = files["machine-2" + path] = text;
+        }
+        files["machine-1/data/keep"] = files["machine-2/data/keep"] = "";
+        writeTexts(files, folder.path());
+
+        const auto onMachine = [&](const QString& machine, const QString& service) {
+            return QStringList{"--mount", "sh", "-c", startServiceScript, "sh", folder.filePath(machine),
+                folder.filePath("hosts"), folder.filePath(machine + "/data"), service};
+        };
+        const halab::test::Program receiver(ourProgram(), {"receiver", "--web.listen-address=" + local(port)});
+        const halab::test::Program heartbeat(
+            ourProgram(), {"receiver", "--web.listen-address=" + local(heartbeatPort)});
+        std::vector<std::unique_ptr<halab::test::Program>> servers;
+        for (const char* machine : {"machine-1", "machine-2"})
+            for (const char* service : {"prometheus", "prometheus-alertmanager"})
+                servers.push_back(std::make_unique<halab::test::Program>(
+                    "unshare", onMachine(machine, service) << findInstalledProgram(service)));
+        const auto query = [&](const QString& user, const QString& expression) {
+            return run("curl",
+                {"--noproxy", "*", "--cacert", certificate, "--user", user, "--data-urlencode", "query=" + expression,
+                    "https://" + m_machineAddresses[1] + ":9090/api/v1/query"})
+                .out;
+        };
+        const auto runStep = [&](halab::deploy::ExportPromise promise) {
+            const auto step =
+                std::ranges::find(exported.verificationSteps, promise, &halab::deploy::VerificationStep::promise);
+            return run("unshare",
+                onMachine("machine-2", "prometheus") << "sh"
+                                                     << "-c" << step->command.c_str())
+                .out;
+        };
+        QVERIFY2(eventually([&] {
+            return query("keeper:lighthouse", "sum(up) + sum(alertmanager_cluster_members)").contains("\"8\"");
+        }),
+            (servers[2]->log() + servers[3]->log()).constData());
+        QVERIFY(query("keeper:wrong", "up").contains("Unauthorized"));
+        QVERIFY(eventually([&] { return runStep(halab::deploy::ExportPromise::ClusterForms).contains("ready"); }));
+
+        servers[0]->kill();
+        servers[1]->kill();
+        QVERIFY2(eventually([&] { return !receivedNotifications(port).isEmpty(); }), servers[3]->why());
+        runStep(halab::deploy::ExportPromise::TestAlert); // A duplicate would arrive before this alert.
+        QVERIFY(eventually([&] { return receivedNotifications(port).contains("firing "); }));
+        QCOMPARE(receivedNotifications(port), (QStringList{"firing prometheus-1:9090", "firing "}));
     }
 
 private:

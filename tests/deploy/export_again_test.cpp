@@ -1,5 +1,6 @@
 // Tests that reading an export as a deployment and exporting it again gives identical files.
 
+#include "base/text.h"
 #include "deploy/export_support.h"
 #include "support/registry.h"
 
@@ -32,10 +33,9 @@ private Q_SLOTS:
             deploy::exportDeployment(input.deployment, *deploy::findExportTarget(target.toStdString()), {});
         QVERIFY2(second, second ? "" : second.error().toString().c_str());
         const auto secondTexts = textsOf(*second);
+        QCOMPARE(joined(second->changeNotes), std::string());
         for (const auto& [name, text] : texts) {
-            // The first README lists the parts of the lab that the export omitted. The second export cannot know about
-            // those parts.
-            if (name == "README.md" && lab != QLatin1String("lose-one-prometheus"))
+            if (name == "README.md") // It describes the differences from the input.
                 continue;
             QVERIFY2(secondTexts.contains(name), name.c_str());
             const auto mismatch = firstDifference(text, secondTexts.at(name));

@@ -179,7 +179,7 @@ scrape_configs:
             {{"debian", "- # consul_sd_configs:"}, {"debian", "# runtime:"}, {"debian", "{job_name: bank, proxy_url:"},
                 {"debian", "`Odd` in rules.yml: Debian 12"}, {"debian", "`jira_configs` in alertmanager.yml"},
                 {"debian", "No notifications go there"}, {"debian", "- alert: Slow"}, {"compose", "\n  jira_configs"},
-                {"compose", "token_file: /etc/alertmanager/secrets/t"}, {"debian", "alert: PrometheusDown"}}},
+                {"compose", "token_file: /run/secrets/t"}, {"debian", "alert: PrometheusDown"}}},
         {"below a path",
             composePairFiles({.prometheusFlags = ", '--web.external-url=http://prometheus-1:9090/metrics-of/'",
                 .alertmanagerFlags = ", '--web.external-url=http://alertmanager-1:9093/', '--web.route-prefix=/alerts'",

@@ -2,7 +2,7 @@
 // Compose schemas.
 
 #include "analysis/cluster/cluster.h"
-#include "deploy/export_support.h"
+#include "deploy/production_pair.h"
 #include "deploy/strict_schema.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
@@ -25,6 +25,8 @@ private Q_SLOTS:
             const auto exported = exportLab("lose-one-prometheus", target.name.data());
             QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
             writeTexts(textsOf(*exported), tempPath(target.name.data()));
+            writeTexts(textsOf(exportFiles(productionPairFiles(), target.name.data()).value()),
+                tempPath(target.name.data() + QString("-own")));
         }
         const auto machine = makeMachineHost();
         auto& disk = machine->host().disk();
@@ -50,6 +52,8 @@ private Q_SLOTS:
             expectSuccess(program, {"check", "config", tempPath(QString(folder) + "/prometheus.yml")});
             expectSuccess(program, {"check", "rules", "--lint=all", tempPath(QString(folder) + "/ha.yml")});
         }
+        expectSuccess(program,
+            {"check", "config", "--syntax-only", tempPath("debian-own/machine-1/etc/prometheus/prometheus.yml")});
         QVERIFY(QFile::copy(sourceFolder() + "/tests/deploy/ha.test.yml", tempPath("compose/conf/ha.test.yml")));
         expectSuccess(program, {"test", "rules", tempPath("compose/conf/ha.test.yml")});
     }
@@ -60,7 +64,8 @@ private Q_SLOTS:
         if (program.isEmpty())
             QSKIP("amtool is not installed");
         const auto file = tempPath("debian/machine-2/etc/prometheus/alertmanager.yml");
-        expectSuccess(program, {"check-config", file});
+        expectSuccess(
+            program, {"check-config", file, tempPath("debian-own/machine-1/etc/prometheus/alertmanager.yml")});
         const auto receiver = [&](const QString& label) {
             return run(program, {"config", "routes", "test", "--config.file=" + file, label}).out.trimmed();
         };
@@ -73,6 +78,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("target");
         QTest::newRow("compose") << "compose";
         QTest::newRow("compose-two-machines") << "compose-two-machines";
+        QTest::newRow("own files") << "compose-own";
+        QTest::newRow("own files on two machines") << "compose-two-machines-own";
     }
     void passesComposeConfig()
     {
@@ -83,7 +90,7 @@ private Q_SLOTS:
         if (command.front().isEmpty())
             QSKIP("docker-compose is not installed");
         command << "--project-directory" << tempPath(target) << "--file" << tempPath(target + "/compose.yaml");
-        if (target != "compose")
+        if (target.contains("two-machines"))
             command << "--env-file" << tempPath(target + "/machine-2.env");
         expectSuccess(command.front(), command.mid(1) + QStringList{"config", "--quiet"});
     }
@@ -93,7 +100,9 @@ private Q_SLOTS:
         const auto program = findInstalledProgram("shellcheck");
         if (program.isEmpty())
             QSKIP("shellcheck is not installed");
-        expectSuccess(program, {tempPath("docker/start.sh"), tempPath("docker/webhook/cgi-bin/index.cgi")});
+        expectSuccess(program,
+            {tempPath("docker/start.sh"), tempPath("docker-own/start.sh"),
+                tempPath("docker/webhook/cgi-bin/index.cgi")});
     }
 
     /// Runs start.sh with a fake `docker` command that only prints its arguments. No container is started.
@@ -200,14 +209,6 @@ private:
     {
         const auto result = run(program, arguments, 60'000);
         QVERIFY2(result.code == 0, (arguments.join(' ').toUtf8() + "\n" + result.out + result.err).constData());
-    }
-
-    /// Returns the folder of the JSON schemas: $HALAB_SCHEMAS if set, otherwise ../shared/schemas relative to the
-    /// source root. Third-party schemas are not part of the repository.
-    static QString schemaFolder()
-    {
-        const auto configured = qEnvironmentVariable("HALAB_SCHEMAS");
-        return configured.isEmpty() ? sourceFolder() + "/../shared/schemas" : configured;
     }
 
     /// Returns the schema `name`, or a null value if it is missing. Schemas are cached, because some are a megabyte in

@@ -1,5 +1,5 @@
-// Tests that exporting the lose-one-prometheus lab gives exactly the files in examples/, apart from comments and a few
-// additions.
+// Tests that exporting the lose-one-prometheus lab gives exactly the expected files, apart from comments. examples/ has
+// the export of HA Lab 1.1, and examples/current/ the files that differ today.
 
 #include "deploy/export_support.h"
 #include "support/examples.h"
@@ -21,24 +21,6 @@ class ExportExamplesTest : public QObject {
         return out.join(u'\n').toStdString();
     }
 
-    /// Removes the parts of an exported file that the reference files in examples/ do not have:
-    /// - the security context, which makes volumes writable
-    /// - the image tags in Helm chart values
-    /// - the alert for a missing pod
-    static std::string withoutExportOnlyParts(std::string text)
-    {
-        constexpr std::string_view writable =
-            "  securityContext:\n    runAsNonRoot: true\n    runAsUser: 65534\n    runAsGroup: 65534\n"
-            "    fsGroup: 65534\n    seccompProfile: {type: RuntimeDefault}\n";
-        if (const auto at = text.find(writable); at != std::string::npos)
-            text.erase(at, writable.size());
-        for (auto at = text.find("    image: {tag: "); at != std::string::npos; at = text.find("    image: {tag: "))
-            text.erase(at, text.find('\n', at) + 1 - at);
-        if (const auto at = text.find("\n\n    - name: servers\n"); at != std::string::npos)
-            text.erase(at + 1);
-        return text;
-    }
-
 private Q_SLOTS:
     void exportMatchesExample_data()
     {
@@ -53,10 +35,13 @@ private Q_SLOTS:
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         auto texts = textsOf(*exported);
         QVERIFY(texts.erase("README.md") == 1);
-        for (const auto& [name, expected] : examples::filesForTarget(target)) {
+        auto expectedFiles = examples::filesForTarget("current/" + target);
+        expectedFiles.merge(examples::filesForTarget(target));
+        expectedFiles.erase("namespace.yaml");
+        expectedFiles[".gitignore"] = "secrets/\n";
+        for (const auto& [name, expected] : expectedFiles) {
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
-            const auto mismatch =
-                firstDifference(withoutComments(expected), withoutExportOnlyParts(withoutComments(texts[name])));
+            const auto mismatch = firstDifference(withoutComments(expected), withoutComments(texts[name]));
             QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());
             texts.erase(name);
         }

@@ -70,8 +70,9 @@ private Q_SLOTS:
             result.omissionNotes, [](const auto& note) { return note.find("`/srv/boats.json`") != std::string::npos; });
         QVERIFY(isLeftOut);
         if (target == "operator" || target == "helm") {
-            QVERIFY2(allText.find("configMaps: [prometheus-ha-targets]") != std::string::npos, allText.c_str());
-            QVERIFY2(allText.find("/etc/prometheus/configmaps/prometheus-ha-targets/lists-*.yml") != std::string::npos,
+            const std::string name = target == "helm" ? "prometheus-monitoring-targets" : "prometheus-ha-targets";
+            QVERIFY2(allText.find("- " + name + "\n") != std::string::npos, allText.c_str());
+            QVERIFY2(allText.find("/etc/prometheus/configmaps/" + name + "/lists-*.yml") != std::string::npos,
                 allText.c_str());
             QVERIFY2(allText.find("  lists-north.yml: |") != std::string::npos, allText.c_str());
         }
@@ -132,10 +133,12 @@ private Q_SLOTS:
                 "          type: A\n          port: 9093\n      timeout: 5s\nscrape_configs:\n- job_name: horns\n"
                 "  dns_sd_configs: [{names: [tasks.horn], type: A, port: 9093}]\n- job_name: boats\n"
                 "  dns_sd_configs: [{names: [tasks.boats], type: A, port: 9100}]\n"}};
-        const auto allText = concatenateExport(exportOrAbort(texts, target.toStdString()));
+        auto result = exportOrAbort(texts, target.toStdString());
+        std::erase_if(result.files, [](const auto& file) { return file.path == "README.md"; }); // it lists the change
+        const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("tasks.horn") == std::string::npos, allText.c_str());
         QVERIFY2(allText.find("tasks.boats") != std::string::npos, allText.c_str());
-        QCOMPARE(allText.find("timeout: 5s") != std::string::npos, target != "operator" && target != "helm");
+        QVERIFY(allText.find("timeout: 5s") != std::string::npos);
     }
 
     void rewritesAliasedDiscoveryOnce()
@@ -226,7 +229,7 @@ private Q_SLOTS:
                     QString::fromStdString(concatenateExport(exportOrAbort(texts, std::string(target.name))));
                 QVERIFY(allText.contains("alert: StillHere") && !allText.contains("alert: Watchdog") &&
                     !allText.contains("name: heartbeat"));
-                QCOMPARE(allText.contains("Watchdog: true"), target.name == "helm");
+                QCOMPARE(allText.contains("defaultRules:\n  create: false"), target.name == "helm");
             }
         }
     }

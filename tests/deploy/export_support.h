@@ -20,6 +20,9 @@ namespace halab::test {
 
 inline QString sourceFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QDir::currentPath()); }
 
+/// Returns the folder with other people's schemas and charts, which are not part of the repository.
+inline QString schemaFolder() { return qEnvironmentVariable("HALAB_SCHEMAS", sourceFolder() + "/../shared/schemas"); }
+
 inline Result<deploy::Deployment> readLabDeployment(const std::string& name)
 {
     const auto machine = makeMachineHost();

@@ -219,7 +219,7 @@ private Q_SLOTS:
         row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "external label `owner`",
             "Name: owner");
         row("itself on a machine", "debian", "[eye-east:9090]", "[localhost:9090]",
-            "`- targets: [localhost:9090]` is now", "\n  - targets: [localhost");
+            "targets`: removed `localhost:9090`; added `eye-east:9090`", "\n  - targets: [localhost");
         row("itself in a container", "compose", "[eye-east:9090]", "[localhost:9090]", "[localhost:9090",
             "`localhost:9090` now");
         row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",

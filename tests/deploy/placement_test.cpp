@@ -310,7 +310,7 @@ private Q_SLOTS:
                  {"kubernetes", 2, pairs}, {"operator", 2, "zone-a: a; zone-a: ap; zone-b: ap"},
                  {"helm", 2, "zone-a: a; zone-a: ap; zone-b: ap"}}) {
             const auto design = designedDeployment({.machines = testCase.machines, .zones = 2});
-            QCOMPARE(int(deploy::machinesNeeded(design)), testCase.machines);
+            QCOMPARE(int(deploy::exportedMachineNames(design).size()), testCase.machines);
             const auto exported =
                 deploy::exportWithDiagram(design, *deploy::findExportTarget(testCase.target), answers);
             QVERIFY2(exported, testCase.target);

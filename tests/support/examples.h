@@ -1,6 +1,6 @@
 #pragma once
 
-// Loads the expected output of each export target from tests/deploy/examples.
+// Loads tests/deploy/examples: a pair as HA Lab 1.1 exported it for each target. Tests read, check and upgrade it.
 
 #include <QDirIterator>
 #include <QFile>

@@ -1,6 +1,8 @@
 #include "gui/shell/lab_export.h"
 
+#include "analysis/imported_cluster.h"
 #include "analysis/running_lab.h"
+#include "deploy/sources/variants.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/learn/course/lab_info.h"
@@ -28,14 +30,16 @@ LabExport::LabExport(LabController& controller, WindowPages& pages)
 
 namespace {
 
-/// Copies the container images and versions from the user's own files, because lab nodes have none.
-void copyContainerImages(deploy::Deployment& deployment, const ClusterPanel& panel)
+/// Restores the settings that the nodes lack, if `lab` was opened from the user's deployment.
+Result<deploy::Deployment> withImportedSettings(
+    const deploy::Deployment& lab, const ClusterTools& tools, const Disk& disk, const std::string& folder)
 {
-    for (auto& server : deployment.servers)
-        if (const auto* original = panel.sourceServer(server.name)) {
-            server.image = original->image;
-            server.version = original->version;
-        }
+    const auto& files = tools.panel()->start().files;
+    if (!tools.isCluster() || !files || files->isLab())
+        return deploy::restoreImportedSettings(disk, folder, lab);
+    const auto source = deploy::selectDeploymentVariant(files->input());
+    HALAB_TRY(source);
+    return deploy::applyClusterEdits(*source, lab);
 }
 
 } // namespace
@@ -57,8 +61,8 @@ void LabExport::show()
             const auto machine = makeMachineHost();
             auto lab = deploy::readRunningLab(
                 machine->host().disk(), options.labFolder, options.timing, files, unappliedEdits);
-            if (lab && m_pages.lab()->cluster()->isCluster())
-                copyContainerImages(*lab, *m_pages.lab()->cluster()->panel());
+            if (lab)
+                lab = withImportedSettings(*lab, *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
             if (!m_page->showDeployment(title, std::move(lab)))
                 return;
             m_pages.showOverlay(m_page);

@@ -1,5 +1,6 @@
 #include "gui/shell/lab_opener.h"
 
+#include "analysis/imported_cluster.h"
 #include "common/open_cluster.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -313,7 +314,10 @@ void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolde
 void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
 {
     m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
-    m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& files) {
+    m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& running) {
+        const auto machine = makeMachineHost();
+        const auto& options = m_controller.options();
+        const auto files = deploy::labFilesToSave(machine->host().disk(), options.labFolder, options.timing, running);
         const auto saved = [this, then](const QString& folder) {
             m_pages.lab()->cluster()->markSaved(folder);
             Q_EMIT m_pages.lab()->cluster()->statusMessage(tr("The cluster is saved."));

@@ -1,9 +1,9 @@
 #include "analysis/cluster/export_with_diagram.h"
 
 #include "analysis/cluster/cluster_nodes.h"
-#include "base/display_escape.h"
 #include "cluster/picture/svg.h"
 #include "deploy/sources/source.h"
+#include "export/markdown.h"
 #include "export/plan.h"
 
 #include <algorithm>
@@ -15,10 +15,7 @@ namespace {
 
 Result<std::string> renderExportDiagram(const ExportResult& exported)
 {
-    std::map<std::string, std::string> texts;
-    for (const ExportedFile& file : exported.files)
-        texts[file.path] = textOf(file.lines);
-    auto cluster = makeClusterNodes(readDeployment(std::move(texts)).deployment);
+    auto cluster = makeClusterNodes(readExportBack(exported).deployment);
     HALAB_TRY(cluster);
     // Remove the filler nodes, which a lab adds only to generate some activity.
     std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
@@ -53,7 +50,7 @@ Result<ExportResult> exportWithDiagram(
                 ")\n\nHA Lab drew this from the exported files. Stand-ins show your targets and receivers." +
                 (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n")
             : "\nThere is no picture, because HA Lab cannot run these files yet: " +
-                escapeLineForDisplay(diagram.error().toString()) + "\n");
+                escapeMarkdownLine(diagram.error().toString()) + "\n");
     AnnotatedLines& readme = std::ranges::find(out->files, "README.md", &ExportedFile::path)->lines;
     const auto title =
         std::ranges::find_if(readme, [](const AnnotatedLine& line) { return line.text.starts_with("# "); });

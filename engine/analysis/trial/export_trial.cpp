@@ -2,9 +2,9 @@
 
 #include "base/i18n.h"
 #include "deploy/sources/source.h"
+#include "export/plan.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace halab::deploy {
@@ -13,10 +13,10 @@ namespace {
 
 TrialSteps readBackAndBeginTrial(const ExportResult& exported, const TrialProgress& progress)
 {
-    std::map<std::string, std::string> texts;
-    for (const ExportedFile& file : exported.files)
-        texts[file.path] = textOf(file.lines);
-    Deployment deployment = readDeployment(std::move(texts)).deployment;
+    Deployment deployment = readExportBack(exported).deployment;
+    const Deployment resolved = withoutOperator(deployment).value_or(deployment);
+    for (std::size_t i = 0; i < deployment.servers.size(); ++i) // Many fields of the operator become flags.
+        deployment.servers[i].flags = resolved.servers[i].flags;
     std::size_t count = 0;
     for (DeployedServer& server : deployment.servers) {
         count += server.prometheus || server.alertmanager ? 1 : 0;

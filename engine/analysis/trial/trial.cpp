@@ -2,6 +2,8 @@
 
 #include "analysis/causes/root_cause.h"
 #include "analysis/cluster/server_node.h"
+#include "analysis/trial/alert_delay.h"
+#include "analysis/trial/untried_promises.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
@@ -32,6 +34,7 @@ constexpr Duration clusterFormationTimeout = minutes{3};
 /// Minimum time for which a server stays stopped in the simulated test of an export. The outage must include the last
 /// test alert, which begins after three minutes.
 constexpr Duration stopDurationMin = minutes{4};
+constexpr Duration alertDelayMax = std::chrono::hours{3}; ///< A promise whose alert takes longer is not tried.
 constexpr Duration resolvedNotificationTimeout = minutes{40};
 constexpr char trialAlertName[] = "TryIt";
 
@@ -112,6 +115,8 @@ private:
     TrialProgress m_progress;
     ClusterNodes m_cluster;
     DrillInput m_drillInput;
+    std::map<ExportPromise, std::string> m_untriedReasons;
+    Duration m_downAlertDelay{}, m_heartbeatDelay{};
     std::vector<std::string> m_prometheus, m_alertmanagers; ///< The names of the servers' nodes.
     ExportPromise m_currentPromise = ExportPromise::ServersStart;
     std::vector<PromiseOutcome> m_outcomes;
@@ -142,9 +147,18 @@ Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan,
     : m_plan(std::move(plan))
     , m_progress(std::move(progress))
     , m_cluster(std::move(cluster))
+    , m_untriedReasons(findUntriedPromises(deployment, m_cluster))
+    , m_downAlertDelay(longestAlertDelay(deployment, m_plan.prometheusDownAlert).inExistingGroup)
+    , m_heartbeatDelay(longestAlertDelay(deployment, m_plan.heartbeatAlert).inNewGroup)
     , m_stage(m_cluster.nodes)
     , m_startTime(m_stage.now())
 {
+    for (const auto& [promise, delay] : {std::pair(ExportPromise::PrometheusStops, m_downAlertDelay),
+             std::pair(ExportPromise::HeartbeatArrives, m_heartbeatDelay)})
+        if (delay > alertDelayMax)
+            m_untriedReasons.try_emplace(promise,
+                formatText(I18n::tr("The alert can take %1, and the trial waits at most %2."),
+                    {formatHumanDuration(delay), formatHumanDuration(alertDelayMax)}));
     m_drillInput.source.deployment = deployment;
     m_drillInput.cluster = {.nodes = m_cluster.nodes, .site = m_cluster.site};
     m_drillInput.serverNameByNode = m_cluster.serverNameByNode;
@@ -274,7 +288,8 @@ PromiseOutcome Trial::testNotification()
     if (!scenario)
         return *(m_baselineOutcome = notTriedOutcome(scenario.error().message));
     const Duration at = m_scenario.emplace(std::move(*scenario)).failuresAt;
-    const Duration end = 2 * at + minutes{2}; // No test alert takes longer than the wait before the failures.
+    // No test alert takes longer than the wait before the failures.
+    const Duration end = std::max<Duration>(2 * at + minutes{2}, std::min(m_heartbeatDelay, alertDelayMax));
     simulate({.failures = {}, .failureStart = at, .failureEnd = end, .end = end});
     m_judges.emplace(*m_scenario, m_player->result(), drill::deliveryDeadline);
     m_baselineOutcome = m_judges->expectedNotifications().empty()
@@ -288,11 +303,11 @@ PromiseOutcome Trial::testNotification()
 
 PromiseOutcome Trial::testPrometheusStop()
 {
-    const Duration at = m_scenario->failuresAt;
+    const Duration at = m_scenario->failuresAt, end = at + std::max(stopDurationMin, m_downAlertDelay);
     simulate({.failures = {{.kind = drill::DrillFailure::Kind::Stop, .names = {m_prometheus.back()}}},
         .failureStart = at,
-        .failureEnd = at + stopDurationMin,
-        .end = at + stopDurationMin});
+        .failureEnd = end,
+        .end = end});
     const auto& notifications = m_player->result().notifications;
     const auto found = std::ranges::find_if(notifications, [&](const auto& notification) {
         return notification.at > at && notifiesAbout(notification, m_plan.prometheusDownAlert);
@@ -403,6 +418,8 @@ PromiseOutcome Trial::testPromise(ExportPromise promise)
     const PromiseTest& test = tests.at(static_cast<std::size_t>(promise));
     if (m_prometheus.size() < test.prometheus || m_alertmanagers.size() < test.alertmanagers)
         return notTriedOutcome(I18n::tr("These files do not contain all the servers that it needs."));
+    if (const auto reason = m_untriedReasons.find(promise); reason != m_untriedReasons.end())
+        return notTriedOutcome(reason->second);
     if (promise > ExportPromise::TestAlert) {
         PromiseOutcome baseline = testNotification();
         if (!m_judges || (promise == ExportPromise::AlertmanagerStops && m_judges->expectedNotifications().empty()))

@@ -255,11 +255,6 @@ void ClusterPanel::setCluster(const ClusterStart& start)
     addNotes();
 }
 
-const deploy::DeployedServer* ClusterPanel::sourceServer(const std::string& node) const
-{
-    return m_isFromFiles ? m_current.files->deployment().server(node) : nullptr;
-}
-
 void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const auto hasSameName = [](const lab::NodeView& a, const lab::NodeView& b) { return a.name == b.name; };

@@ -42,8 +42,6 @@ public:
     /// Expands the next finding (+1, F8) or the previous one (-1, Shift+F8).
     void goToFinding(int direction);
     const QList<FindingCard*>& findings() const { return m_cards; }
-    /// Returns the server in the user's files that `node` represents, or nullptr if the node was created in HA Lab.
-    const deploy::DeployedServer* sourceServer(const std::string& node) const;
 
 Q_SIGNALS:
     void addNodeRequested(halab::lab::NodeKind kind);

@@ -1,5 +1,6 @@
 #include "gui/operate/cluster/own_files.h"
 
+#include "analysis/imported_cluster.h"
 #include "analysis/lab_folder.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
@@ -72,6 +73,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
 
     OwnFiles out;
     out.m_folder = common;
+    out.m_openedPaths = absolutePaths;
     out.m_title = QFileInfo(paths.value(0)).fileName();
     if (paths.size() > 1)
         out.m_title = OwnFilesTr::tr("%1 and %2 more").arg(out.m_title).arg(paths.size() - 1);
@@ -113,7 +115,10 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
         return deploy::ClusterFiles{.files = m_texts, .notes = {}};
     const auto selected = deploy::selectDeploymentVariant(m_input);
     HALAB_TRY(selected);
-    return deploy::makeClusterFiles(*selected, m_title.toStdString());
+    auto out = deploy::makeClusterFiles(*selected, m_title.toStdString());
+    if (out && !m_openedPaths.empty())
+        out->files[deploy::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
+    return out;
 }
 
 Status OwnFiles::analyzeLab()

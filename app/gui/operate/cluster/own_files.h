@@ -58,6 +58,7 @@ private:
     Status analyzeLab();
 
     QString m_folder, m_title;
+    std::vector<std::string> m_openedPaths; ///< The absolute paths that read() was given.
     bool m_isLab = false;
     std::map<std::string, std::string> m_texts;
     /// m_unread lists the files that exist but weren't read. m_alone lists the files that were opened individually,

@@ -63,7 +63,7 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         return false;
     }
     m_deployment = std::move(*deployment);
-    m_settingsForm->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
+    m_settingsForm->setMachines(deploy::exportedMachineNames(m_deployment));
     std::set<std::string> machines;
     for (const auto& server : m_deployment.servers)
         machines.insert(server.placement.machine);
@@ -140,6 +140,8 @@ void ExportPage::showSummary()
         (outcome.verdict == deploy::PromiseOutcome::Verdict::Held ? held : notHeld)
             << sanitizeText(deploy::describeOutcome(outcome));
     messages = notHeld + messages;
+    for (const auto& error : m_export.newErrors)
+        messages.prepend(tr("Do not apply these files. They have a new error: %1").arg(sanitizeText(error)));
     m_notes->setText((messages + held).join(QStringLiteral("\n\n")));
     m_notes->setVisible(!m_notes->text().isEmpty());
     messages.prepend(isTrialFinished()

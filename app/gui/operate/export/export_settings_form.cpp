@@ -73,6 +73,20 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
             .about = tr("Keeps the intervals in the files.")}});
     column->addWidget(m_timings);
 
+    m_namesBox = new QWidget(this);
+    auto* names = new QGridLayout(m_namesBox);
+    names->setContentsMargins(0, 6, 0, 0);
+    m_nameField = makeField("exportName", tr("Name"), {}, m_namesBox);
+    m_nameField->setToolTip(tr("Tells this export from other monitoring in the same place."));
+    m_namespaceField = makeField("exportNamespace", tr("Namespace"),
+        QString::fromStdString(std::string(deploy::defaultExportNamespace)), m_namesBox);
+    m_namespaceHeading = makeHeading(tr("Namespace"), m_namesBox);
+    names->addWidget(makeHeading(tr("Name"), m_namesBox), 0, 0);
+    names->addWidget(m_nameField, 1, 0);
+    names->addWidget(m_namespaceHeading, 0, 1);
+    names->addWidget(m_namespaceField, 1, 1);
+    column->addWidget(m_namesBox);
+
     m_machinesBox = new QWidget(this);
     auto* machines = new QVBoxLayout(m_machinesBox);
     machines->setContentsMargins(0, 0, 0, 0);
@@ -101,35 +115,53 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     connect(m_targets, &PairList::selectedByUser, this, [this] { m_isTargetChosen = true; });
     connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onInputChanged);
     connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onInputChanged);
-    for (auto* field : {m_notificationUrlField, m_heartbeatUrlField})
+    for (auto* field : {m_nameField, m_namespaceField, m_notificationUrlField, m_heartbeatUrlField})
         connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
-    m_machinesBox->setVisible(target().needsMachineAddresses);
+    showFieldsOfTarget();
 }
 
-void ExportSettingsForm::setMachineCount(int count)
+void ExportSettingsForm::showFieldsOfTarget()
 {
+    m_machinesBox->setVisible(target().needsMachineAddresses);
+    m_namesBox->setVisible(!target().defaultName.empty());
+    m_nameField->setPlaceholderText(
+        target().hasNamespace ? QString::fromStdString(std::string(target().defaultName)) : tr("optional"));
+    m_namespaceHeading->setVisible(target().hasNamespace);
+    m_namespaceField->setVisible(target().hasNamespace);
+}
+
+void ExportSettingsForm::setMachines(const std::vector<std::string>& names)
+{
+    const int count = int(names.size());
     constexpr int firstExampleHost = 11;
     while (m_machineFields.size() < count) {
         const int number = int(m_machineFields.size());
-        auto* field = makeField("", tr("Address of machine %1").arg(number + 1),
-            QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
+        auto* field = makeField("", {}, QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
         field->setObjectName(QStringLiteral("exportMachine%1").arg(number + 1));
-        auto* label = new QLabel(QStringLiteral("machine-%1").arg(number + 1), m_machinesBox);
-        connect(field, &QObject::destroyed, label, &QObject::deleteLater);
+        auto* label = new QLabel(m_machinesBox);
         m_machineGrid->addWidget(label, number, 0);
         m_machineGrid->addWidget(field, number, 1);
         connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
         m_machineFields << field;
     }
-    while (m_machineFields.size() > count)
+    const auto labelAt = [this](
+                             int row) { return static_cast<QLabel*>(m_machineGrid->itemAtPosition(row, 0)->widget()); };
+    while (m_machineFields.size() > count) {
         delete m_machineFields.takeLast();
+        delete labelAt(int(m_machineFields.size()));
+    }
+    for (int row = 0; row < count; ++row) {
+        const auto name = sanitizeLine(names[std::size_t(row)]);
+        labelAt(row)->setText(name);
+        m_machineFields[row]->setAccessibleName(tr("Address of %1").arg(name));
+    }
 }
 
 void ExportSettingsForm::suggestTarget(const QString& name)
 {
     if (!m_isTargetChosen)
         m_targets->setCurrent(name);
-    m_machinesBox->setVisible(target().needsMachineAddresses);
+    showFieldsOfTarget();
 }
 
 const deploy::ExportTarget& ExportSettingsForm::target() const
@@ -141,6 +173,10 @@ const deploy::ExportTarget& ExportSettingsForm::target() const
 QList<QLineEdit*> ExportSettingsForm::activeFields() const
 {
     auto out = target().needsMachineAddresses ? m_machineFields : QList<QLineEdit*>();
+    if (!target().defaultName.empty())
+        out << m_nameField;
+    if (target().hasNamespace)
+        out << m_namespaceField;
     return out << m_notificationUrlField << m_heartbeatUrlField;
 }
 
@@ -160,6 +196,10 @@ deploy::ExportOptions ExportSettingsForm::answers() const
             const auto text = validatedText(field, deploy::validateMachineAddress);
             out.machineAddresses.push_back(text.empty() ? field->placeholderText().toStdString() : text);
         }
+    if (!target().defaultName.empty())
+        out.name = validatedText(m_nameField, deploy::validateExportName);
+    if (target().hasNamespace)
+        out.nameSpace = validatedText(m_namespaceField, deploy::validateNamespace);
     out.notificationUrl = validatedText(m_notificationUrlField, deploy::validateReceiverUrl);
     out.heartbeatUrl = validatedText(m_heartbeatUrlField, deploy::validateReceiverUrl);
     return out;
@@ -173,7 +213,7 @@ bool ExportSettingsForm::isValid() const
 
 void ExportSettingsForm::onInputChanged()
 {
-    m_machinesBox->setVisible(target().needsMachineAddresses);
+    showFieldsOfTarget();
     Q_EMIT changed();
 }
 
@@ -185,9 +225,9 @@ void ExportSettingsForm::showErrors(const QString& receiverWarning)
         const auto error = field->accessibleDescription();
         if (error.isEmpty())
             continue;
-        const bool isMachine = m_machineFields.contains(field); // there are several, so name the field
-        text = isMachine ? QStringLiteral("%1: %2").arg(field->accessibleName(), error) : error;
-        anchor = isMachine ? m_machinesBox : field;
+        const bool isInBox = field->parentWidget() != this; // a box has several, so name the field
+        text = isInBox ? QStringLiteral("%1: %2").arg(field->accessibleName(), error) : error;
+        anchor = isInBox ? field->parentWidget() : field;
         break;
     }
     auto* column = static_cast<QVBoxLayout*>(layout());

@@ -1,11 +1,14 @@
 #pragma once
 
-// The form on the export page for what a lab doesn't specify: the target platform, timings, machine addresses, and the
-// URLs for notifications and the heartbeat.
+// The form on the export page for what a lab doesn't specify: the target platform, timings, names, machine addresses,
+// and the URLs for notifications and the heartbeat.
 
 #include "export/target.h"
 
 #include <QWidget>
+
+#include <string>
+#include <vector>
 
 class QGridLayout;
 class QLineEdit;
@@ -23,9 +26,9 @@ public:
     explicit ExportSettingsForm(QWidget* parent = nullptr);
 
     const deploy::ExportTarget& target() const;
-    /// Sets the number of input fields for machine addresses. The fields are shown only if the selected export platform
+    /// Creates an address field for each machine. The fields are shown only if the selected export platform
     /// needs such addresses.
-    void setMachineCount(int count);
+    void setMachines(const std::vector<std::string>& names);
     /// Selects the target `name`, unless the user has already chosen one.
     void suggestTarget(const QString& name);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
@@ -43,12 +46,17 @@ Q_SIGNALS:
 
 private:
     void onInputChanged();
+    void showFieldsOfTarget();
     QList<QLineEdit*> activeFields() const;
 
     PairList* m_targets = nullptr;
     bool m_isTargetChosen = false;
     TabStrip* m_timings = nullptr;
     QWidget* m_machinesBox = nullptr;
+    QWidget* m_namesBox = nullptr;
+    QLineEdit* m_nameField = nullptr;
+    QLineEdit* m_namespaceField = nullptr;
+    QWidget* m_namespaceHeading = nullptr;
     QGridLayout* m_machineGrid = nullptr;
     QList<QLineEdit*> m_machineFields;
     QLineEdit* m_notificationUrlField = nullptr;

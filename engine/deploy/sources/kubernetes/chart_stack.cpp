@@ -244,6 +244,11 @@ void addChartAlertmanager(const HelmRelease& release, const std::string& name, M
         if (memberOf(&spec, selector) == nullptr)
             ensureMember(spec, selector).kind = Node::Kind::Map;
     addChartBudget(release, server, labels, name, cluster);
+    Node service = parseSnippetAt("{selector: {}, ports: [{name: http-web, port: 9093}]}", locationNode);
+    for (const auto& [label, value] : labels)
+        setScalar(ensureMember(ensureMember(service, "selector"), label), value);
+    cluster.objects.push_back(makeChartObject(
+        release, {}, "Service", stackFullName(release) + "-alertmanager", locationNode, std::move(service)));
     addChartResource(release, "Alertmanager", name, locationNode, std::move(spec), cluster);
 }
 

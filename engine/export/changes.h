@@ -1,0 +1,14 @@
+#pragma once
+
+// Compares an export, as it is read back, with its input. The result is the README's list of changes.
+
+#include "export/plan.h"
+#include "export/target.h"
+
+namespace halab::deploy {
+
+/// Adds a change note for each effective setting that differs, and an omission note for each part of `input` that could
+/// not be read. `input` is the deployment that `plan` refers to.
+Status reportChanges(const Deployment& input, const Deployment& readBack, const ExportPlan& plan, ExportResult& out);
+
+} // namespace halab::deploy

@@ -1,0 +1,46 @@
+#pragma once
+
+// Describes what a server does, regardless of platform, file layout and notation. An export is compared with its input
+// in this form.
+
+#include "deploy/deployment.h"
+#include "redact/redactor.h"
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace halab::deploy {
+
+/// A setting with a value, a member of a set, or a section with children.
+struct EffectiveSetting {
+    std::string name; ///< Unique among its siblings.
+    std::string value = {};
+    std::vector<EffectiveSetting> children = {};
+    bool isHidden = false; ///< The value is compared, but never shown.
+    bool isOrdered = false; ///< The order of the children matters, as with routes.
+};
+
+/// Reads the settings of servers that have passed through withoutOperator(). Secrets have no value in the result.
+class EffectiveSettingsReader {
+public:
+    explicit EffectiveSettingsReader(redact::Redactor redactor)
+        : m_redactor(std::move(redactor))
+    {
+    }
+
+    EffectiveSetting read(const Deployment& deployment, const DeployedServer& server);
+
+private:
+    const yaml::Node& parse(const ServerFile& file);
+    /// Returns the configuration with the content of the files that it names, and with its defaults.
+    yaml::Node resolveConfiguration(const DeployedServer& server);
+    /// Replaces the static and file-based targets of a job by `targets`, a map from each address to its labels.
+    void resolveTargets(const DeployedServer& server, yaml::Node& job);
+
+    redact::Redactor m_redactor;
+    std::map<std::string, yaml::Node> m_parsedFiles; ///< By text, because replicas share most files.
+};
+
+} // namespace halab::deploy
