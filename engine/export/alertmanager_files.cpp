@@ -299,10 +299,6 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)
     for (const PlannedServer& member : plan.alertmanager.members)
         if (member.server != nullptr)
             servers.push_back(member.server);
-    for (const DeployedServer* server : servers)
-        if (mainConfigFile(*server) == nullptr)
-            return fail(
-                ErrorKind::NotFound, "the configuration file of " + server->name + " is missing; add it to the folder");
     const auto textsOf = [](const DeployedServer& server) {
         return std::pair(mainConfigFile(server)->document.text, auxiliaryFileTexts(server));
     };

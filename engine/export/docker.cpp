@@ -18,7 +18,7 @@ docker network create --label halab.export=@NETWORK@ @NETWORK@
 
 )sh";
 
-constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@FOR@; do
+constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@START@@FOR@; do
   # Each Alertmanager needs its own volume, for silences and the notification log.
   @WHY-PEERS@
   # Mount the folder, not the file. If an editor replaces the file, the container would keep the old one.
@@ -39,7 +39,7 @@ done
 
 )sh";
 
-constexpr std::string_view dockerPrometheusTemplate = R"sh(@FOR@; do
+constexpr std::string_view dockerPrometheusTemplate = R"sh(@START@@FOR@; do
   # Each server needs its own volume. Two servers would destroy each other's data.
   # REPLICA becomes the label that tells @THEM@ apart. Everything else is the same.
   docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
@@ -93,9 +93,10 @@ std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group
         formatResourceLines(
             group, {"    --memory @SIZE@ \\\n", "    --memory-reservation @SIZE@ \\\n", "    --cpus @CORES@ \\\n"});
     return fillPlaceholders(isPrometheus ? dockerPrometheusTemplate : dockerAlertmanagerTemplate,
-        {{"FOR",
-             isNumbered ? "for n in " + numberSequence(group.size())
-                        : "port=" + std::to_string(firstPort) + "\nfor name in " + joinMemberNames(group)},
+        {{"START",
+             (isNumbered ? "" : "port=" + std::to_string(firstPort) + "\n") +
+                 (group.size() > 1 ? "" : "# shellcheck disable=SC2043 # there is only one server so far\n")},
+            {"FOR", isNumbered ? "for n in " + numberSequence(group.size()) : "for name in " + joinMemberNames(group)},
             {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers},
             {"URL",
                 url.empty() ? "\"" + group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) + "\""

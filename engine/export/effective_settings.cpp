@@ -202,6 +202,11 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const DeployedServer& s
         const auto& rules = itemsOf(memberOf(&group, "rules"));
         return rules.empty() ? std::string() : identifyListItem("rules", rules.front());
     });
+    if (server.isOperatorManaged && server.prometheus) // the reader adds a job in place of the servers' ServiceMonitors
+        std::erase_if(ensureMember(root, "scrape_configs").items, [&](const yaml::Node& job) {
+            return std::ranges::none_of(server.prometheus->jobs,
+                [&](const ScrapeJob& real) { return real.name.value == memberText(&job, "job_name"); });
+        });
     for (yaml::Node& job : ensureMember(root, "scrape_configs").items)
         resolveTargets(server, job);
     for (yaml::Node& entry : ensureMember(ensureMember(root, "alerting"), "alertmanagers").items)
@@ -224,6 +229,8 @@ EffectiveSetting EffectiveSettingsReader::read(const Deployment& deployment, con
     for (const SecurityFileKind& kind : securityFileKinds)
         if (const ServerFile* file = fileNamedByFlag(server, kind.flag))
             ensureMember(root, "--" + std::string(kind.flag)) = parse(*file);
+        else if (const SourceValue* path = server.flag(kind.flag))
+            ensureMember(root, "--" + std::string(kind.flag)) = makeStringNode(path->value);
     EffectiveSetting out = toEffectiveSetting({}, root, {});
     out.children.push_back({.name = "templates", .value = joined(templates, ""), .isHidden = true});
     if (server.isOperatorManaged && server.prometheus) {

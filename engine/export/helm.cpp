@@ -20,6 +20,7 @@ namespace {
 constexpr std::string_view releaseValuesTemplate =
     R"yaml(# For the chart kube-prometheus-stack @CHART@, installed as the release @NAME@.
 fullnameOverride: @FULLNAME@
+namespaceOverride: @NAMESPACE@
 prometheusOperator:
   # Set this to false if your cluster has an operator already.
   enabled: true
@@ -264,6 +265,7 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
     const bool hasChartRules = memberText(memberOf(&components, "defaultRules"), "create") != "false";
     AnnotatedLines values = linesOf(fillPlaceholders(releaseValuesTemplate,
         {{"CHART", version}, {"NAME", platform.name}, {"FULLNAME", platform.chartFullName},
+            {"NAMESPACE", platform.nameSpace},
             {"COMPONENTS",
                 "# The chart's other parts and its own alerts are on only if you had them before.\n" +
                     formatYaml(components)}}));

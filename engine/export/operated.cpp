@@ -63,7 +63,7 @@ void applyOperatorFlags(yaml::Node& settings, DeployedServer& server)
     };
     const yaml::Node flags = takeMember(settings, "flags");
     for (const auto& [key, value] : flags.members) {
-        if (server.flag(key.scalar) != nullptr)
+        if (server.flag(key.scalar) != nullptr || (value.scalar.empty() && value.items.empty()))
             continue;
         if (value.scalar != "false")
             add(key.scalar, value.scalar == "true" ? "" : value.scalar + joined(value.items, ",", &yaml::Node::scalar));

@@ -8,7 +8,6 @@
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/versions.h"
-#include "host/disk.h"
 #include "model/heartbeat.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
@@ -146,10 +145,13 @@ std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, c
     std::vector<std::string> texts;
     if (main.document.root)
         collectPathCandidates(*main.document.root, {}, texts);
+    for (std::string& text : texts)
+        text = resolvePath(folderOf(main.path), text);
     std::vector<const ServerFile*> out;
     for (const ServerFile& file : server.files) {
+        const std::string path = normalizePath(file.path);
         const auto matchesFile = [&](const std::string& text) {
-            return ::fnmatch(relativeTo(main.path, text).c_str(), file.path.c_str(), FNM_PATHNAME) == 0;
+            return ::fnmatch(text.c_str(), path.c_str(), FNM_PATHNAME) == 0;
         };
         if (&file != &main && file.document.known && std::ranges::any_of(texts, matchesFile))
             out.push_back(&file);
@@ -213,6 +215,20 @@ std::string ExportPlan::machineHost(std::size_t machine) const
 }
 
 namespace {
+
+Status verifyConfigsAreKnown(const ServerGroup& group)
+{
+    for (const PlannedServer& member : group.members) {
+        if (member.server == nullptr || mainConfigFile(*member.server) != nullptr)
+            continue;
+        const SourceValue* path = member.server->isOperatorManaged ? nullptr : member.server->flag("config.file");
+        return fail(ErrorKind::NotFound,
+            "the configuration file of " + member.server->name + " is missing" +
+                (path != nullptr ? ": none of your files is mounted at " + path->value : "") +
+                "; if an image, a script or a Secret provides it, add it to the folder and mount it");
+    }
+    return {};
+}
 
 /// Returns an error if two files of a server get the same path in the export.
 Status verifyDistinctPaths(const ServerGroup& group)
@@ -300,6 +316,7 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
     plan.heartbeatAlert = findHeartbeat(plan.prometheus).value_or(plan.heartbeatAlert);
     plan.severity = findPagingSeverity(deployment);
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        HALAB_TRY(verifyConfigsAreKnown(*group));
         planArguments(*group, platform, plan.isLab, plan.omissionNotes);
         reportVersionChanges(*group, platform, plan.omissionNotes);
         planSizing(plan, *group);

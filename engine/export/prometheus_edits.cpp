@@ -328,7 +328,11 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
         const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
         const DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
         const auto isServiceOfServers = [&](const ServiceFrontend& frontend) {
-            return parts && containsValue(frontend.names, parts->first) &&
+            return parts &&
+                (containsValue(frontend.names, parts->first) ||
+                    (frontend.names.size() == 1 &&
+                        parts->first.starts_with(frontend.names.front() + "."))) && // without a namespace
+
                 containsValue(frontend.servers, plan.alertmanager.members.front().server->name);
         };
         if (proxy != nullptr ? proxy->kind != ServerKind::Other

@@ -1,6 +1,7 @@
 // Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
 
 #include "base/durations.h"
+#include "deploy/sources/kubernetes/operator.h"
 #include "deploy/yaml_editor.h"
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
@@ -17,8 +18,6 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
-
 /// Adapts a YAML file referenced by prometheus.yml, such as a rule file, for export. If the source is a lab, raises
 /// short `for` durations to `minForDuration`, unless the lab's timings are to be kept. Records in `plan` whether the
 /// file defines the heartbeat alert. Moves the secrets of scrape jobs to separate files.
@@ -26,6 +25,8 @@ Result<AnnotatedLines> adaptReferencedYamlFile(
     const ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
 {
     auto editor = YamlEditor::open(file.document.text, file.path);
+    if (!editor)
+        editor.error().message += "; Prometheus 2 and 3 need this file in YAML";
     HALAB_TRY(editor);
     const yaml::Node* groups = editor->at({"groups"});
     for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
@@ -102,7 +103,7 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     std::string haRulesFile = "ha.yml";
     for (const ServerFile* file : filesReferencedBy(server, *main)) {
         const std::string path = exportedRelativePath(plan.platform, *main, file->path);
-        const bool isGenerated = file->document.text.starts_with(generatedRulesHeader);
+        const bool isGenerated = file->document.text.starts_with(kubernetes::generatedRulesHeader);
         if (isGenerated)
             continue; // regenerated below
         haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
@@ -218,10 +219,6 @@ Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
             servers.push_back(member.server);
     if (servers.empty())
         return {};
-    for (const DeployedServer* server : servers)
-        if (mainConfigFile(*server) == nullptr)
-            return fail(
-                ErrorKind::NotFound, "the configuration file of " + server->name + " is missing; add it to the folder");
     const DistinguishingLabels labels = findDistinguishingLabels(deployment, servers);
     const bool hasUniqueSiteLabels = haveUniqueSiteLabels(servers, labels.sites);
     const bool areEquivalent = labels.replicas.size() < 2 && labels.sites.empty() &&

@@ -186,17 +186,17 @@ void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, ServerKind 
         AnnotatedLine& line = lines[i];
         if (line.origin == AnnotatedLine::Origin::Added || line.reason.text == reasons::notificationUrl.text)
             continue; // HA Lab's own text, or a URL that the user gave for this export
-        if (redacted[i] == line.text)
-            continue;
-        if (line.origin == AnnotatedLine::Origin::Unchanged)
-            line.originalText = line.text;
-        line.text = std::move(redacted[i]);
-        line.origin = AnnotatedLine::Origin::Changed;
-        line.reason = reasons::secret;
-        auto description = describePlaceholder(line.text, plan.platform.containerOfFile(kind, path));
-        if (line.text.find(secretPlaceholder) != std::string::npos &&
-            std::ranges::count(plan.secretNotes, description) == 0)
-            plan.secretNotes.push_back(std::move(description));
+        if (redacted[i] != line.text) {
+            if (line.origin == AnnotatedLine::Origin::Unchanged)
+                line.originalText = line.text;
+            line.text = std::move(redacted[i]);
+            line.origin = AnnotatedLine::Origin::Changed;
+            line.reason = reasons::secret;
+        } else if (line.origin == AnnotatedLine::Origin::Changed) {
+            continue; // moveSecretsToFiles() has written the note
+        }
+        if (line.text.find(secretPlaceholder) != std::string::npos)
+            addNoteOnce(plan.secretNotes, describePlaceholder(line.text, plan.platform.containerOfFile(kind, path)));
     }
 }
 

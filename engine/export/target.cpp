@@ -1,8 +1,10 @@
 #include "export/target.h"
 
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "check/linter.h"
+#include "check/server_facts.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "export/changes.h"
@@ -40,6 +42,22 @@ std::string summarizeChanges(const ExportedFile& file)
 
 namespace {
 
+/// Returns whether the finding misses an Alertmanager that is outside of the input, too, and that DNS may still find.
+bool namesExternalAlertmanager(const lint::CheckFinding& finding, const Deployment& input)
+{
+    for (const DeployedServer& server : input.servers) {
+        if (finding.rule != "alertmanager-unknown" || finding.servers.size() > 1 || !server.prometheus)
+            continue;
+        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+            for (const SourceValue& target : entry.targets.staticTargets)
+                if (const auto host = lint::parseHostAndPort(target.value).host; containsValue(host, '.') &&
+                    !lint::isLoopback(host) && host.find(".svc") == std::string::npos &&
+                    finding.message.find(target.value) != std::string::npos)
+                    return true;
+    }
+    return false;
+}
+
 /// Returns the errors in the export of a kind that `halab check` does not find in the input.
 std::vector<std::string> findNewErrors(
     const Deployment& input, const DeploymentInput& readBack, const std::vector<lint::CheckFinding>& findings)
@@ -51,7 +69,8 @@ std::vector<std::string> findNewErrors(
     std::optional<std::vector<lint::CheckFinding>> before;
     for (const lint::CheckFinding& finding : findings) {
         // Like a secret, the address of a receiver is something that the README asks the user to fill in.
-        if (finding.severity != lint::Severity::Error || finding.rule == "lab-receiver-left")
+        if (finding.severity != lint::Severity::Error || finding.rule == "lab-receiver-left" ||
+            namesExternalAlertmanager(finding, input))
             continue;
         if (!before) {
             DeploymentInput source;

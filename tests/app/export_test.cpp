@@ -1,6 +1,8 @@
 // Tests the export page: its questions, the annotated file preview, and saving without overwriting other files.
 
 #include "app/lab_window.h"
+#include "app/user_config_folder.h"
+#include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/export_settings_form.h"
@@ -137,6 +139,37 @@ private Q_SLOTS:
         QVERIFY(urlField->property("state").toString().isEmpty());
         QVERIFY2(!errorLabel->isVisible(), qPrintable(errorLabel->text()));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("No errors")));
+    }
+
+    /// The nodes of an opened deployment run without TLS and limits, but its export must have them.
+    void exportsOpenedDeploymentWithChosenNames()
+    {
+        const test::UserConfigFolder folder;
+        folder.writeAlertmanager();
+        folder.write(QStringLiteral("web.yml"), "tls_server_config: {cert_file: a.pem, key_file: a.key}\n");
+        folder.write(QStringLiteral("compose.yaml"),
+            "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n    mem_limit: 3g\n    volumes: ['.:/conf']\n   "
+            " command: [--config.file=/conf/alertmanager.yml, --web.config.file=/conf/web.yml]\n");
+        LabWindow lab;
+        Student student(lab.window());
+        lab.window().labOpener().openCluster(clusterFromFiles({folder.path()}).value());
+        QVERIFY(student.waitFor([&] { return lab.window().isInLab() && student.snapshot(); }));
+        lab.window().labExport().show();
+        QVERIFY(student.waitFor([&] { return lab.window().labExport().page() != nullptr; }));
+        auto* page = lab.window().labExport().page();
+        page->settingsForm()->targets()->setFocus();
+        for (int i = 0; i < 3; ++i)
+            student.key(Qt::Key_Down);
+        QCOMPARE(page->settingsForm()->targets()->currentId(), QStringLiteral("kubernetes"));
+        student.find<QLineEdit>(QStringLiteral("exportName"))->setText(QStringLiteral("quay"));
+        auto* nameSpace = student.find<QLineEdit>(QStringLiteral("exportNamespace"));
+        nameSpace->setText(QStringLiteral("Harbour"));
+        QVERIFY(!page->settingsForm()->isValid());
+        lab.pictures(QStringLiteral("export-names"));
+        nameSpace->setText(QStringLiteral("harbour"));
+        selectRowById(*page->files(), QStringLiteral("alertmanager.yaml"));
+        for (const char* part : {"harbour/quay-alertmanager", "memory: 3Gi", "--web.config.file"})
+            QVERIFY2(page->text()->text().contains(QLatin1String(part)), part);
     }
 
     void capturesScreenshots_data()

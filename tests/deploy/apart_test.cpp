@@ -239,7 +239,7 @@ private Q_SLOTS:
             QVERIFY2(name == "README.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
     }
 
-    void readmeCitesLongChangedLineByLocation()
+    void readmeListsChangedValueWithoutItsComment()
     {
         FileTextsByPath texts = twoMachineFiles("podman");
         const QString remark = " # " + QString(100, u'x');
@@ -253,10 +253,8 @@ private Q_SLOTS:
         QVERIFY(exported);
         const FileTextsByPath written = test::textsOf(*exported);
         const auto readme = QString::fromStdString(written.at("README.md")).simplified();
-        const auto named = QRegularExpression("Line (\\d+) of `([^`]+)` has changed").match(readme);
-        QVERIFY2(named.hasMatch(), qPrintable(readme));
-        const auto lines = QString::fromStdString(written.at(named.captured(2).toStdString())).split(u'\n');
-        QVERIFY2(lines.value(named.captured(1).toInt() - 1).contains(remark), qPrintable(readme + lines.join(u'\n')));
+        QVERIFY2(readme.contains("removed `10.7.0.1") && !readme.contains(remark), qPrintable(readme));
+        QVERIFY(QString::fromStdString(written.at("conf/prometheus.yml")).contains(remark));
     }
 
     void serverNamesIncludeMachine()

@@ -25,7 +25,10 @@ private Q_SLOTS:
         row("silence-sync", 2, "--to=FOLDER is needed");
         row("no-such-lab --to=x", 1, "there is no lab 'no-such-lab'");
         row("silence-sync --to=x --target=nomad", 2, "must be one of docker,compose");
-        row("silence-sync --to=x --target=debian --machine=pager", 2, "--machine takes an IPv4 address");
+        row("silence-sync --to=x --target=debian --machine=pager", 2, "--machine takes an IP address");
+        row("silence-sync --to=x --target=helm --name=My_Pair", 2, "--name: enter up to 20 lowercase");
+        row("silence-sync --to=x --target=helm --namespace=a.b", 2, "--namespace: enter up to 63");
+        row("silence-sync --to=x --namespace=shop", 1, "the target compose has no namespace");
         row("silence-sync --to=x --target=debian --machine=192.0.2.1", 1, "2 machines are needed");
         row("silence-sync --to=x --machine=192.0.2.1", 1, "does not need machine addresses");
         row("silence-sync --to=x --heartbeat=pager", 2, "--heartbeat takes a URL");

@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(textsOf(exported).at(".gitignore").ends_with("\nsecrets/\n"));
         const QString paths =
             (joined(exported.files, " ", &deploy::ExportedFile::path) + joined(requestedSecretFiles(exported))).c_str();
-        for (const auto& name : QRegularExpression(R"([\w-]+\.(ya?ml|env|sh)\b)").globalMatch(readme))
+        for (const auto& name : QRegularExpression("[\\w-]+\\.(ya?ml|env|sh)\\b").globalMatch(readme))
             QVERIFY2(paths.contains(name.captured()), qPrintable(name.captured()));
     }
 
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(deploy::escapeMarkdownLine("`<a>` <b> [c](d) `e"), std::string("`<a>` \\<b> \\[c](d) \\`e"));
         const auto readme = readmeOf(exportFiles(
             composePairFiles({.prometheusConfig = "rule_files: [rules.yml]\n",
-                .rules = R"(groups: [{name: a, rules: [{alert: "Down\e[2J\n```\nreboot", expr: up == 0}]}])"}),
+                .rules = "groups: [{name: a, rules: [{alert: \"Down\\e[2J\\n```\\nreboot\", expr: up == 0}]}]"}),
             "compose")
                                          .value());
         QVERIFY(readme.contains("reboot") && !readme.contains("\nreboot") && !readme.contains('\x1b'));
@@ -156,7 +156,7 @@ private Q_SLOTS:
             QCOMPARE(joined(exported.newErrors), std::string());
             const auto text = contentOf(exported) + readmeOf(exported);
             QVERIFY(!text.contains(QRegularExpression("namespace:? monitoring|kind: Namespace")));
-            for (const auto& selector : QRegularExpression(R"((matchLabels|selector): \{.*)").globalMatch(text))
+            for (const auto& selector : QRegularExpression("(matchLabels|selector): \\{.*").globalMatch(text))
                 QVERIFY2(selector.captured().contains("quay"), qPrintable(selector.captured()));
         }
         for (const char* name : {"Quay", "a b", "a-", "7", "no", "a-name-that-is-too-long"})

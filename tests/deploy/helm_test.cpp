@@ -49,8 +49,10 @@ private Q_SLOTS:
         const auto& setup = *firstServer(deployment, ServerKind::Alertmanager).alertmanager;
         QCOMPARE(setup.matchingRoutes({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("heartbeat"));
         QCOMPARE(setup.receivers.front().name.location.file, std::string("values.yaml"));
-        const auto frontend =
-            std::ranges::find(deployment.frontends, ServiceFrontend::Routing::LoadBalanced, &ServiceFrontend::routing);
+        const auto frontend = std::ranges::find_if(deployment.frontends, [&](const ServiceFrontend& service) {
+            return service.routing == ServiceFrontend::Routing::LoadBalanced &&
+                service.servers.at(0) == prometheus.name;
+        });
         QVERIFY(frontend != deployment.frontends.end() && frontend->hasSessionAffinity == Tristate::Yes);
     }
 

@@ -94,7 +94,8 @@ private Q_SLOTS:
         QVERIFY2(has("https://alerts.example.org/") && has("https://metrics.example.org/prom"), text.c_str());
         QVERIFY2(has("group_wait: 7s") && has("group_interval: 2m"), text.c_str());
         QVERIFY2(has("severity: critical") && !has("severity: page") && !has("severity=page"), text.c_str());
-        QVERIFY2(has("peer-timeout"), text.c_str());
+        QVERIFY2(has(target == "operator" || target == "helm" ? "clusterPeerTimeout: " : "--cluster.peer-timeout="),
+            text.c_str());
         if (!isSaved)
             QVERIFY2(has("`prom/alertmanager:v0.27.0`: ") && has("`prom/prometheus:v2.45.0`: "), text.c_str());
     }

@@ -8,6 +8,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/variants.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
 
@@ -116,7 +117,7 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
     const auto selected = deploy::selectDeploymentVariant(m_input);
     HALAB_TRY(selected);
     auto out = deploy::makeClusterFiles(*selected, m_title.toStdString());
-    if (out && !m_openedPaths.empty())
+    if (out && !m_openedPaths.empty() && hasCapability(Capability::Folders))
         out->files[deploy::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
     return out;
 }

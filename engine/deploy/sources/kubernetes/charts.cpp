@@ -130,6 +130,9 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
         return;
     if (release.name.empty())
         release.name = release.chart;
+    for (const ValuesLayer& layer : release.layers)
+        if (const std::string nameSpace = memberText(&layer.values, "namespaceOverride"); isStack && !nameSpace.empty())
+            release.nameSpace = nameSpace;
     for (ValuesLayer& layer : release.layers) {
         findRepeatedPeers(layer.values, layer.document.location.file, ignored);
         if (isStack)

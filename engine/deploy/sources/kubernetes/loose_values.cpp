@@ -113,8 +113,9 @@ bool mayHoldValues(std::string_view text)
 }
 
 /// Replaces the labels that depend on the Helm release name with a placeholder, because a values file does not reveal
-/// that name. Applies to the pod selectors under `affinity` and `topologySpreadConstraints`.
-void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
+/// that name. Applies to the pod selectors under `affinity` and `topologySpreadConstraints`. Names made of `fullName`,
+/// the fullnameOverride, are known.
+void markReleaseNameUnknown(yaml::Node& node, const std::string& fullName, bool isSelector = false)
 {
     static constexpr std::array<std::string_view, 4> releaseLabels{
         "app.kubernetes.io/instance", "release", "prometheus", "alertmanager"};
@@ -124,14 +125,15 @@ void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
     if (isSelector && isReleaseLabel(memberText(&node, "key")))
         setScalar(ensureMember(node, "key"), "{{ .Release.Name }}");
     for (yaml::Node& item : node.items)
-        markReleaseNameUnknown(item, isSelector);
+        markReleaseNameUnknown(item, fullName, isSelector);
     for (yaml::Member& member : node.members) {
         const std::string& key = member.key.scalar;
         const bool isInside = isSelector || key == "affinity" || key == "topologySpreadConstraints";
-        if (isInside && isReleaseLabel(key) && member.value.kind == yaml::Node::Kind::Scalar)
+        const bool isOverridden = !fullName.empty() && member.value.scalar.starts_with(fullName + "-");
+        if (isInside && !isOverridden && isReleaseLabel(key) && member.value.kind == yaml::Node::Kind::Scalar)
             setScalar(member.value, "{{ .Release.Name }}");
         else
-            markReleaseNameUnknown(member.value, isInside);
+            markReleaseNameUnknown(member.value, fullName, isInside);
     }
 }
 
@@ -300,7 +302,7 @@ std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std:
         std::string file = release.location.file;
         for (ValuesLayer& layer : release.layers) {
             if (release.name.empty())
-                markReleaseNameUnknown(layer.values);
+                markReleaseNameUnknown(layer.values, memberText(&layer.values, "fullnameOverride"));
             fingerprint += canonicalYaml(layer.values);
             if (layer.document.root) {
                 file = layer.document.location.file;

@@ -57,7 +57,7 @@ std::string trimTrailingComments(const std::string& text)
 }
 
 /// Returns a rule file for each PrometheusRule that `prometheus` may select, by file name. Group names are unique only
-/// within a resource. Omits the chart's built-in rules and the self-monitoring group of an earlier HA Lab export.
+/// within a resource. Omits the chart's built-in rules. The self-monitoring group of an HA Lab export becomes ha.yml.
 std::map<std::string, std::string> renderRuleFiles(const ClusterContext& site, const Manifest& prometheus)
 {
     std::map<std::string, std::string> out;
@@ -74,12 +74,14 @@ std::map<std::string, std::string> renderRuleFiles(const ClusterContext& site, c
         if (exported != groupItems.end()) {
             const auto index = static_cast<std::size_t>(exported - groupItems.begin());
             const auto tail = text.substr(firstItems(text, index + 1).size());
+            out["ha.yml"] = std::string(generatedRulesHeader) + "\ngroups:\n" +
+                firstItems(text, index + 1).substr(firstItems(text, index).size());
             text = trimTrailingComments(firstItems(text, index)) + tail;
         }
         std::string name =
             manifest.name.substr(manifest.name.starts_with(prometheus.name + "-") ? prometheus.name.size() + 1 : 0);
         std::ranges::replace(name, '/', '-');
-        while (name == "prometheus" || name == "alertmanager" || out.contains(name + ".yml"))
+        while (name == "ha" || name == "prometheus" || name == "alertmanager" || out.contains(name + ".yml"))
             name += "-rules";
         if (!text.empty())
             out[name + ".yml"] = "groups:\n" + text;
