@@ -9,11 +9,13 @@
 #include "check/linter.h"
 #include "check/rule.h"
 #include "check/server_facts.h"
+#include "check/tried_repairs.h"
 #include "cli/check_output.h"
 #include "cli/check_running.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "common/data_folder.h"
+#include "common/deployment_files.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
@@ -103,17 +105,16 @@ int printExplanations(std::vector<std::string> names)
 
 /// Reads the deployment to check from the paths in `names`, or from the current folder if `names` is empty. If `names`
 /// is one lab name or lab folder, the lab's nodes are the deployment.
-Result<deploy::DeploymentInput> readCheckInput(const Disk& disk, std::vector<std::string> names)
+Result<deploy::DeploymentInput> readCheckInput(
+    const Disk& disk, std::vector<std::string> names, const DeploymentFileOptions& fileOptions)
 {
     if (names.empty())
         names.emplace_back(".");
     const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
-    auto files = deploy::collectFiles(disk, lab ? std::vector{*lab} : names);
+    if (!lab)
+        return readDeploymentFiles(disk, names, fileOptions);
+    auto files = deploy::collectFiles(disk, {*lab});
     HALAB_TRY(files);
-    if (!lab) {
-        deploy::addReferencedFiles(disk, std::nullopt, *files);
-        return deploy::readDeployment(std::move(*files));
-    }
     auto deployment = deploy::readLabFolder(disk, *lab);
     HALAB_TRY(deployment);
     deploy::DeploymentInput out;
@@ -137,17 +138,20 @@ std::string removeIntentionalFindings(
 }
 
 /// Checks the files or the lab in `names` and prints the findings. Returns the exit code.
-int checkDeploymentFiles(const std::vector<std::string>& names, const CheckOutputOptions& output)
+int checkDeploymentFiles(
+    const std::vector<std::string>& names, const DeploymentFileOptions& fileOptions, const CheckOutputOptions& output)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    const auto readResult = readCheckInput(disk, names);
+    const auto readResult = readCheckInput(disk, names, fileOptions);
     if (!readResult)
         return reportCheckError(readResult.error().toString());
     const auto& input = *readResult;
     for (const Error& error : input.errors)
         terminal::error("halab check", error.toString());
     auto findings = deploy::lint::checkDeployment(input);
+    if (output.format != "text") // which shows no repairs
+        findings = deploy::lint::keepTriedRepairs(input, std::move(findings));
     const auto intentional = removeIntentionalFindings(disk, names, findings);
     const bool isLab = names.size() == 1 && findLab(names.front());
     const auto accepted = isLab ? Result<std::string>() : removeAcceptedFindings(disk, names, input, findings);
@@ -192,7 +196,8 @@ int checkDeployment(const Arguments& arguments)
     std::vector<std::string> names;
     std::string format = "text";
     std::string failOn = "error";
-    bool isExplaining = false;
+    bool isExplaining = false, isVerbose = false;
+    DeploymentFileOptions fileOptions{.command = "halab check"};
     ServerQueryOptions queryOptions;
     Flags flags("halab check", checkDescription);
     std::vector<std::string> choices;
@@ -207,10 +212,12 @@ int checkDeployment(const Arguments& arguments)
         "Explain the rules or causes that you name: what they look for, what can happen, and how to fix it. Without a "
         "name: all "
         "rules.");
+    flags.boolean("verbose", isVerbose, "List everything that was not checked, with the rules that it affects.");
+    fileOptions.registerRenderFlag(flags);
     queryOptions.registerFlags(flags);
     flags.arguments("PATH", names,
-        "Folders and files of one deployment, a lab, or the addresses of running servers. Without a path: the current "
-        "folder.");
+        "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
+        "Without a path: the current folder.");
     flags.offer("PATH", [&] {
         std::vector<Flags::Offer> out;
         if (isExplaining)
@@ -231,9 +238,10 @@ int checkDeployment(const Arguments& arguments)
                                                : Severity::Error;
     if (isExplaining)
         return printExplanations(names);
-    const CheckOutputOptions output{.format = format, .failOn = severity};
+    const CheckOutputOptions output{.format = format, .failOn = severity, .isVerbose = isVerbose};
     const bool hasAddresses = std::ranges::any_of(names, looksLikeAddress);
-    return hasAddresses ? checkRunningServers(names, queryOptions, output) : checkDeploymentFiles(names, output);
+    return hasAddresses ? checkRunningServers(names, queryOptions, output)
+                        : checkDeploymentFiles(names, fileOptions, output);
 }
 
 } // namespace halab::app

@@ -78,8 +78,8 @@ std::string AcceptedFindingsFile::relativePath(const Disk& disk, const std::stri
 
 Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names)
 {
-    const std::string file =
-        findAcceptedFile(disk, names.empty() || running::hasHttpScheme(names.front()) ? "." : names.front());
+    const std::string file = findAcceptedFile(
+        disk, names.empty() || names.front() == "-" || running::hasHttpScheme(names.front()) ? "." : names.front());
     if (file.empty())
         return AcceptedFindingsFile();
     const auto workingFolder = disk.follow(".");
@@ -131,7 +131,8 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<d
     if (findings.empty() && input.errors.empty() && isText)
         terminal::line((suppressed.accepted.empty() ? "No problems found in " : "No other problems found in ") +
             formatServerCounts(deployment) + (coverage.gaps.empty() ? "." : ", but not everything could be checked."));
-    terminal::page(formatter->print(findings, coverage));
+    terminal::page(isText && !output.isVerbose ? deploy::lint::formatAsBriefText(findings, coverage)
+                                               : formatter->print(findings, coverage));
     if (!suppressed.accepted.empty() && isText)
         terminal::line("Accepted in " + std::string(deploy::lint::acceptFileName) + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)

@@ -16,6 +16,7 @@ struct CheckOutputOptions {
     std::string format = "text"; ///< A name from deploy::lint::outputFormats.
     /// Findings of this severity or a higher one give exit code 1.
     deploy::lint::Severity failOn = deploy::lint::Severity::Error;
+    bool isVerbose = false; ///< True if the text format lists all gaps.
 };
 
 /// The rules whose findings were removed, as comma-separated IDs.

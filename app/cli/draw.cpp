@@ -11,10 +11,9 @@
 #include "common/open_cluster.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
+#include "export/writers.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-
-#include <QFileInfo>
 
 #include <cstdlib>
 
@@ -32,11 +31,16 @@ int reportDrawError(const std::string& message)
     return exitUnknown;
 }
 
-Result<lab::Exercise> loadLabOrDeployment(const std::vector<std::string>& paths)
+Result<lab::Exercise> loadLabOrDeployment(
+    const std::vector<std::string>& paths, const DeploymentFileOptions& fileOptions)
 {
+    std::vector<std::string> notes;
     auto folder = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {});
-    if (!folder && (paths.size() > 1 || QFileInfo::exists(QString::fromStdString(paths.front()))))
-        folder = openAsCluster(paths);
+    if (!folder && (paths.size() > 1 || isReadablePath(paths.front())))
+        folder = openAsCluster(paths, &notes, fileOptions);
+    for (const std::string& note : notes)
+        if (note.find("--deployment=") != std::string::npos)
+            terminal::errorPage(note + "\n");
     HALAB_TRY(folder);
     return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
 }
@@ -52,6 +56,8 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     flags.string("title", title, "A heading above the picture.");
     flags.choice("theme", theme, {"light", "dark"}, "The colours.");
     flags.choice("language", language, languageCodes(), "Language of the words in the picture.");
+    DeploymentFileOptions fileOptions;
+    fileOptions.registerFlags(flags);
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
     addLabCompletions(flags, paths);
@@ -79,7 +85,8 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     }
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    const auto exercise = loadLabOrDeployment(paths);
+    fileOptions.command = "halab draw --to=" + deploy::quotedForShell(outputPath);
+    const auto exercise = loadLabOrDeployment(paths, fileOptions);
     if (!exercise)
         return reportDrawError(exercise.error().toString());
     const auto sheet = lab::picture::buildDiagramSheet(lab::staticSnapshotOf(*exercise), title);

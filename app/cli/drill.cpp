@@ -9,6 +9,7 @@
 #include "cli/lab_play.h"
 #include "cli/server_query.h"
 #include "common/data_folder.h"
+#include "common/deployment_files.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
@@ -43,6 +44,7 @@ struct DrillArguments {
     std::vector<std::string> inputs;
     std::string format = "text", timing, recordingFolder;
     ServerQueryOptions queryOptions;
+    DeploymentFileOptions fileOptions{.command = "halab drill"};
     lab::drill::DrillOptions options;
 };
 
@@ -94,14 +96,14 @@ Result<deploy::DrillInput> readDrillInput(const Disk& disk, const DrillArguments
         return fail(ErrorKind::InvalidInput, "--timing is for labs, and " + names.front() + " is no lab");
     if (std::ranges::any_of(names, looksLikeAddress))
         return readDrillInputFromServers(request);
-    auto files = deploy::collectFiles(disk, names);
-    HALAB_TRY(files);
-    deploy::addReferencedFiles(disk, std::nullopt, *files);
-    const auto deploymentInput = deploy::readDeployment(std::move(*files));
-    auto input = deploy::makeDrillInput(deploymentInput);
-    for (const Error& error : deploymentInput.errors)
+    const auto source = readDeploymentFiles(disk, names, request.fileOptions);
+    HALAB_TRY(source);
+    auto input = deploy::makeDrillInput(*source);
+    for (const Error& error : source->errors)
         if (input || error.toString() != input.error().toString())
             reportDrillError(error.toString());
+    if (!input)
+        input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
     return input;
 }
 
@@ -231,6 +233,8 @@ int runDrill(const DrillArguments& request)
     const int code = output.exitCode();
     if (code != exitPass)
         reportDrillError(code == exitUnknown && output.isInterrupted ? "interrupted" : output.result.report.headline);
+    if (!scenario && !output.isInterrupted && !drill.input().lab && !drill.input().source.deployment.isRunning)
+        terminal::errorPage("Try: " + suggestNextCommand(drill.input().source, {}) + "\n");
     if (!saved)
         reportDrillError(saved.error().toString());
     return saved || code != exitPass ? code : exitUnknown;
@@ -264,9 +268,10 @@ int drillDeployment(const Arguments& arguments)
     flags.integer("cores", cores, 0, maxConcurrentBranches, "How many runs at once. 0: one for each core.");
     flags.string("timing", request.timing, "For a lab: its timing, such as workshop or classroom. Default: its first.");
     request.queryOptions.registerFlags(flags);
+    request.fileOptions.registerFlags(flags);
     flags.arguments("PATH", request.inputs,
-        "Folders and files of one deployment, a lab, or the addresses of running servers. Without a path: the current "
-        "folder.");
+        "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
+        "Without a path: the current folder.");
     if (const auto status = flags.parse(arguments); !status)
         return reportDrillError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {

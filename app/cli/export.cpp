@@ -3,15 +3,17 @@
 #include "analysis/cluster/export_with_diagram.h"
 #include "analysis/cluster/server_node.h"
 #include "analysis/lab_folder.h"
+#include "analysis/selection/selection.h"
 #include "analysis/trial/export_trial.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "common/data_folder.h"
+#include "common/deployment_files.h"
 #include "common/export_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
-#include "deploy/sources/variants.h"
+#include "export/writers.h"
 #include "host/world.h"
 
 #include <QFileInfo>
@@ -45,24 +47,22 @@ void printExportTargets()
 
 /// Reads the deployment to export. `name` is tried first as a lab name or lab folder, and then as the path of
 /// deployment files.
-Result<deploy::Deployment> readExportSource(const std::string& name)
+Result<deploy::Deployment> readExportSource(const std::string& name, const DeploymentFileOptions& fileOptions)
 {
     const auto machine = makeMachineHost();
     const Disk& disk = machine->host().disk();
     const auto lab = findLab(name);
     if (lab)
         return deploy::readLabFolder(disk, *lab);
-    if (!QFileInfo::exists(QString::fromStdString(name)))
+    if (!isReadablePath(name))
         return tl::unexpected(lab.error());
-    auto files = deploy::collectFiles(disk, {name});
-    HALAB_TRY(files);
-    deploy::addReferencedFiles(disk, std::nullopt, *files);
-    const auto input = deploy::readDeployment(std::move(*files));
-    auto deployment = deploy::selectDeploymentVariant(input);
-    HALAB_TRY(deployment);
-    for (const Error& error : input.errors)
+    const auto input = readDeploymentFiles(disk, {name}, fileOptions);
+    HALAB_TRY(input);
+    auto selected = deploy::selectDeployment(*input);
+    HALAB_TRY(selected);
+    for (const Error& error : input->errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
-    return deployment;
+    return std::move(selected->deployment);
 }
 
 Status validateExportOptions(const deploy::ExportOptions& options)
@@ -162,6 +162,8 @@ int exportLab(const Arguments& arguments)
         "Run the files in the simulated world before they are written, and stop a Prometheus and an Alertmanager "
         "there.");
     flags.boolean("list", wantsList, "List the targets.");
+    DeploymentFileOptions fileOptions;
+    fileOptions.registerFlags(flags);
     flags.arguments("LAB", names, "A lab's name or folder, or a folder that holds a deployment.");
     addLabCompletions(flags, names);
     flags.offer("target", [] {
@@ -192,7 +194,8 @@ int exportLab(const Arguments& arguments)
         terminal::error("halab export", error.toString() + suffix);
         return 1;
     };
-    const auto deployment = readExportSource(names.front());
+    fileOptions.command = "halab export --target=" + target + " --to=" + deploy::quotedForShell(folder);
+    const auto deployment = readExportSource(names.front(), fileOptions);
     if (!deployment)
         return reportError(deployment.error());
     auto exported = deploy::exportWithDiagram(*deployment, *deploy::findExportTarget(target), options);

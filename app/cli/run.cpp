@@ -39,14 +39,14 @@ int reportRunError(const std::string& message)
 
 /// Returns the folder of the lab to run. If `names` holds deployment files or server addresses instead of a lab, first
 /// generates a lab from them. `notes` then receives remarks about the generated lab.
-Result<std::string> resolveLabFolder(
-    const std::vector<std::string>& names, const ServerQueryOptions& queryOptions, std::vector<std::string>& notes)
+Result<std::string> resolveLabFolder(const std::vector<std::string>& names, const ServerQueryOptions& queryOptions,
+    const DeploymentFileOptions& fileOptions, std::vector<std::string>& notes)
 {
     if (running::hasHttpScheme(names.front()))
         return copyRunningCluster(names, queryOptions, notes);
     auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
-    const bool isPath = names.size() > 1 || QFileInfo::exists(QString::fromStdString(names.front()));
-    return lab || !isPath ? lab : openAsCluster(names, &notes);
+    const bool isPath = names.size() > 1 || isReadablePath(names.front());
+    return lab || !isPath ? lab : openAsCluster(names, &notes, fileOptions);
 }
 
 Status saveSessionRecording(lab::Session& session, const std::string& path)
@@ -174,6 +174,8 @@ int runLab(const Arguments& arguments)
     accessFlags.registerFlags(flags);
     ServerQueryOptions queryOptions;
     queryOptions.registerFlags(flags);
+    DeploymentFileOptions fileOptions;
+    fileOptions.registerFlags(flags);
     flags.arguments("LAB", labs,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster, or the "
         "addresses of "
@@ -212,7 +214,7 @@ int runLab(const Arguments& arguments)
         !extractionFolder.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
         return reportRunError(extractionFolder->errorString().toStdString());
     const auto folder = extractionFolder ? extractRecordedLab(**recorded, *extractionFolder)
-                                         : resolveLabFolder(labs, queryOptions, notes);
+                                         : resolveLabFolder(labs, queryOptions, fileOptions, notes);
     if (!folder)
         return reportRunError(folder.error().toString());
     if (!notes.empty())

@@ -1,10 +1,10 @@
 #include "common/open_cluster.h"
 
+#include "analysis/selection/selection.h"
 #include "base/hash.h"
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
 #include "deploy/paths.h"
-#include "deploy/sources/variants.h"
 #include "host/world.h"
 
 #include <QDir>
@@ -23,6 +23,8 @@ namespace {
 /// Returns a title such as "compose.yaml" or "compose.yaml and 2 others".
 std::string clusterTitleForPaths(const std::vector<std::string>& paths)
 {
+    if (paths.front() == "-")
+        return "standard input";
     const QFileInfo first(QFileInfo(QString::fromStdString(paths.front())).absoluteFilePath());
     const auto name = first.fileName().isEmpty() ? first.absoluteFilePath() : first.fileName();
     const auto otherCount = paths.size() - 1;
@@ -114,26 +116,26 @@ Result<std::string> writeGeneratedCluster(
         machine->host().disk(), clustersFolder() + "/" + lab::labIdFromTitle(title) + "-" + keyHash, cluster);
 }
 
-Result<std::string> openAsCluster(const std::vector<std::string>& paths, std::vector<std::string>* notes)
+Result<std::string> openAsCluster(
+    const std::vector<std::string>& paths, std::vector<std::string>* notes, const DeploymentFileOptions& options)
 {
     if (paths.empty())
         return fail(ErrorKind::InvalidInput, "name a file or a folder");
     if (const auto lab = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {}); lab)
         return *lab;
     for (const auto& path : paths)
-        if (!QFileInfo::exists(QString::fromStdString(path)))
+        if (!isReadablePath(path))
             return fail(ErrorKind::NotFound, path + ": no such file or folder");
     const auto machine = makeMachineHost();
     const Disk& disk = machine->host().disk();
-    auto files = deploy::collectFiles(disk, paths);
-    HALAB_TRY(files);
-    deploy::addReferencedFiles(disk, std::nullopt, *files);
-    const auto deployment = deploy::selectDeploymentVariant(deploy::readDeployment(std::move(*files)));
-    HALAB_TRY(deployment);
+    const auto input = readDeploymentFiles(disk, paths, options);
+    HALAB_TRY(input);
+    const auto selected = deploy::selectDeployment(*input);
+    HALAB_TRY(selected);
     const auto title = clusterTitleForPaths(paths);
-    auto cluster = deploy::makeClusterFiles(*deployment, title);
+    auto cluster = deploy::makeClusterFiles(selected->deployment, title);
     HALAB_TRY(cluster);
-    auto folder = writeGeneratedCluster(*cluster, title, clusterKeyForPaths(paths));
+    auto folder = writeGeneratedCluster(*cluster, title, clusterKeyForPaths(paths) + options.deploymentName);
     HALAB_TRY(folder);
     if (notes)
         *notes = std::move(cluster->notes);

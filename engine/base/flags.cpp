@@ -234,7 +234,7 @@ Status Flags::parse(const std::vector<std::string>& arguments)
             return fail(ErrorKind::InvalidInput, "unknown short flag '-" + std::string(word.substr(2, 1)) + "'");
         } else if (!onlyArguments && word.starts_with("--")) {
             HALAB_TRY(parseLong(arguments, i, given));
-        } else if (!onlyArguments && word.starts_with('-')) {
+        } else if (!onlyArguments && word.starts_with('-') && (word != "-" || m_arguments == nullptr)) {
             return fail(ErrorKind::InvalidInput, "unknown short flag '" + std::string(word.substr(0, 2)) + "'");
         } else if (m_arguments == nullptr) {
             return fail(ErrorKind::InvalidInput, "unexpected " + std::string(word));

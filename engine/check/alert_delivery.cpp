@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
+#include <utility>
 
 namespace halab::deploy::lint {
 
@@ -32,20 +34,38 @@ void forEachAlertDestination(const DeploymentView& view, const std::function<voi
         for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
             if (entry.relabelsTargets)
                 continue;
-            for (const SourceValue& target : entry.targets.staticTargets)
+            for (SourceValue target : entry.targets.staticTargets) {
+                if (target.known && target.value.find(':') == std::string::npos) // Prometheus adds the scheme's port
+                    target.value += entry.scheme == "https" ? ":443" : ":80";
                 visit({server, entry, target, false, view.resolveAddress(server, target, ServerKind::Alertmanager)});
+            }
             for (const SourceValue& name : entry.targets.dnsTargets)
                 visit({server, entry, name, true, view.resolveAddress(server, name, ServerKind::Alertmanager)});
         }
     }
 }
 
+/// Returns true if each alert reaches only one of the Alertmanagers behind `destination`.
+bool isLoadBalanced(const AlertDestination& destination)
+{
+    const ServiceFrontend* frontend = destination.resolved.frontend;
+    return frontend != nullptr && destination.resolved.servers.size() > 1 &&
+        (!destination.isDnsDiscovered || frontend->routing == ServiceFrontend::Routing::LoadBalanced);
+}
+
 void checkAlertsThroughLoadBalancer(const DeploymentView& view, RuleReporter& report)
 {
+    std::set<std::pair<const DeployedServer*, const DeployedServer*>> directLinks;
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        const ServiceFrontend* frontend = destination.resolved.frontend;
-        if (frontend != nullptr && destination.resolved.servers.size() > 1 &&
-            (!destination.isDnsDiscovered || frontend->routing == ServiceFrontend::Routing::LoadBalanced))
+        for (const DeployedServer* member : destination.resolved.servers)
+            if (!isLoadBalanced(destination) && destination.resolved.port == webPortOf(*member))
+                directLinks.emplace(&destination.prometheus, member);
+    });
+    forEachAlertDestination(view, [&](const AlertDestination& destination) {
+        const auto isReachedDirectly = [&](const DeployedServer* member) {
+            return directLinks.contains({&destination.prometheus, member});
+        };
+        if (isLoadBalanced(destination) && !std::ranges::all_of(destination.resolved.servers, isReachedDirectly))
             report.add({&destination.prometheus, destination.resolved.servers.front()}, destination.target.location,
                 formatText(
                     I18n::tr("%1 sends each alert to only one Alertmanager. The others miss it, so notifications "

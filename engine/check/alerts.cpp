@@ -7,6 +7,7 @@
 #include "check/expressions.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
+#include "deploy/sources/folders.h"
 
 #include <algorithm>
 #include <set>
@@ -89,13 +90,60 @@ Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSele
     return out.value_or(setup.jobs.empty() && setup.areJobsKnown ? setup.scrapeInterval : Duration{});
 }
 
+std::optional<Duration> lookbackOf(const DeployedServer& server)
+{
+    return durationOfFlag(server, "query.lookback-delta", std::chrono::minutes{5});
+}
+
+/// Returns true if `expression` only compares and combines the latest samples, so that its result ends when they do.
+bool followsLatestSamples(const promql::Expr& expression)
+{
+    if (expression.as<promql::Call>() != nullptr || expression.as<promql::Aggregate>() != nullptr)
+        return false;
+    return std::ranges::all_of(
+        promql::childrenOf(expression), [](const promql::ExprPtr* child) { return followsLatestSamples(**child); });
+}
+
+/// Returns the scrape interval of the alert's series if each sample expires before `for` is over, otherwise zero.
+Duration findStarvingInterval(const DeploymentView& view, const DeployedServer& server, const AlertRule& alert)
+{
+    const auto* expression = view.expressionOf(alert);
+    const auto lookback = lookbackOf(server);
+    if (expression == nullptr || !lookback || alert.forDuration < lookback || !followsLatestSamples(*expression))
+        return {};
+    const PrometheusSetup& setup = *server.prometheus;
+    const auto selectors = instantSelectors(*expression);
+    if (selectors.empty() || selectors.size() != allSelectors(*expression).size())
+        return {};
+    Duration interval = Duration::max();
+    for (const auto* selector : selectors)
+        interval = std::min(interval, scrapeIntervalOf(setup, *selector));
+    // An evaluation has to fall between the expiry of one sample and the next scrape.
+    return interval > *lookback && interval >= *lookback + alert.groupInterval.value_or(setup.evaluationInterval)
+        ? interval
+        : Duration{};
+}
+
+void checkAlertNeverFires(const DeploymentView& view, RuleReporter& report)
+{
+    for (const DeployedServer* server : distinctPrometheusServers(view))
+        for (const AlertRule& alert : server->prometheus->alerts)
+            if (const Duration interval = findStarvingInterval(view, *server, alert); interval > Duration{})
+                report.add({server}, alert.forLocation,
+                    formatText(I18n::tr("%1 can never fire. Its `for` is %2, but its series is scraped every %3 and "
+                                        "ends %4 after each scrape."),
+                        {alert.name.value, formatDuration(*alert.forDuration), formatDuration(interval),
+                            formatDuration(*lookbackOf(*server))}));
+}
+
 /// Reports `alert` if its `for` is shorter than two scrape intervals, so that a single scrape can make it fire. A
 /// missing or zero `for` is reported only if the alert tests for down targets.
 void checkForDuration(
-    const DeploymentView& view, const PrometheusSetup& setup, const AlertRule& alert, RuleReporter& report)
+    const DeploymentView& view, const DeployedServer& server, const AlertRule& alert, RuleReporter& report)
 {
+    const PrometheusSetup& setup = *server.prometheus;
     const auto* expression = view.expressionOf(alert);
-    if (expression == nullptr)
+    if (expression == nullptr || findStarvingInterval(view, server, alert) > Duration{})
         return;
     Duration interval{};
     for (const auto* selector : instantSelectors(*expression)) {
@@ -115,7 +163,9 @@ void checkForDuration(
         : I18n::tr("A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.");
     CheckFinding& finding = report.add(hasForKey ? alert.forLocation : alert.expression.location,
         formatText(text, {alert.name.value, formatDuration(forDuration), formatDuration(interval)}));
-    if (hasForKey)
+    if (interval >= lookbackOf(server)) // a longer `for` would never be reached
+        finding.fix = I18n::tr(alertNeverFires.fix.data());
+    else if (hasForKey)
         finding.repair =
             view.files().replace(alert.forLocation, formatDuration(forDuration), formatDuration(2 * interval));
 }
@@ -124,7 +174,7 @@ void checkForDuration(
 /// within the lookback period. Only jobs that have an alert for down targets are reported.
 void checkIntervalsAgainstLookback(const DeploymentView& view, const DeployedServer& server, RuleReporter& report)
 {
-    const auto lookback = durationOfFlag(server, "query.lookback-delta", std::chrono::minutes{5});
+    const auto lookback = lookbackOf(server);
     if (!lookback)
         return;
     const PrometheusSetup& setup = *server.prometheus;
@@ -147,7 +197,7 @@ void checkShortForDurations(const DeploymentView& view, RuleReporter& report)
 {
     for (const DeployedServer* server : distinctPrometheusServers(view)) {
         for (const AlertRule& alert : server->prometheus->alerts)
-            checkForDuration(view, *server->prometheus, alert, report);
+            checkForDuration(view, *server, alert, report);
         checkIntervalsAgainstLookback(view, *server, report);
     }
 }
@@ -169,6 +219,43 @@ void checkMissingRuleFiles(const DeploymentView& view, RuleReporter& report)
                     .severity = Severity::Warning;
         }
     }
+}
+
+/// Reports the rule files that are mounted for `server`, but whose alerts are all missing from `loadedAlerts`.
+void checkUnlistedRuleFiles(
+    const DeployedServer& server, const std::set<std::string>& loadedAlerts, RuleReporter& report)
+{
+    for (const ServerFile& file : server.files) {
+        const bool hasRuleExtension =
+            file.path.ends_with(".yml") || file.path.ends_with(".yaml") || file.path.ends_with(".rules");
+        if (!file.document.root || !hasRuleExtension || isSamplePath({}, file.path))
+            continue;
+        PrometheusSetup content;
+        addRules(*file.document.root, file.document.location.file, content);
+        const auto isLoaded = [&](const AlertRule& alert) { return loadedAlerts.contains(alert.name.value); };
+        if (!content.alerts.empty() && std::ranges::none_of(content.alerts, isLoaded))
+            report.add({&server}, content.alerts.front().location,
+                formatText(I18n::tr("No entry of rule_files matches %1, so its alerts never fire."), {file.path}));
+    }
+}
+
+void checkRulesNotLoaded(const DeploymentView& view, RuleReporter& report)
+{
+    const Deployment& deployment = view.deployment();
+    for (const IgnoredSetting& ignored : deployment.ignoredSettings)
+        if (const auto* server = deployment.server(ignored.subject);
+            server != nullptr && ignored.reason == IgnoredSetting::Reason::RulesNotSelected)
+            report.add({server}, ignored.key.location,
+                formatText(I18n::tr("No Prometheus selects the PrometheusRule %1, so its alerts never fire."),
+                    {ignored.key.value}));
+    std::set<std::string> loadedAlerts;
+    for (const DeployedServer* server : distinctPrometheusServers(view))
+        for (const AlertRule& alert : server->prometheus->alerts)
+            loadedAlerts.insert(alert.name.value);
+    // A wrong entry of rule_files is reported by rule-file-missing.
+    for (const DeployedServer* server : distinctPrometheusServers(view))
+        if (server->areNamesKnown && !deployment.isLab && areAllRulesLoaded(*server->prometheus))
+            checkUnlistedRuleFiles(*server, loadedAlerts, report);
 }
 
 /// Returns true if the template `text` prints the alert's value. A template that only compares the value does not
@@ -226,6 +313,28 @@ const LintRule forShorterThanAScrape{
         "Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for."),
     .evidence = "AM#204 P#6816 https://github.com/m-lab/prometheus-support/issues/630",
     .check = checkShortForDurations,
+};
+
+const LintRule alertNeverFires{
+    .id = "alert-never-fires",
+    .severity = Severity::Error,
+    .description = "An alert has a `for` of five minutes or more, and its series is scraped less often than that.",
+    .consequence = "Queries only look back five minutes. The series ends between two scrapes, so the alert becomes "
+                   "pending again and again, but never fires.",
+    .fix = I18n::trNoop(
+        "Scrape at least every 2 minutes, or read the series with last_over_time() over two scrape intervals."),
+    .evidence = "https://prometheus.io/docs/prometheus/latest/querying/basics/",
+    .check = checkAlertNeverFires,
+};
+
+const LintRule ruleNotLoaded{
+    .id = "rule-not-loaded",
+    .severity = Severity::Warning,
+    .description = "No Prometheus loads a mounted rule file, or selects a PrometheusRule of its cluster.",
+    .consequence = "Prometheus starts without an error, but these alerts are missing.",
+    .fix = I18n::trNoop("Add the file to rule_files."),
+    .evidence = "",
+    .check = checkRulesNotLoaded,
 };
 
 const LintRule valueInLabel{

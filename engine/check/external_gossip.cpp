@@ -27,9 +27,11 @@ bool isPeerOnOtherMachine(const DeploymentView& view, const DeployedServer& serv
     const bool isItself = advertised != nullptr && advertised->value == peer.value;
     // Docker's network addresses start with 172, so the peer may be a local container defined in other files.
     const bool mayBeContainer = advertised == nullptr && host.starts_with("172.");
-    if (!peer.known || !isQualifiedName || isItself || mayBeContainer || isLoopback(host))
+    if (!peer.known || isItself || mayBeContainer || isLoopback(host))
         return false;
     const ResolvedAddress reach = view.resolveAddress(server, peer, ServerKind::Alertmanager);
+    if (!isQualifiedName && reach.servers.empty()) // may be a container on a shared network
+        return false;
     return reach.isOutsideSiteOf(server) && !reach.resolvesToNothing() &&
         (!reach.servers.empty() || !isPublishedByNeighbour(view, server, port));
 }

@@ -107,19 +107,6 @@ bool isCausedByPlaceholder(
         });
 }
 
-/// Returns a valid dummy value for the configuration key `key`, or std::nullopt if none is known. The dummy replaces an
-/// unexpanded placeholder, so that validation can continue.
-std::optional<std::string> dummyValueFor(std::string_view key)
-{
-    if (key.ends_with("url"))
-        return "https://placeholder.example/";
-    if (key.ends_with("smarthost"))
-        return "placeholder.example:25";
-    if (key == "chat_id" || key == "port")
-        return "1";
-    return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
-}
-
 /// Replaces placeholders in a configuration's YAML tree with values from dummyValueFor(), so that validation can
 /// continue.
 /// `offending` is the value that caused `error`. If there is no dummy value for it and a duration or boolean is
@@ -358,6 +345,17 @@ std::vector<FileRejection> findFileRejections(const Deployment& deployment)
                     std::back_inserter(out));
     }
     return out;
+}
+
+std::optional<std::string> dummyValueFor(std::string_view key)
+{
+    if (key.ends_with("url"))
+        return "https://placeholder.example/";
+    if (key.ends_with("smarthost"))
+        return "placeholder.example:25";
+    if (key == "chat_id" || key == "port")
+        return "1";
+    return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
 } // namespace halab::deploy::lint

@@ -6,7 +6,9 @@
 
 #include "deploy/deployment.h"
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace halab::deploy::lint {
@@ -40,5 +42,9 @@ struct FileRejection {
 /// Validates every file that the servers load. If several servers of the same release share a file, its errors are
 /// reported once.
 std::vector<FileRejection> findFileRejections(const Deployment& deployment);
+
+/// Returns a valid dummy value for the configuration key `key`, or std::nullopt if none is known. The dummy replaces an
+/// unexpanded placeholder, so that validation can continue.
+std::optional<std::string> dummyValueFor(std::string_view key);
 
 } // namespace halab::deploy::lint

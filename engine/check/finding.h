@@ -29,7 +29,7 @@ struct CheckFinding {
     std::string message;
     /// Advice for the user on how to fix the problem.
     std::string fix;
-    /// An automatic fix, if one is certain to be right. Its `before` text was verified against the file.
+    /// A proposed edit. Try it with keepTriedRepairs() or a drill before offering it to the user.
     std::optional<edit::TextEdit> repair;
     std::vector<std::string> servers = {}; ///< servers that the finding is based on; empty means all
     /// The category of server facts that the finding concerns, such as the alerting rules. Set only by lint rules that

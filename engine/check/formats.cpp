@@ -107,21 +107,38 @@ std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage&
     return out;
 }
 
-std::string coverageText(const CheckCoverage& coverage)
+/// Lists the groups and the gaps. Unless `isVerbose` is set, lists only the gaps that affect the most rules.
+std::string coverageText(const CheckCoverage& coverage, bool isVerbose)
 {
-    constexpr std::size_t shownMax = 30;
+    constexpr std::size_t briefGapsMax = 5;
     std::string out;
     for (const std::string& sentence : describeCheckedGroups(coverage))
         out += escapeLineForDisplay(sentence) + "\n";
-    const auto gaps = mergeDuplicateGaps(coverage);
+    auto gaps = mergeDuplicateGaps(coverage);
     if (!gaps.empty())
         out += "Not checked:\n";
-    for (std::size_t i = 0; i < std::min(gaps.size(), shownMax); ++i)
+    const std::size_t shown = isVerbose ? gaps.size() : std::min(gaps.size(), briefGapsMax);
+    if (shown < gaps.size())
+        std::ranges::stable_sort(gaps, [](const auto& a, const auto& b) { return a.rules.size() > b.rules.size(); });
+    for (std::size_t i = 0; i < shown; ++i)
         out += "  - " + escapeLineForDisplay(formatGapLine(gaps[i].listed)) + "\n" +
-            wrapWithPrefix("    ", describeIncompleteRules(gaps[i].rules));
-    if (gaps.size() > shownMax)
-        out += "  - and " + std::to_string(gaps.size() - shownMax) + " more. --format=json lists all of them.\n";
+            (isVerbose ? wrapWithPrefix("    ", describeIncompleteRules(gaps[i].rules)) : "");
+    if (shown < gaps.size())
+        out += "  - and " + std::to_string(gaps.size() - shown) +
+            " more. --verbose lists all, with the rules that they affect.\n";
     return out;
+}
+
+std::string formatTextReport(const std::vector<CheckFinding>& findings, const std::string& ending)
+{
+    std::string out;
+    for (const CheckFinding& finding : findings) {
+        out += escapeLineForDisplay(formatCompilerLocation(finding.location)) + ": " +
+            std::string(severityName(finding.severity)) + ": " + escapeLineForDisplay(finding.message) + " [" +
+            finding.rule + "]\n";
+        out += "    " + escapeLineForDisplay(finding.fix) + "\n";
+    }
+    return out + (out.empty() || ending.empty() ? "" : "\n") + ending;
 }
 
 std::string describeGapWithoutLocation(const CheckCoverage::UncheckedGap& unchecked)
@@ -191,7 +208,7 @@ CiReport makeCiReport(const std::vector<CheckFinding>& findings, const CheckCove
         .findings = findings,
         .actionVerb = "checked",
         .notes = describeCheckedGroups(coverage),
-        .summary = coverageText(coverage),
+        .summary = coverageText(coverage, true),
         .placeholderTestName = coverage.gaps.empty() ? "all rules" : "all rules that could be applied"};
     for (const auto& unchecked : coverage.gaps)
         out.skippedItems.push_back({.location = unchecked.listed.gap.location,
@@ -230,15 +247,12 @@ std::string wrapWithPrefix(const std::string& prefix, std::string_view text)
 
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)
 {
-    std::string out;
-    for (const CheckFinding& finding : findings) {
-        out += escapeLineForDisplay(formatCompilerLocation(finding.location)) + ": " +
-            std::string(severityName(finding.severity)) + ": " + escapeLineForDisplay(finding.message) + " [" +
-            finding.rule + "]\n";
-        out += "    " + escapeLineForDisplay(finding.fix) + "\n";
-    }
-    const std::string rest = coverageText(coverage);
-    return out + (out.empty() || rest.empty() ? "" : "\n") + rest;
+    return formatTextReport(findings, coverageText(coverage, true));
+}
+
+std::string formatAsBriefText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)
+{
+    return formatTextReport(findings, coverageText(coverage, false));
 }
 
 std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)

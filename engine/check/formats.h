@@ -23,6 +23,8 @@ struct CheckOutputFormat {
 /// Formats each finding like a compiler diagnostic, "file:line:column: error: … [rule]", with the fix on the next line.
 /// Ends with a summary of what was and was not checked.
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
+/// Like formatAsText(), but lists only the five most important gaps, without the rules that they affect.
+std::string formatAsBriefText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as SARIF 2.1.0, for code scanning.
 std::string formatAsSarif(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);

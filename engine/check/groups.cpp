@@ -2,45 +2,19 @@
 
 #include "base/ascii.h"
 #include "check/deployment_view.h"
+#include "check/disjoint_sets.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
 #include <array>
 #include <functional>
 #include <map>
-#include <numeric>
 #include <set>
 #include <tuple>
 
 namespace halab::deploy::lint {
 
 namespace {
-
-/// A union-find structure over the indices 0 to count - 1.
-class DisjointSets {
-public:
-    explicit DisjointSets(std::size_t count)
-        : m_parents(count)
-    {
-        std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
-    }
-
-    std::size_t rootOf(std::size_t index) const
-    {
-        while (m_parents[index] != index)
-            index = m_parents[index];
-        return index;
-    }
-    void join(std::size_t a, std::size_t b)
-    {
-        const std::size_t first = rootOf(a);
-        const std::size_t second = rootOf(b);
-        m_parents[std::max(first, second)] = std::min(first, second);
-    }
-
-private:
-    std::vector<std::size_t> m_parents;
-};
 
 /// Returns the name without its replica suffix: "prometheus-" for "prometheus-1", "am_" for "am_b". Returns an empty
 /// string if there is no such suffix.

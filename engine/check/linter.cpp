@@ -1,5 +1,6 @@
 #include "check/linter.h"
 
+#include "check/advice.h"
 #include "check/rule_declarations.h"
 #include "check/rule_requirements.h"
 #include "deploy/secrets.h"
@@ -70,6 +71,7 @@ std::vector<CheckFinding> checkDeployment(const DeploymentInput& input)
     }
     std::erase_if(findings, [&](const CheckFinding& finding) { return isSuppressedByComment(view, finding); });
     downgradeUncertainErrors(input.deployment, findings);
+    tailorAdvice(input.deployment, findings);
     redactFindings(input.deployment, findings);
     std::ranges::stable_sort(findings, {}, &CheckFinding::location);
     std::ranges::stable_partition(findings, [](const CheckFinding& finding) {

@@ -126,7 +126,7 @@ void checkSameNode(const DeploymentView& view, RuleReporter& report)
                     {kindName(group.kind, 1)});
             const bool isPreferred = resource->antiAffinity == AntiAffinity::Preferred;
             report
-                .add(resource->location,
+                .add(group.servers, resource->location,
                     formatText(isPreferred
                             ? I18n::tr(
                                   "%1 may run on the same node, because separate nodes are preferred but not required.")
@@ -186,11 +186,18 @@ void checkSingleReplica(const DeploymentView& view, RuleReporter& report)
                 : mayHaveReplicaElsewhere(view, server) || mayBeOneOfSeveral(view, server);
             if (servers.size() != 1 || !isCounted || mayHaveOthers || view.groupOf(server).servers.size() > 1)
                 continue;
-            report.add(server.location,
+            report.add({&server}, server.location,
                 kind == ServerKind::Prometheus
                     ? I18n::tr("There is only one Prometheus. When it is down, nothing is scraped and no alert fires.")
                     : I18n::tr("There is only one Alertmanager. When it is down, nobody is notified."));
         }
+}
+
+std::vector<const DeployedServer*> podsOf(const DeploymentView& view, const WorkloadResource& resource)
+{
+    auto out = view.deployment().serversOfKind(resource.kind);
+    std::erase_if(out, [&](const DeployedServer* server) { return view.resourceOf(*server) != &resource; });
+    return out;
 }
 
 void checkDrainedTogether(const DeploymentView& view, RuleReporter& report)
@@ -198,7 +205,7 @@ void checkDrainedTogether(const DeploymentView& view, RuleReporter& report)
     for (const WorkloadResource& resource : view.deployment().resources)
         if (resource.isKubernetes && resource.kind != ServerKind::Other && resource.replicas.value_or(1) > 1 &&
             resource.mayBeDrainedTogether == Tristate::Yes)
-            report.add(resource.location,
+            report.add(podsOf(view, resource), resource.location,
                 formatText(
                     I18n::tr("Draining nodes may stop all %1 pods at the same time."), {kindName(resource.kind, 1)}));
 }
@@ -240,8 +247,10 @@ void checkQueriesAlternate(const DeploymentView& view, RuleReporter& report)
         });
         if (count > 1 && frontend.routing == ServiceFrontend::Routing::LoadBalanced &&
             frontend.hasSessionAffinity == Tristate::No)
-            report.add(frontend.location,
-                I18n::tr("Each refresh may query a different Prometheus, so graphs change slightly."));
+            report
+                .add(frontend.location,
+                    I18n::tr("Each refresh may query a different Prometheus, so graphs change slightly."))
+                .servers = frontend.servers;
     }
 }
 

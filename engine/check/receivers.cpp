@@ -36,15 +36,6 @@ void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-/// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
-bool isDiscardReceiverName(std::string_view name)
-{
-    constexpr std::array<std::string_view, 9> words{
-        "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
-    const std::string lower = lowerAscii(std::string(name));
-    return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
-}
-
 bool hasEmptyReceiver(const AlertmanagerSetup& setup, const DeployedRoute& route)
 {
     const DeployedReceiver* receiver = setup.receiver(route.receiver.value);

@@ -34,6 +34,7 @@ extern const LintRule budgetBlocksDrains, disruptionBudgetRejected, podUnschedul
 extern const LintRule sharedDataFolder, storageNotPersistent, fileMountedAlone, networkFileSystem, killedWhileReplaying;
 // alerts.cpp: alerts that fail to fire, or fire falsely
 extern const LintRule vanishedTargetNotDetected, forShorterThanAScrape, ruleFileMissing, valueInLabel;
+extern const LintRule alertNeverFires, ruleNotLoaded;
 // pairs.cpp: replicas that should have the same configuration and monitor each other
 extern const LintRule prometheusServersDiffer, serverNotMonitored, downWithoutAlert;
 // refusals.cpp: flags and files that the deployed release rejects

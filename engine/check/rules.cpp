@@ -94,6 +94,8 @@ std::vector<LintRule>& ruleRegistry()
         peerNamesEqual,
         peerNotResolvable,
         forShorterThanAScrape,
+        alertNeverFires,
+        ruleNotLoaded,
         valueInLabel,
         queriesAlternateBetweenReplicas,
         fileMountedAlone,

@@ -44,7 +44,7 @@ void checkStorageNotPersistent(const DeploymentView& view, RuleReporter& report)
         const std::string messageTemplate = server.storage.isAnonymousVolume
             ? I18n::tr("%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.")
             : I18n::tr("%1 keeps %2 in its container. They are lost when the container is replaced.");
-        report.add(server.storage.location, formatText(messageTemplate, {server.name, lostData}));
+        report.add({&server}, server.storage.location, formatText(messageTemplate, {server.name, lostData}));
     }
 }
 
@@ -92,7 +92,7 @@ void checkKilledWhileReplaying(const DeploymentView& view, RuleReporter& report)
     constexpr auto startupTimeMin = std::chrono::minutes{5};
     for (const DeployedServer* server : view.deployment().serversOfKind(ServerKind::Prometheus))
         if (const auto& limit = server->startupDeadline; limit && limit->time < startupTimeMin)
-            report.add(limit->location,
+            report.add({server}, limit->location,
                 formatText(I18n::tr("This %1 restarts a Prometheus that is not ready about %2 after its start. If "
                                     "replaying the write-ahead log takes longer, it never comes back."),
                     {limit->probe, formatDuration(limit->time)}));

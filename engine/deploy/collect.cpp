@@ -5,6 +5,7 @@
 #include "base/letters.h"
 #include "base/unzip.h"
 #include "deploy/paths.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
 
 #include <algorithm>
@@ -69,7 +70,8 @@ public:
 
     Status add(const std::string& path)
     {
-        const auto name = normalizePath(path);
+        const bool isStandardInput = path == "-";
+        const auto name = isStandardInput ? standardInputName : normalizePath(path);
         const auto real = m_disk.follow(pathOrDot(name));
         if (real ? !real->isRegular : isFolder(name)) {
             m_requestedPath = name;
@@ -77,7 +79,7 @@ public:
             return scanFolder(name, {m_resolvedRoot});
         }
         // A shell pipe such as "<(helm template …)" has no real path but is readable.
-        auto bytes = m_disk.read(pathOrDot(name));
+        auto bytes = m_disk.read(isStandardInput ? "/dev/stdin" : pathOrDot(name));
         HALAB_TRY(bytes);
         if (hasZipExtension(name))
             return addZip(name, *bytes);

@@ -100,6 +100,9 @@ struct StartupDeadline {
 /// The environment variable that gives a server's zone on platforms without a concept of zones.
 inline constexpr char zoneVariable[] = "AVAILABILITY_ZONE";
 
+/// The syntax of the file that the user edits to change a server. For a rendered chart, that file holds Helm values.
+enum class ServerSyntax { Other, Compose, Workload, Operator, StackChart, PrometheusChart, AlertmanagerChart };
+
 /// One process, container or pod of a deployment.
 struct DeployedServer {
     ServerKind kind = ServerKind::Other;
@@ -160,6 +163,7 @@ struct DeployedServer {
 
     /// The unknown or assumed facts that were recorded while reading this server. Use gapsOf() for the complete list.
     std::vector<Gap> gaps = {};
+    ServerSyntax syntax = ServerSyntax::Other;
 
     /// Returns the flag's value, or nullptr if the flag is not set. If the flag is repeated, the last value wins, as in
     /// the real programs.
@@ -223,7 +227,7 @@ struct KnownDnsDomain {
 struct IgnoredSetting {
     /// Why the setting has no effect. NamespaceMatcher means that a route cannot match because of the namespace matcher
     /// that the Prometheus Operator adds.
-    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher };
+    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher, RulesNotSelected };
 
     Reason reason = Reason::NotReadByChart;
     SourceValue key;

@@ -154,8 +154,10 @@ void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& 
         const auto first = setup.alerts.size();
         for (const auto& rule : itemsOf(memberOf(&group, "rules")))
             addRule(rule, file, name, setup);
-        for (auto i = first; i < setup.alerts.size(); ++i)
+        for (auto i = first; i < setup.alerts.size(); ++i) {
             setup.alerts[i].labels.merge(stringMapOf(memberOf(&group, "labels")));
+            setup.alerts[i].groupInterval = durationOf(memberOf(&group, "interval"));
+        }
     }
 }
 

@@ -60,6 +60,7 @@ struct AlertRule {
     std::map<std::string, std::string> labels;
     std::string group;
     SourceLocation location;
+    std::optional<Duration> groupInterval = {}; ///< The `interval` of the rule's group, if it has one.
 };
 
 /// What was read from a prometheus.yml and the rule and scrape files that it refers to.

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/unzip.h"
 #include "deploy/paths.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
 #include "deploy/yaml_values.h"
 
@@ -59,7 +60,7 @@ std::vector<std::string> findReferencedFiles(
     const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const std::string& text)
 {
     std::vector<std::string> words;
-    if (file.ends_with(".yml") || file.ends_with(".yaml")) {
+    if (file.ends_with(".yml") || file.ends_with(".yaml") || file == standardInputName) {
         const auto document = makeDocument(text, {.file = file, .line = 1, .column = 1});
         if (document.root)
             collectPathCandidates(*document.root, words);

@@ -18,6 +18,7 @@ struct DrillCluster {
     std::vector<NodeSpec> nodes;
     Site site = {};
     std::vector<std::string> notes = {}; ///< Differences from the real deployment. Copied to DrillReport::assumptions.
+    std::vector<std::string> caveats = {};
 };
 
 /// A failure that a drill injects into the cluster.

@@ -41,7 +41,8 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"yaml_values", "yaml_editor", "gaps"}, {"alertmanager_setup", "prometheus_setup", "placeholders"},
                 {"deployment"}, {"sources"},
                 {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}}},
-        {"engine/analysis/", "analysis/", {{"lab_folder"}, {"running_lab", "cluster"}, {"causes"}, {"trial"}}},
+        {"engine/analysis/", "analysis/",
+            {{"lab_folder", "selection"}, {"running_lab", "cluster"}, {"causes"}, {"trial"}}},
         {"engine/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},

@@ -1,9 +1,9 @@
 // Tests that alternative definitions of one stack are not merged, and that a deploy script selects among them.
 
 #include "analysis/cluster/server_node.h"
+#include "analysis/selection/selection.h"
 #include "base/text.h"
 #include "check/linter.h"
-#include "deploy/sources/variants.h"
 #include "support/registry.h"
 
 #include <QtTest>
@@ -88,12 +88,12 @@ private Q_SLOTS:
     static void selectsOneVariant()
     {
         QFETCH(FileContents, texts);
-        const auto deployment = selectDeploymentVariant(readDeployment(texts));
-        QVERIFY(deployment);
-        QTEST(static_cast<int>(deployment->serversOfKind(ServerKind::Alertmanager).size()), "servers");
+        const auto selected = selectDeployment(readDeployment(texts));
+        QVERIFY(selected);
+        QTEST(static_cast<int>(selected->deployment.serversOfKind(ServerKind::Alertmanager).size()), "servers");
         QString skippedFiles;
-        for (const Gap& gap : deployment->gaps)
-            if (gap.text.find("another variant") != std::string::npos)
+        for (const Gap& gap : selected->deployment.gaps)
+            if (gap.text.find("another deployment") != std::string::npos)
                 skippedFiles += QString::fromStdString(gap.location.file);
         QTEST(skippedFiles, "skippedFiles");
     }

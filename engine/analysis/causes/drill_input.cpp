@@ -1,15 +1,20 @@
 #include "analysis/causes/drill_input.h"
 
+#include "analysis/causes/missing_parts.h"
+#include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "check/server_facts.h"
 #include "cluster/design/lab_text.h"
 #include "deploy/paths.h"
+#include "deploy/secrets.h"
 #include "deploy/sources/lab.h"
-#include "deploy/sources/variants.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <set>
@@ -111,6 +116,25 @@ Result<DrillInput> drillInputFromLabTexts(const edit::FileTexts& texts, const Dr
     return drillInputFromExercise(std::move(exercise), lab.folder);
 }
 
+/// Returns what the reader of a report must know first about the selection: the other deployments, and the parts of
+/// this one that may change everything but were not applied.
+std::vector<std::string> describeSelection(const SelectedDeployment& selected, const ReadOptions& options)
+{
+    constexpr std::size_t shownMax = 3;
+    std::vector<std::string> out;
+    const auto& others = selected.otherNames;
+    if (!others.empty())
+        out.push_back(formatText(I18n::tr("These files hold %1 deployments. This drill is of %2."),
+            {std::to_string(others.size() + 1), selected.name}));
+    for (std::size_t i = 0; i < std::min(others.size(), shownMax); ++i)
+        out.push_back(formatText(I18n::tr("Another one: %1"), {commandForDeployment(options, others[i])}));
+    std::size_t count = 0;
+    for (const GapWithServers& listed : gapsOf(selected.deployment))
+        if (listed.gap.aspect == ServerAspect::All && ++count <= shownMax)
+            out.push_back(formatGapLine({.gap = listed.gap, .servers = {}}));
+    return out;
+}
+
 } // namespace
 
 Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
@@ -133,24 +157,39 @@ Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
 
 Result<DrillInput> makeDrillInput(const DeploymentInput& source)
 {
-    auto deployment = selectDeploymentVariant(source);
-    HALAB_TRY(deployment);
+    auto selected = selectDeployment(source);
+    HALAB_TRY(selected);
+    Deployment& deployment = selected->deployment;
+    auto caveats = describeSelection(*selected, source.options);
+    supplyConfigurations(source, deployment, caveats);
+    const auto secrets = findSecrets(deployment);
     std::set<std::string> carriedOver; // Servers whose data survives every restart.
-    for (DeployedServer& server : deployment->servers)
+    for (DeployedServer& server : deployment.servers)
         if (server.kind != ServerKind::Other && server.storage.isAnonymousVolume) {
             server.storage.outlivesServer = Tristate::Yes;
             carriedOver.insert(server.name);
         }
-    auto cluster = makeClusterNodes(*deployment);
+    // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
+    Deployment copy = deployment;
+    supplyPlaceholderValues(copy, caveats);
+    supplyReceivers(copy, caveats);
+    if (supplyRules(copy, caveats))
+        deployment.gaps.push_back({.aspect = ServerAspect::Rules, .text = caveats.back()});
+    auto cluster = makeClusterNodes(copy);
     HALAB_TRY(cluster);
-    auto out = makeDrillInput(std::move(*deployment), std::move(*cluster));
+    auto out = makeDrillInput(std::move(deployment), std::move(*cluster));
     HALAB_TRY(out);
+    for (const std::string& caveat : caveats)
+        if (auto text = redact::redactMessage(caveat, secrets); !containsValue(out->cluster.caveats, text))
+            out->cluster.caveats.push_back(std::move(text));
     if (!carriedOver.empty())
         out->untestedNotes.push_back(
             formatText(I18n::tr("“docker compose down”, after which the data of %1 are gone."), {joined(carriedOver)}));
     out->source.files = source.files;
     out->source.unread = source.unread;
     out->source.individualFiles = source.individualFiles;
+    out->source.options = source.options;
+    out->source.options.deploymentName = selected->name; // a repair must not change the selection
     return out;
 }
 
@@ -166,12 +205,14 @@ Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& f
 
 Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits)
 {
+    for (const edit::TextEdit& change : edits)
+        if (isToolOutput(input.source, change.location.file))
+            return fail(ErrorKind::Unsupported, "the output of a tool cannot be repaired");
     auto texts = edit::withEdits(input.source.files, edits);
     HALAB_TRY(texts);
     if (input.lab)
         return drillInputFromLabTexts(*texts, *input.lab);
-    return makeDrillInput(readDeployment(InputFiles{
-        .texts = std::move(*texts), .unread = input.source.unread, .individualFiles = input.source.individualFiles}));
+    return makeDrillInput(rereadDeployment(input.source, std::move(*texts)));
 }
 
 } // namespace halab::deploy

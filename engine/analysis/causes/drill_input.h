@@ -31,8 +31,8 @@ struct DrillInput {
     std::optional<LabOrigin> lab = {};
 };
 
-/// Builds the drill input from a user's files. Returns the errors of makeClusterFiles(). Also fails if a server's
-/// configuration was not read, because the findings would then not be about these files.
+/// Builds the drill input from one deployment in a user's files, with stand-ins for missing rules and receivers.
+/// Returns the errors of makeClusterFiles(). Also fails if the configuration of a Prometheus cannot be found.
 Result<DrillInput> makeDrillInput(const DeploymentInput& source);
 /// Builds the drill input from a deployment that has no source files, and from the lab nodes already built for it.
 /// Fails if a server's configuration was not read.

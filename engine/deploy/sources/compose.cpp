@@ -9,6 +9,7 @@
 #include "deploy/sources/programs.h"
 #include "deploy/sources/proxies.h"
 #include "deploy/sources/readers.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -271,6 +272,7 @@ private:
     {
         constexpr std::string_view pinned = "|node.hostname==";
         DeployedServer server = makeServer(m_input, container);
+        server.syntax = ServerSyntax::Compose;
         if (!container.machine.empty())
             return server;
         const bool isOnePerNode = service.isOncePerNode || isGlobalSwarmService(service);
@@ -379,17 +381,38 @@ bool connectMachines(
     return areAllHostsInProject;
 }
 
+/// Returns `project` with the output of `docker compose config` as its only file, or unchanged if it is not rendered.
+compose::ComposeProject renderProject(
+    DeploymentInput& input, compose::ComposeProject project, const compose::ComposeMachine& machine)
+{
+    RenderCommand command{.tool = RenderCommand::Tool::Compose, .arguments = {}, .folder = project.folder};
+    for (const std::string& file : project.files)
+        command.arguments.push_back("--file=" + file);
+    if (!machine.envFile.empty())
+        command.arguments.push_back("--env-file=" + machine.envFile);
+    if (!machine.variables.contains("COMPOSE_PROFILES"))
+        command.arguments.emplace_back("--profile=*");
+    command.arguments.emplace_back("config");
+    if (const auto output = renderFile(input, project.files.front(), command); !output.empty())
+        project.files = {output};
+    return project;
+}
+
 void readProject(DeploymentInput& input, const compose::ComposeProject& project)
 {
     std::set<std::string> referencedVariables;
     compose::TopLevelElements topLevel;
-    compose::readServices(input, project, {}, topLevel, &referencedVariables);
+    const auto services = compose::readServices(input, project, {}, topLevel, &referencedVariables);
+    const bool isRenderable = project.files.front() != standardInputName &&
+        std::ranges::any_of(services,
+            [](const ComposeService& service) { return mentionsServers(service.name + service.image.value); });
     const auto machines = compose::findMachines(input, project, referencedVariables);
     const auto first = input.deployment.servers.size();
     std::vector<std::pair<std::string, std::string>> extraHosts;
     bool usesExternalNetwork = false;
     for (const compose::ComposeMachine& machine : machines) {
-        ProjectReader reader(input, project, machine);
+        const auto source = isRenderable ? renderProject(input, project, machine) : project;
+        ProjectReader reader(input, source, machine);
         reader.read();
         extraHosts.insert(extraHosts.end(), reader.extraHosts().begin(), reader.extraHosts().end());
         usesExternalNetwork = usesExternalNetwork || reader.usesExternalNetwork();

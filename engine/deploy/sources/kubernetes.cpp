@@ -4,6 +4,7 @@
 // the cluster's Services and policies then apply to those pods.
 
 #include "base/i18n.h"
+#include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/cluster_context.h"
 #include "deploy/sources/kubernetes/operator.h"
@@ -13,6 +14,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -80,8 +82,11 @@ void readCluster(DeploymentInput& input, const ManifestCluster& cluster)
 {
     const auto firstServer = input.deployment.servers.size();
     ClusterContext site(input, cluster);
-    for (const Manifest& manifest : cluster.objects)
+    for (const Manifest& manifest : cluster.objects) {
         addWorkload(site, manifest);
+        if (manifest.kind == "ThanosRuler" || manifest.kind == "VMAlert")
+            input.deployment.gaps.push_back(otherSenderGap(manifest.kind + " " + manifest.name, manifest.location));
+    }
     addOperatorServers(site);
     addClusterGaps(input, cluster, firstServer);
     if (site.podGroups.empty())
@@ -106,7 +111,7 @@ bool hasOperatorManagedServer(const ManifestCluster& cluster)
 /// Collects Prometheus Operator resources and Secrets from the manifest sets `clusters`. Searches only the sets that
 /// define no operator-managed server. Rules, jobs, routes and Secrets are often applied separately from the servers
 /// that use them.
-std::vector<Manifest> findOrphanResources(const std::vector<ManifestCluster>& clusters)
+std::vector<Manifest> findOrphanResources(const DeploymentInput& input, const std::vector<ManifestCluster>& clusters)
 {
     std::vector<Manifest> out;
     std::set<std::string> seen;
@@ -115,6 +120,7 @@ std::vector<Manifest> findOrphanResources(const std::vector<ManifestCluster>& cl
             continue;
         for (const Manifest& manifest : cluster.objects)
             if ((manifest.group == operatorGroup || manifest.kind == "Secret") &&
+                !isSamplePath(input.files, folderOf(manifest.location.file) + "/") &&
                 seen.insert(manifest.kind + "/" + manifest.nameSpace + "/" + manifest.name).second)
                 out.push_back(manifest);
     }
@@ -156,6 +162,39 @@ std::string inferHelmRelease(const std::vector<Manifest>& orphans)
     return {};
 }
 
+/// Records each PrometheusRule with alerts that shares a cluster with a Prometheus, but is selected in no cluster.
+void recordUnselectedRules(const std::vector<ManifestCluster>& clusters, Deployment& deployment)
+{
+    std::map<SourceLocation, IgnoredSetting> candidates;
+    std::set<SourceLocation> selected;
+    for (const ManifestCluster& cluster : clusters)
+        for (const Manifest& rule : cluster.objects) {
+            PrometheusSetup content;
+            if (const auto* spec = memberOf(rule.root.get(), "spec"); spec != nullptr && rule.kind == "PrometheusRule")
+                addRules(*spec, rule.location.file, content);
+            if (content.alerts.empty())
+                continue;
+            for (const Manifest& owner : cluster.objects) {
+                if (owner.kind != "Prometheus" && owner.kind != "ThanosRuler")
+                    continue;
+                // A chart's own rules have more labels than the emulation gives them.
+                if (rule.document == nullptr || selectsResource(cluster, owner, "rule", rule) != Tristate::No)
+                    selected.insert(rule.location);
+                else if (const auto server = std::ranges::find_if(deployment.servers,
+                             [&](const DeployedServer& candidate) {
+                                 return candidate.site == cluster.site && candidate.prometheus;
+                             });
+                         server != deployment.servers.end())
+                    candidates[rule.location] = {.reason = IgnoredSetting::Reason::RulesNotSelected,
+                        .key = {.value = rule.name, .location = nameLocation(rule)},
+                        .subject = server->name};
+            }
+        }
+    for (const auto& [location, setting] : candidates)
+        if (!selected.contains(location))
+            deployment.ignoredSettings.push_back(setting);
+}
+
 } // namespace
 
 void readKubernetes(DeploymentInput& input)
@@ -164,7 +203,7 @@ void readKubernetes(DeploymentInput& input)
     std::vector<ManifestCluster> chartClusters;
     for (ManifestCluster& cluster : clusters)
         std::ranges::move(installCharts(input, cluster), std::back_inserter(chartClusters));
-    const auto orphans = findOrphanResources(clusters);
+    const auto orphans = findOrphanResources(input, clusters);
     std::ranges::move(chartClusters, std::back_inserter(clusters));
     std::ranges::move(readHelmClusters(input, inferHelmRelease(orphans)), std::back_inserter(clusters));
     for (ManifestCluster& cluster : clusters) {
@@ -172,6 +211,7 @@ void readKubernetes(DeploymentInput& input)
             adoptOrphanResources(orphans, cluster);
         readCluster(input, cluster);
     }
+    recordUnselectedRules(clusters, input.deployment);
 }
 
 } // namespace halab::deploy

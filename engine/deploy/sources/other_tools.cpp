@@ -160,6 +160,15 @@ bool mentionsServers(std::string_view text)
     return containsAny(lowerAscii(std::string(text)), {"prometheus", "alertmanager"});
 }
 
+Gap otherSenderGap(const std::string& name, const SourceLocation& location)
+{
+    return {.reason = Gap::Reason::Skipped,
+        .location = location,
+        .text = formatText(
+            I18n::tr("%1 also sends alerts. HA Lab does not check its rules, or that it sends to every Alertmanager."),
+            {name})};
+}
+
 void reportUnsupportedTools(DeploymentInput& input)
 {
     const auto handled = handledFiles(input);

@@ -21,4 +21,7 @@ void reportUnsupportedTools(DeploymentInput& input);
 /// Returns a message that explains why the input yielded no server.
 std::string explainNoServers(const DeploymentInput& input);
 
+/// Returns the gap for a program other than Prometheus that sends alerts.
+Gap otherSenderGap(const std::string& name, const SourceLocation& location);
+
 } // namespace halab::deploy

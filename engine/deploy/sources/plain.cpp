@@ -5,6 +5,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/container.h"
 #include "deploy/sources/folders.h"
+#include "deploy/sources/programs.h"
 #include "deploy/sources/readers.h"
 #include "deploy/yaml_values.h"
 
@@ -13,15 +14,6 @@
 namespace halab::deploy {
 
 namespace {
-
-ServerKind kindOfConfiguration(const yaml::Node* root)
-{
-    if (memberOf(root, "route") != nullptr && memberOf(root, "receivers") != nullptr)
-        return ServerKind::Alertmanager;
-    const bool isPrometheus = memberOf(root, "scrape_configs") != nullptr || memberOf(root, "rule_files") != nullptr ||
-        memberOf(memberOf(root, "alerting"), "alertmanagers") != nullptr;
-    return isPrometheus && memberOf(root, "apiVersion") == nullptr ? ServerKind::Prometheus : ServerKind::Other;
-}
 
 bool mayBeConfiguration(const std::string& name, const std::string& text)
 {
@@ -88,6 +80,23 @@ void addRelocatedRuleFiles(const std::set<std::string_view>& inputFileNames, con
     }
 }
 
+/// Returns true if the unmounted configuration `file` is a leftover or a sample in a stack that is complete without it.
+bool isStrayConfiguration(const DeploymentInput& input, const std::string& file)
+{
+    const auto hasConfiguredServer = [&](ServerKind kind) {
+        return std::ranges::any_of(input.deployment.serversOfKind(kind), [&](const DeployedServer* server) {
+            const auto isConfiguration = [&](const ServerFile& mounted) {
+                return kindOfConfiguration(mounted.document.root.get()) == kind;
+            };
+            return (server->isOperatorManaged || std::ranges::any_of(server->files, isConfiguration)) &&
+                !isSamplePath(input.files, server->location.file) &&
+                (isSamplePath(input.files, file) || !relativeToFolder(folderOf(server->location.file), file).empty());
+        });
+    };
+    return !input.individualFiles.contains(file) && hasConfiguredServer(ServerKind::Prometheus) &&
+        hasConfiguredServer(ServerKind::Alertmanager);
+}
+
 /// Adds a server for the configuration `file`. `remainingBytes` is the file size budget shared by all such servers,
 /// because a folder may hold many configurations.
 void addStandaloneServer(DeploymentInput& input, const std::string& file, ServerKind kind, bool isOnlyOfKind,
@@ -115,7 +124,7 @@ void addStandaloneServer(DeploymentInput& input, const std::string& file, Server
     server.isEnvironmentKnown = false;
     server.areFilesKnown = false;
     server.areNamesKnown = false;
-    server.site = "configurations";
+    server.site = standaloneSite;
     SourceDocument unknown;
     unknown.known = false;
     bool isFolderComplete = !input.individualFiles.contains(file);
@@ -164,10 +173,17 @@ void readStandaloneConfigs(DeploymentInput& input)
         const auto& documents = documentsOf(input, name);
         const ServerKind kind =
             documents.empty() ? ServerKind::Other : kindOfConfiguration(documents.front().root.get());
-        if (kind != ServerKind::Other && !attachToUnresolvedMounts(input, name, kind))
-            found.emplace_back(name, kind);
-        else if (kind != ServerKind::Other)
+        if (kind == ServerKind::Other)
+            continue;
+        if (attachToUnresolvedMounts(input, name, kind))
             input.usedFiles.insert(name);
+        else if (isStrayConfiguration(input, name))
+            input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .location = {.file = name},
+                .text =
+                    I18n::tr("No server uses this configuration, so it is left out. To check it, name this file.")});
+        else
+            found.emplace_back(name, kind);
     }
     std::set<std::string_view> inputFileNames;
     for (const auto& [name, text] : input.files)
@@ -185,7 +201,7 @@ void readStandaloneConfigs(DeploymentInput& input)
             inputFileNames, remainingBytes);
     }
     if (!found.empty())
-        input.deployment.sitesWithExternalNames.emplace_back("configurations");
+        input.deployment.sitesWithExternalNames.emplace_back(standaloneSite);
 }
 
 } // namespace halab::deploy

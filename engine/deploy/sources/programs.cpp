@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "deploy/paths.h"
+#include "deploy/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -198,6 +199,19 @@ bool areAllFlagsKnown(const std::vector<SourceValue>& arguments)
     return std::ranges::all_of(arguments, [](const SourceValue& argument) {
         return isResolved(argument) || (argument.value.starts_with('-') && hasKnownFlagName(argument));
     });
+}
+
+ServerKind kindOfConfiguration(const yaml::Node* root)
+{
+    if (memberOf(root, "tests") != nullptr) // unit tests have `rule_files`, too
+        return ServerKind::Other;
+    if (memberOf(root, "clients") != nullptr || memberOf(root, "positions") != nullptr) // Promtail has `scrape_configs`
+        return ServerKind::Other;
+    if (memberOf(root, "route") != nullptr && memberOf(root, "receivers") != nullptr)
+        return ServerKind::Alertmanager;
+    const bool isPrometheus = memberOf(root, "scrape_configs") != nullptr || memberOf(root, "rule_files") != nullptr ||
+        memberOf(memberOf(root, "alerting"), "alertmanagers") != nullptr;
+    return isPrometheus && memberOf(root, "apiVersion") == nullptr ? ServerKind::Prometheus : ServerKind::Other;
 }
 
 } // namespace halab::deploy

@@ -45,4 +45,7 @@ void validateRelease(DeployedServer& server);
 /// Returns false if an entire argument is unresolved, such as "$EXTRA_ARGS", and may therefore hold any flags.
 bool areAllFlagsKnown(const std::vector<SourceValue>& arguments);
 
+/// Returns the program whose main configuration file has this content, or ServerKind::Other.
+ServerKind kindOfConfiguration(const yaml::Node* root);
+
 } // namespace halab::deploy

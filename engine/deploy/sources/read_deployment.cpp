@@ -6,6 +6,7 @@
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
 
 #include <algorithm>
@@ -19,7 +20,10 @@ namespace halab::deploy {
 
 namespace {
 
-bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
+bool isYaml(std::string_view name)
+{
+    return name.ends_with(".yml") || name.ends_with(".yaml") || name == standardInputName;
+}
 
 /// Returns true if the file name or the top-level keys suggest a supported deployment format.
 bool looksLikeDeploymentFile(std::string_view name, std::string_view text)
@@ -77,13 +81,24 @@ bool isNamedLikeServer(const DeployedServer& server)
     return name == "prometheus" || name == "alertmanager";
 }
 
+/// Returns true for another program that sends alerts, such as a Thanos ruler, vmalert, or the ruler of Loki or Mimir.
+bool isOtherAlertSender(const DeployedServer& server)
+{
+    return std::ranges::any_of(server.flags, [](const ServerFlag& flag) {
+        return flag.name.starts_with("alertmanagers.") || flag.name == "notifier.url" ||
+            flag.name == "notifier.config" || flag.name == "ruler.alertmanager-url";
+    });
+}
+
 /// Records the missing information that can occur with any deployment format: unrecognized containers, unknown releases
 /// and unknown environment variables.
 void addCommonGaps(Deployment& deployment)
 {
     for (DeployedServer& server : deployment.servers) {
         if (server.kind == ServerKind::Other) {
-            if (isNamedLikeServer(server))
+            if (isOtherAlertSender(server))
+                deployment.gaps.push_back(otherSenderGap(server.name, server.location));
+            else if (isNamedLikeServer(server))
                 deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
                     .location = server.location,
                     .text =
@@ -154,6 +169,7 @@ DeploymentInput readDeployment(InputFiles files)
     input.unread = std::move(files.unread);
     input.individualFiles = std::move(files.individualFiles);
     input.deployment.gaps = std::move(files.gaps);
+    input.options = std::move(files.options);
     for (const DeploymentSource& source : deploymentSources())
         source.read(input);
     disambiguateServerNames(input);
@@ -168,6 +184,14 @@ DeploymentInput readDeployment(InputFiles files)
 DeploymentInput readDeployment(std::map<std::string, std::string> texts)
 {
     return readDeployment(InputFiles{.texts = std::move(texts), .unread = {}, .individualFiles = {}});
+}
+
+DeploymentInput rereadDeployment(const DeploymentInput& input, std::map<std::string, std::string> texts)
+{
+    return readDeployment(InputFiles{.texts = std::move(texts),
+        .unread = input.unread,
+        .individualFiles = input.individualFiles,
+        .options = input.options});
 }
 
 } // namespace halab::deploy

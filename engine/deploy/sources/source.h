@@ -7,6 +7,7 @@
 #include "deploy/deployment.h"
 #include "host/disk.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -16,6 +17,25 @@
 #include <vector>
 
 namespace halab::deploy {
+
+/// A call of a tool that turns the user's files into plain manifests or into one Compose file.
+struct RenderCommand {
+    enum class Tool { Helm, Kustomize, Compose };
+
+    Tool tool = Tool::Helm;
+    std::vector<std::string> arguments; ///< What follows `helm template`, `kustomize build` or `docker compose`.
+    std::string standardInput = {};
+    std::string folder = {}; ///< The folder that paths in the output should be relative to.
+};
+
+/// The user's choices about how the files are read.
+struct ReadOptions {
+    /// Runs a command and returns its output. If it is not set, the readers emulate the tools.
+    std::function<Result<std::string>(const RenderCommand&)> render = {};
+    std::string deploymentName = {}; ///< The deployment to take if the files hold several. Empty for the best one.
+    std::string command = "halab drill"; ///< The command that messages suggest running again with other flags.
+    std::string arguments = "PATH"; ///< The arguments of `command` that name the input, quoted for a shell.
+};
 
 /// The user's files, as UTF-8 with LF line endings. Paths start from the user's working directory ("lab/conf/rules.yml"
 /// for the folder "lab", "conf/rules.yml" for "."), so a terminal or editor can open them.
@@ -27,6 +47,7 @@ struct InputFiles {
     /// Files given individually rather than by folder, so their sibling files are unknown.
     std::set<std::string> individualFiles;
     std::vector<Gap> gaps = {}; ///< Reports each limit that stopped the search for files, leaving the input incomplete.
+    ReadOptions options = {};
 };
 
 /// Marks a site as a possible alternative to other sites. For example, two compose files may deploy the same servers in
@@ -60,7 +81,11 @@ struct DeploymentInput {
     /// The sites that may be alternative ways to deploy the same servers, by site name. A site is a Compose project, a
     /// cluster or a set of machines.
     std::map<std::string, DeploymentVariant> variants;
+    ReadOptions options = {};
 };
+
+/// The site of all servers for which only a configuration file was found.
+inline constexpr char standaloneSite[] = "configurations";
 
 /// The reader for one deployment format.
 struct DeploymentSource {
@@ -73,7 +98,7 @@ struct DeploymentSource {
 std::span<const DeploymentSource> deploymentSources();
 
 /// Loads the files under `paths` that may describe a deployment, up to limits on number and size. Skips hidden folders
-/// and links that lead out of a folder.
+/// and links that lead out of a folder. The path "-" is standard input.
 Result<InputFiles> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
 /// Loads the files that `files` refers to, adds them to `files`, and returns how many were added. This covers the bases
@@ -86,6 +111,8 @@ std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string
 /// parses the servers' configurations.
 DeploymentInput readDeployment(InputFiles files);
 DeploymentInput readDeployment(std::map<std::string, std::string> texts);
+/// Reads `input` again, with `texts` in place of its files.
+DeploymentInput rereadDeployment(const DeploymentInput& input, std::map<std::string, std::string> texts);
 
 /// Fills in DeployedServer::prometheus and DeployedServer::alertmanager for servers whose configuration is available.
 void readSetups(Deployment& deployment);

@@ -2,6 +2,7 @@
 
 #include "check/lab_linter.h"
 #include "check/linter.h"
+#include "check/tried_repairs.h"
 #include "cluster/nodes/kinds.h"
 #include "deploy/sources/lab.h"
 #include "host/world.h"
@@ -155,7 +156,8 @@ FindingsByNodeFile lintEditedNodes(
             lines[lintFileName(node.name, path)] = text.split(u'\n');
         }
     FindingsByNodeFile out;
-    for (const auto& finding : deploy::lint::checkDeployment(buildLintInput(specs, nodes))) {
+    const auto input = buildLintInput(specs, nodes);
+    for (const auto& finding : deploy::lint::keepTriedRepairs(input, deploy::lint::checkDeployment(input))) {
         const auto file = files.find(finding.location.file);
         if (file != files.end() && !deploy::lint::isLoaderFinding(finding) && matchesLintFilters(finding, filters))
             out[file->second] << toEditorFinding(finding, lines[finding.location.file]);

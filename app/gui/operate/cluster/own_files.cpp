@@ -1,12 +1,13 @@
 #include "gui/operate/cluster/own_files.h"
 
 #include "analysis/lab_folder.h"
+#include "analysis/selection/selection.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
 #include "check/linter.h"
+#include "check/tried_repairs.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
-#include "deploy/sources/variants.h"
 #include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
 
@@ -111,9 +112,9 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
         return deploy::ClusterFiles{.files = m_texts, .notes = {}};
-    const auto selected = deploy::selectDeploymentVariant(m_input);
+    const auto selected = deploy::selectDeployment(m_input);
     HALAB_TRY(selected);
-    return deploy::makeClusterFiles(*selected, m_title.toStdString());
+    return deploy::makeClusterFiles(selected->deployment, m_title.toStdString());
 }
 
 Status OwnFiles::analyzeLab()
@@ -129,7 +130,7 @@ Status OwnFiles::analyzeLab()
     auto deployment = deploy::readLabFolder(disk, folder);
     HALAB_TRY(deployment);
     m_input.deployment = std::move(*deployment);
-    m_findings = deploy::lint::checkDeployment(m_input);
+    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
     const auto makeRelative = [&](SourceLocation& location) {
         if (location.file.starts_with(prefix))
             location.file.erase(0, prefix.size());
@@ -148,7 +149,7 @@ Status OwnFiles::analyze()
         return analyzeLab();
     m_input =
         deploy::readDeployment(deploy::InputFiles{.texts = m_texts, .unread = m_unread, .individualFiles = m_alone});
-    m_findings = deploy::lint::checkDeployment(m_input);
+    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
     return {};
 }
 

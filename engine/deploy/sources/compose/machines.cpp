@@ -83,8 +83,9 @@ std::vector<ComposeMachine> findMachines(
                     {std::to_string(machinesMax)})}};
             return;
         }
-        ComposeMachine candidate{
-            .name = std::move(machine), .variables = readEnvironmentFile(file->second, name, {}, &gaps)};
+        ComposeMachine candidate{.name = std::move(machine),
+            .variables = readEnvironmentFile(file->second, name, {}, &gaps),
+            .envFile = name};
         const bool isRelevant = std::ranges::any_of(
             referencedVariables, [&](const std::string& variable) { return candidate.variables.contains(variable); });
         const bool isCopy = std::ranges::any_of(candidates, [&](const ComposeMachine& other) {

@@ -15,6 +15,7 @@ struct ComposeMachine {
     std::string name;
     VariableMap variables;
     std::vector<Gap> gaps = {};
+    std::string envFile = {}; ///< The file with the variables of this machine. Empty if there is only one machine.
 };
 
 /// Infers the machines that run `project` from the env files in its folder. The result is never empty. Only files that

@@ -4,6 +4,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/other_tools.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ const yaml::Node* rootOf(DeploymentInput& input, const std::string& name)
 const yaml::Node* servicesOf(DeploymentInput& input, const std::string& name)
 {
     const auto file = input.files.find(name);
-    if (file == input.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml")))
+    if (file == input.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml") || name == standardInputName))
         return nullptr;
     // Check the text before parsing, because most files in a large folder are manifests.
     if (!file->second.starts_with("services:") && file->second.find("\nservices:") == std::string::npos)
@@ -228,7 +229,13 @@ public:
                 addFile(resolvePath(folderOf(name), path->scalar), depth + 1);
             else
                 addIncludeGap(locationOf(include, name));
+            for (const auto& member : include.members)
+                if (member.key.text() != "path")
+                    m_topLevel.gaps.push_back(notEmulatedGap(member.key.scalar, locationOf(member.key, name)));
         }
+        if (const auto variables = resolvePath(folderOf(name), ".env"); depth > 0 &&
+            folderOf(name) != folderOf(m_context.projectFiles.front()) && m_context.input->files.contains(variables))
+            m_topLevel.gaps.push_back(notEmulatedGap(variables, {.file = name}));
         const auto add = [&](std::string_view key, std::map<std::string, TopLevelElements::Entry>& entries) {
             if (const auto* section = memberOf(root, key))
                 for (const auto& [entry, value] : section->members)
@@ -361,7 +368,8 @@ std::vector<ComposeService> readServices(DeploymentInput& input, const ComposePr
         .topLevel = &topLevel,
         .variables = &variables,
         .referencedVariables = referencedVariables,
-        .site = project.site};
+        .site = project.site,
+        .projectFiles = project.files};
     ServiceMerger reader(context, topLevel);
     for (const std::string& file : project.files)
         reader.addFile(file);

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "deploy/paths.h"
+#include "deploy/sources/compose/syntax.h"
 #include "deploy/sources/compose/volumes.h"
 #include "deploy/sources/shell/words.h"
 #include "deploy/yaml_values.h"
@@ -21,7 +22,7 @@ public:
         : m_context(context)
         , m_node(node)
         , m_file(file)
-        , m_folder(folderOf(file))
+        , m_folder(context.baseFolderOf(file))
         , m_service(service)
     {
     }
@@ -36,7 +37,7 @@ public:
         readEnvironmentAndLabels();
         readPorts();
         for (const auto& volume : itemsOf(member("volumes")))
-            addVolume(m_service.volumes, readVolumeMount(m_context, volume, m_file));
+            addVolume(m_service.volumes, readVolumeMount(m_context, volume, m_file, m_service.gaps));
         for (const auto& folder : listOf(member("tmpfs")))
             addVolume(m_service.volumes,
                 {.type = ContainerVolume::Type::Tmpfs,
@@ -302,11 +303,17 @@ private:
 
 } // namespace
 
+std::string ComposeContext::baseFolderOf(const std::string& file) const
+{
+    return folderOf(std::ranges::find(projectFiles, file) != projectFiles.end() ? projectFiles.front() : file);
+}
+
 void readService(
     const ComposeContext& context, const yaml::Node& node, const std::string& file, ComposeService& service)
 {
     service.location = {.file = file, .line = node.line, .column = node.column};
-    ServiceReader(context, node, file, service).read();
+    addUnknownKeyGaps(node, file, service);
+    ServiceReader(context, applyMergeTags(context, node, file, service), file, service).read();
 }
 
 } // namespace halab::deploy::compose

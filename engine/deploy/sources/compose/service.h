@@ -2,6 +2,7 @@
 
 // Parses one service of a compose project.
 
+#include "base/edit/text_edit.h"
 #include "deploy/sources/container.h"
 #include "deploy/sources/variables.h"
 
@@ -64,6 +65,11 @@ struct ComposeContext {
     /// Receives the names of interpolated variables; may be nullptr.
     std::set<std::string>* referencedVariables = nullptr;
     std::string site;
+    std::vector<std::string> projectFiles; ///< The files that are merged, without those of `include` and `extends`.
+    edit::SourceFiles sourceFiles{input->files};
+
+    /// Returns the folder at which the relative paths in `file` start. Merged files share that of the first one.
+    std::string baseFolderOf(const std::string& file) const;
 };
 
 /// Merges the definition `node` from `file` into `service`, as Compose merges override files.

@@ -1,5 +1,6 @@
 #include "deploy/sources/compose/volumes.h"
 
+#include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/yaml_values.h"
 
@@ -37,7 +38,7 @@ void resolveVolumeSource(const ComposeContext& context, const std::string& file,
     else if (volume.type == ContainerVolume::Type::Bind && volume.source.value.starts_with('~'))
         volume.source.known = false;
     else if (volume.type == ContainerVolume::Type::Bind)
-        volume.source.value = resolvePath(folderOf(file), volume.source.value);
+        volume.source.value = resolvePath(context.baseFolderOf(file), volume.source.value);
     else if (volume.type == ContainerVolume::Type::Named)
         resolveNamedVolume(context, volume);
 }
@@ -64,7 +65,8 @@ ContainerVolume parseLongVolumeSyntax(const ComposeContext& context, const yaml:
 
 } // namespace
 
-ContainerVolume readVolumeMount(const ComposeContext& context, const yaml::Node& node, const std::string& file)
+ContainerVolume readVolumeMount(
+    const ComposeContext& context, const yaml::Node& node, const std::string& file, std::vector<Gap>& gaps)
 {
     const SourceLocation location = locationOf(node, file);
     ContainerVolume out = node.kind == yaml::Node::Kind::Map
@@ -72,8 +74,22 @@ ContainerVolume readVolumeMount(const ComposeContext& context, const yaml::Node&
         : parseVolume(interpolateVariables(node.scalar, location, *context.variables, context.referencedVariables));
     out.location = location;
     out.source.location = location;
-    if (out.source.known)
-        resolveVolumeSource(context, file, out);
+    if (!out.source.known)
+        return out;
+    if (out.type == ContainerVolume::Type::Named && !out.source.value.empty() &&
+        !context.topLevel->volumes.contains(out.source.value))
+        gaps.push_back({.reason = Gap::Reason::Unknown,
+            .location = location,
+            .text = formatText(
+                I18n::tr("No file that was read declares the volume %1. Compose refuses an undeclared volume."),
+                {out.source.value})});
+    resolveVolumeSource(context, file, out);
+    if (const auto* subpath = memberOf(memberOf(&node, "volume"), "subpath")) {
+        const auto folder =
+            interpolateVariables(subpath->scalar, location, *context.variables, context.referencedVariables);
+        out.source.value += "/" + normalizePath(folder.value);
+        out.source.known = out.source.known && folder.known;
+    }
     return out;
 }
 
@@ -95,7 +111,7 @@ ContainerVolume readConfigMount(const ComposeContext& context, const yaml::Node&
     if (const auto* path = memberOf(definition, "file")) {
         out.source = interpolateVariables(
             path->scalar, locationOf(*path, definedIn), *context.variables, context.referencedVariables);
-        out.source.value = resolvePath(folderOf(definedIn), out.source.value);
+        out.source.value = resolvePath(context.baseFolderOf(definedIn), out.source.value);
     } else if (const auto* content = memberOf(definition, "content")) {
         auto interpolated = *content;
         interpolated.scalar = interpolateVariables(

@@ -7,7 +7,8 @@
 namespace halab::deploy::compose {
 
 /// Parses an entry of a service's `volumes`: "SOURCE:TARGET:MODE", "TARGET", or a map with `type`.
-ContainerVolume readVolumeMount(const ComposeContext& context, const yaml::Node& node, const std::string& file);
+ContainerVolume readVolumeMount(
+    const ComposeContext& context, const yaml::Node& node, const std::string& file, std::vector<Gap>& gaps);
 
 /// Parses an entry of a service's `configs` or `secrets` as a file mount. Without a `target`, it is mounted in
 /// `defaultFolder`.

@@ -6,6 +6,7 @@
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy::kubernetes {
@@ -14,12 +15,15 @@ namespace {
 
 using yaml::Node;
 
+constexpr int peersMax = 50;
+
 constexpr std::string_view alertmanagerDefaults = R"(
 replicaCount: 1
 podAntiAffinity: ""
 persistence: {enabled: true}
 config:
   enabled: true
+  templates: ['/etc/alertmanager/*.tmpl']
   receivers: [{name: default-receiver}]
   route: {group_wait: 10s, group_interval: 5m, receiver: default-receiver, repeat_interval: 3h}
 )";
@@ -170,6 +174,45 @@ const Node& replicaCountOr(const Node& values, const Node& fallback)
     return count != nullptr ? *count : fallback;
 }
 
+/// Adds the user's own volumes, which often hold rule files.
+void addExtraMounts(const Node& server, Node& spec)
+{
+    auto& volumes = ensureMember(podSpecOf(spec), "volumes").items;
+    auto& mounts = ensureMember(firstContainerOf(spec), "volumeMounts").items;
+    std::ranges::copy(itemsOf(memberOf(&server, "extraVolumes")), std::back_inserter(volumes));
+    std::ranges::copy(itemsOf(memberOf(&server, "extraVolumeMounts")), std::back_inserter(mounts));
+    for (const auto* key : {"extraConfigmapMounts", "extraSecretMounts"})
+        for (const Node& mount : itemsOf(memberOf(&server, key))) {
+            mounts.push_back(mount);
+            Node& volume = volumes.emplace_back(parseSnippetAt("{}", mount));
+            setScalar(ensureMember(volume, "name"), memberText(&mount, "name"));
+            if (const auto* secret = memberOf(&mount, "secretName"))
+                ensureMember(ensureMember(volume, "secret"), "secretName") = *secret;
+            else
+                setScalar(ensureMember(ensureMember(volume, "configMap"), "name"), memberText(&mount, "configMap"));
+        }
+}
+
+/// Installs the Alertmanager of the chart `prometheus` unless it is disabled. Returns the addresses of its pods.
+std::vector<std::string> installAlertmanagerSubchart(HelmRelease release, const Node& values, ManifestCluster& cluster)
+{
+    const auto* alertmanager = memberOf(&values, "alertmanager");
+    if (alertmanager == nullptr || memberText(alertmanager, "enabled") == "false")
+        return {};
+    release.chart = "alertmanager";
+    release.values = *alertmanager;
+    // Before 2022 the chart had a built-in Alertmanager, configured under `alertmanagerFiles`.
+    if (isNonEmpty(memberOf(&values, "alertmanagerFiles")) && memberOf(alertmanager, "config") == nullptr)
+        ensureMember(release.values, "config") = parseSnippetAt("{enabled: false}", *alertmanager);
+    installAlertmanagerChart(release, cluster);
+    const std::string name = chartFullName(release, "alertmanager");
+    const int replicas = std::clamp(numberOf(memberOf(alertmanager, "replicaCount")).value_or(1), 0, peersMax);
+    std::vector<std::string> out(static_cast<std::size_t>(replicas));
+    for (std::size_t i = 0; i < out.size(); ++i)
+        out[i] = name + "-" + std::to_string(i) + "." + name + "-headless:9093";
+    return out;
+}
+
 } // namespace
 
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster)
@@ -196,7 +239,7 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
     copySchedulingFields(values, podSpecOf(spec));
     setImageTag(spec, values);
     const int replicas = numberOf(memberOf(&values, "replicaCount")).value_or(0);
-    constexpr int peersMax = 50;
+
     const auto& additionalPeers = itemsOf(memberOf(&values, "additionalPeers"));
     if (replicas > 1 || !additionalPeers.empty())
         addArgument(spec, "--cluster.advertise-address=[$(POD_IP)]:9094", locationNode);
@@ -216,6 +259,8 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
         Node configFile = *config;
         std::erase_if(configFile.members, [](const auto& member) { return member.key.text() == "enabled"; });
         cluster.objects.push_back(makeFileObject(release, "ConfigMap", name, "alertmanager.yml", configFile));
+        for (const auto& [key, text] : mapOrEmpty(values, "templates").members)
+            cluster.objects.back().files[key.scalar] = embeddedDocument(release.document, text);
     }
     cluster.objects.push_back(makeChartObject(release, "apps", "StatefulSet", name, locationNode, std::move(spec)));
     addService(release, name, label, "{ports: [{name: http, port: 9093}]}", values, cluster);
@@ -257,11 +302,13 @@ void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster
         volumes.items.push_back(parseSnippetAt("{name: storage, persistentVolumeClaim: {claimName: server}}", *claims));
         std::erase_if(spec.members, [](const auto& member) { return member.key.text() == "volumeClaimTemplates"; });
     }
-    addConfigVolume(spec, name);
-    cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
-        .location = release.location,
-        .text = I18n::tr("The chart makes prometheus.yml and its rule files from many values. HA Lab does not put "
-                         "them together. Check the output of helm template.")});
+    const std::string configMap = memberText(&server, "configMapOverrideName");
+    addConfigVolume(spec, configMap.empty() ? name : release.name + "-" + configMap);
+    addExtraMounts(server, spec);
+    if (const auto* variables = memberOf(&server, "env"))
+        ensureMember(firstContainerOf(spec), "env") = *variables;
+    for (const Node& flag : itemsOf(memberOf(&server, "extraFlags")))
+        addArgument(spec, "--" + flag.scalar, flag);
     cluster.objects.push_back(makeChartObject(
         release, "apps", isStatefulSet ? "StatefulSet" : "Deployment", name, locationNode, std::move(spec)));
     const bool hasSessionAffinity = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";
@@ -271,16 +318,9 @@ void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster
         server, cluster);
     addDisruptionBudget(release, memberOf(&server, "podDisruptionBudget"), name, "prometheus", cluster);
 
-    const auto* alertmanager = memberOf(&values, "alertmanager");
-    if (alertmanager == nullptr || memberText(alertmanager, "enabled") == "false")
-        return;
-    HelmRelease subchart = release;
-    subchart.chart = "alertmanager";
-    subchart.values = *alertmanager;
-    // Before 2022 the chart had a built-in Alertmanager, configured under `alertmanagerFiles`.
-    if (isNonEmpty(memberOf(&values, "alertmanagerFiles")) && memberOf(alertmanager, "config") == nullptr)
-        ensureMember(subchart.values, "config") = parseSnippetAt("{enabled: false}", *alertmanager);
-    installAlertmanagerChart(subchart, cluster);
+    const auto alertmanagers = installAlertmanagerSubchart(release, values, cluster);
+    if (configMap.empty() && memberText(&server, "configFromSecret").empty())
+        addPrometheusChartFiles(release, name, alertmanagers, cluster);
 }
 
 } // namespace halab::deploy::kubernetes

@@ -321,10 +321,11 @@ void addChartPrometheus(
     setSelectors(release, spec);
     moveListToSecret(release, spec, "additionalScrapeConfigs", name, cluster);
     moveListToSecret(release, spec, "additionalAlertRelabelConfigs", name, cluster);
-    if (const auto* endpoints = memberOf(&spec, "alertingEndpoints")) {
+    const bool sendsAlerts = !isTrue(memberOf(&server, "agentMode")) && !isTrue(memberOf(&spec, "disableAlerting"));
+    if (const auto* endpoints = memberOf(&spec, "alertingEndpoints"); endpoints != nullptr && sendsAlerts) {
         Node list = *endpoints;
         ensureMember(ensureMember(spec, "alerting"), "alertmanagers") = std::move(list);
-    } else if (!alertmanager.empty()) {
+    } else if (!alertmanager.empty() && sendsAlerts) {
         Node& alerting = ensureMember(spec, "alerting");
         alerting = parseSnippetAt("{alertmanagers: [{name: alertmanager-operated, port: 9093}]}", spec);
         const auto prefix = memberText(memberAt(&values, "alertmanager.alertmanagerSpec"), "routePrefix");

@@ -3,11 +3,17 @@
 #include "deploy/sources/kubernetes/charts.h"
 
 #include "base/i18n.h"
+#include "base/regex.h"
 #include "base/text.h"
+#include "deploy/paths.h"
+#include "deploy/sources/other_tools.h"
+#include "deploy/sources/rendering.h"
+#include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 namespace halab::deploy::kubernetes {
@@ -111,6 +117,22 @@ void addExtraObjects(const HelmRelease& release, ManifestCluster& cluster)
     }
 }
 
+/// Records the values that change the servers in a way that the emulated charts do not follow.
+void addUnemulatedValueGaps(const HelmRelease& release, ManifestCluster& cluster)
+{
+    using enum ServerAspect;
+    constexpr auto values = std::to_array<std::pair<const char*, ServerAspect>>(
+        {{"prometheus.agentMode", All}, {"namespaceOverride", Other}, {"forceNamespace", Other},
+            {"commonLabels", Other}, {"thanosRuler.enabled", Other}, {"alertmanager.tplConfig", Other},
+            {"server.defaultFlagsOverride", Flags}, {"server.command", Flags}, {"command", Flags},
+            {"server.daemonSet.enabled", Replicas}, {"server.storagePath", Storage}, {"server.prefixURL", Flags},
+            {"server.remoteWrite", Other}, {"scrapeConfigFiles", Jobs}, {"networkPolicy.enabled", Network}});
+    for (const ValuesLayer& layer : release.layers)
+        for (const auto& [path, aspect] : values)
+            if (const auto* value = memberAt(&layer.values, path); isNonEmpty(value) && value->scalar != "false")
+                cluster.gaps.push_back(notEmulatedGap(path, locationOf(*value, layer.document.location.file), aspect));
+}
+
 /// Adds the objects of one Helm chart to `cluster`, ignoring `release.subcharts`. If the chart is known to be
 /// unsupported, records it as skipped in `cluster.gaps` instead.
 void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored)
@@ -136,6 +158,7 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
             fixMisplacedValues(layer.document.location.file, layer.values, ignored);
     }
     cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
+    addUnemulatedValueGaps(release, cluster);
     if (isStack)
         installStackChart(release, cluster);
     else if (release.chart == "alertmanager")
@@ -145,7 +168,61 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
     addExtraObjects(mergeLayers(release, "extraManifests"), cluster);
 }
 
+/// Returns the chart argument of `helm template`, or an empty string if the release does not concern the servers.
+std::string chartReferenceOf(const DeploymentInput& input, HelmRelease release)
+{
+    if (!release.chartFile.empty()) {
+        const std::string folder = folderOf(release.chartFile);
+        if (release.subcharts.empty() && !hasServerTemplates(input, folder))
+            return {};
+        return folder.starts_with('/') ? folder : "./" + folder;
+    }
+    if (release.chart.find('/') != std::string::npos)
+        return mentionsServers(fileNameOf(release.chart)) ? release.chart : std::string();
+    const std::string chart = chartOfRelease(release);
+    return chart.empty() ? chart : "prometheus-community/" + chart;
+}
+
+/// Adds the objects that the real Helm makes of `release`. Returns false if it was not run, or if it failed.
+bool renderRelease(DeploymentInput& input, const HelmRelease& release, ManifestCluster& cluster)
+{
+    const std::string chart = input.options.render ? chartReferenceOf(input, release) : std::string();
+    if (chart.empty())
+        return false;
+    RenderCommand command{
+        .arguments = {"--skip-tests", "--values=-"}, .standardInput = toBlockYaml(mergeLayers(release, {}).values)};
+    if (!release.nameSpace.empty())
+        command.arguments.push_back("--namespace=" + release.nameSpace);
+    if (!release.version.empty())
+        command.arguments.push_back("--version=" + release.version);
+    for (const SourceValue& setting : release.unappliedSettings)
+        command.arguments.push_back(setting.value);
+    command.arguments.insert(command.arguments.end(), {"--", release.name.empty() ? "release" : release.name, chart});
+    const std::string output = renderFile(input, release.location.file, command);
+    if (output.empty())
+        return false;
+    const std::size_t first = cluster.objects.size();
+    cluster.addObjectsOfFile(input, output);
+    for (Manifest& manifest : std::span(cluster.objects).subspan(first))
+        if (manifest.nameSpace.empty())
+            manifest.nameSpace = release.nameSpace;
+    cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
+    return true;
+}
+
 } // namespace
+
+bool hasServerTemplates(const DeploymentInput& input, const std::string& folder)
+{
+    static const Regex server =
+        *Regex::compile(R"((?m)^kind: (Prometheus|Alertmanager)$|(prometheus|alertmanager)\.ya?ml)");
+    const std::string templates = resolvePath(folder, "templates") + "/";
+    for (auto it = input.files.lower_bound(templates); it != input.files.end() && it->first.starts_with(templates);
+         ++it)
+        if (server.matches(it->second))
+            return true;
+    return false;
+}
 
 std::string supportedChartName(std::string_view name)
 {
@@ -165,7 +242,7 @@ std::string detectChart(const yaml::Node* values)
     const bool isOtherVendor = has("server.datasource") || has("server.scrape") || areBitnamiValues(values);
     const bool hasAlertmanagerValues =
         has("alertmanager.config") || has("alertmanager.replicaCount") || has("alertmanager.persistence");
-    if (has("server") && !isOtherVendor &&
+    if ((has("server") || has("serverFiles")) && !isOtherVendor &&
         (has("serverFiles") || has("prometheus-node-exporter") || has("prometheus-pushgateway") ||
             has("configmapReload.prometheus") || has("server.global") || hasAlertmanagerValues))
         return "prometheus";
@@ -175,8 +252,16 @@ std::string detectChart(const yaml::Node* values)
     return {};
 }
 
-void installRelease(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored)
+void installRelease(DeploymentInput& input, HelmRelease release, ManifestCluster& cluster)
 {
+    if (renderRelease(input, release, cluster))
+        return;
+    for (const SourceValue& setting : release.unappliedSettings) {
+        const auto parts = splitAt(setting.value, '='); // the flag, the key, and a value that may be secret
+        release.gaps.push_back(notEmulatedGap(
+            parts.at(0) + " " + parts.at(1).substr(0, parts.at(1).find('{')), setting.location, ServerAspect::Other));
+    }
+    auto& ignored = input.deployment.ignoredSettings;
     const std::string stack(supportedCharts.front());
     const auto hasStack = [&](const ValuesLayer& layer) { return memberOf(&layer.values, stack) != nullptr; };
     if (release.subcharts.empty() && supportedChartName(release.chart).empty() &&

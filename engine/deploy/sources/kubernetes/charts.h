@@ -40,6 +40,9 @@ struct HelmRelease {
     /// might override the defaults.
     bool areDefaultsKnown = true;
     std::string version = {}; ///< The chart version as written; empty means the latest.
+    std::string chartFile = {}; ///< The path of Chart.yaml, if the chart is among the input files.
+    /// Flags such as "--set=a[0]=b" that are not in `layers`, so that only the real Helm applies them.
+    std::vector<SourceValue> unappliedSettings = {};
 };
 
 /// Installs the charts that the resources of `cluster` request, such as HelmReleases and Argo CD Applications. The
@@ -53,9 +56,11 @@ std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestClust
 std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName);
 
 /// Adds the Kubernetes objects of a Helm release to `cluster`. Helm values that have no effect on the chart are
-/// recorded in `ignored`.
-void installRelease(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored);
+/// recorded in the deployment.
+void installRelease(DeploymentInput& input, HelmRelease release, ManifestCluster& cluster);
 
+/// Returns true if the templates of the chart in `folder` appear to define a Prometheus or an Alertmanager.
+bool hasServerTemplates(const DeploymentInput& input, const std::string& folder);
 /// Returns the chart name without its repository ("kube-prometheus-stack" for
 /// "prometheus-community/kube-prometheus-stack"), or an empty string if the chart is not supported.
 std::string supportedChartName(std::string_view name);
@@ -93,6 +98,10 @@ void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector
 void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);
 void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster);
+/// Adds the ConfigMap `name` of the chart `prometheus`, with prometheus.yml and the rule files. `alertmanagers` are the
+/// addresses of the pods of its subchart.
+void addPrometheusChartFiles(const HelmRelease& unmerged, const std::string& name,
+    const std::vector<std::string>& alertmanagers, ManifestCluster& cluster);
 
 // Helpers shared by the charts.
 

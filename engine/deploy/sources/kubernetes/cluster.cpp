@@ -1,8 +1,10 @@
 #include "deploy/sources/kubernetes/cluster.h"
 
 #include "base/i18n.h"
+#include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -37,15 +39,6 @@ std::string serverIdentity(const Manifest& manifest)
             return detectServerKind(memberText(&container, "image"), {}) != ServerKind::Other;
         });
     return mayDefineServer ? manifest.kind + "/" + manifest.name : std::string();
-}
-
-std::string commonFolder(std::string_view a, std::string_view b)
-{
-    std::size_t common = 0;
-    for (std::size_t i = 0; i < std::min(a.size(), b.size()) && a[i] == b[i]; ++i)
-        if (a[i] == '/')
-            common = i + 1;
-    return std::string(a.substr(0, common));
 }
 
 /// Appends `cluster`, a set of Kubernetes manifests, to `out`. If several files define the same server, first splits
@@ -125,6 +118,14 @@ void ManifestCluster::markIncomplete(Gap::Reason reason, SourceLocation location
     gaps.push_back({.reason = reason, .aspect = aspect, .location = std::move(location), .text = std::move(text)});
 }
 
+void ManifestCluster::addObjectsOfFile(DeploymentInput& input, const std::string& name)
+{
+    for (const SourceDocument& document : documentsOf(input, name)) {
+        std::ranges::move(manifestsOf(document), std::back_inserter(objects));
+        isComplete = isComplete && document.root;
+    }
+}
+
 const Manifest* ManifestCluster::find(std::string_view kind, std::string_view nameSpace, std::string_view name) const
 {
     const auto found = std::ranges::find_if(objects, [&](const Manifest& manifest) {
@@ -141,12 +142,12 @@ std::vector<ManifestCluster> readClusters(DeploymentInput& input)
     ManifestCluster loose;
     loose.site = "kubernetes";
     for (const auto& [name, text] : input.files) {
-        if (consumedFiles.contains(name) || !looksLikeManifest(text) || containsOnlyCrds(text))
+        if (consumedFiles.contains(name) || isRenderedFile(name) || !looksLikeManifest(text) || containsOnlyCrds(text))
             continue;
         if (const auto chart = chartOfTemplate(input, name); !chart.empty()) {
             loose.isComplete = false;
             input.usedFiles.insert(name);
-            if (mentionsServers(text) && input.usedFiles.insert(chart).second)
+            if (!input.options.render && mentionsServers(text) && input.usedFiles.insert(chart).second)
                 input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
                     .location = {.file = chart},
                     .text = I18n::tr(

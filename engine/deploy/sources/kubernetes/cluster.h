@@ -26,6 +26,7 @@ struct ManifestCluster {
     void markIncomplete(
         Gap::Reason reason, SourceLocation location, std::string text, ServerAspect aspect = ServerAspect::Other);
 
+    void addObjectsOfFile(DeploymentInput& input, const std::string& name);
     /// Returns the Kubernetes object with this kind, namespace and name, or nullptr. If an object was renamed, for
     /// example by a kustomization, both its original and its final name match.
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;

@@ -6,8 +6,10 @@
 #include "deploy/sources/kubernetes/cluster.h"
 #include "deploy/sources/kubernetes/generator.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/sources/kubernetes/selector_text.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -90,13 +92,33 @@ public:
             ManifestCluster cluster;
             cluster.site = "kubernetes:" + folder;
             cluster.file = name;
+            m_hasHelmCharts = false;
             apply(folder, cluster, 0);
+            render(folder, cluster);
             out.push_back(std::move(cluster));
         }
         return out;
     }
 
 private:
+    /// Replaces the emulated `cluster` with the output of kustomize, if it may concern the servers. Skips
+    /// kustomizations
+    /// with `helmCharts`, because kustomize would download the charts into the user's folder. Helm renders those later.
+    void render(const std::string& folder, ManifestCluster& cluster)
+    {
+        const auto isRelevant = [](const Manifest& manifest) { return affectedAspect(manifest).has_value(); };
+        const auto mayHideServers = [](const Gap& gap) { return mentionsServers(gap.text); };
+        if (m_hasHelmCharts ||
+            (std::ranges::none_of(cluster.objects, isRelevant) && std::ranges::none_of(cluster.gaps, mayHideServers)))
+            return;
+        const auto output = renderFile(m_input, cluster.file,
+            {.tool = RenderCommand::Tool::Kustomize, .arguments = {folder.starts_with('/') ? folder : "./" + folder}});
+        if (output.empty())
+            return;
+        cluster = {.site = cluster.site, .objects = {}, .file = cluster.file};
+        cluster.addObjectsOfFile(m_input, output);
+    }
+
     /// Adds the resources of the kustomization in `folder` to `cluster`, then applies its patches and transformations.
     void apply(const std::string& folder, ManifestCluster& cluster, int depth)
     {
@@ -129,6 +151,7 @@ private:
         runGenerators(m_input, document, folder, cluster.objects);
         for (const auto& chart : itemsOf(memberOf(&root, "helmCharts")))
             cluster.objects.push_back(makeChartManifest(m_input, document, chart, folder));
+        m_hasHelmCharts = m_hasHelmCharts || memberOf(&root, "helmCharts") != nullptr;
         applyPatches(folder, document, cluster);
         transform(root, cluster);
         addUnsupportedFeatureGaps(document, cluster);
@@ -138,11 +161,19 @@ private:
     /// `cluster`.
     static void addUnsupportedFeatureGaps(const SourceDocument& document, ManifestCluster& cluster)
     {
+        static const Regex knownKey = *Regex::compileAnchored(
+            "apiVersion|kind|metadata|resources|bases|components|namespace|namePrefix|nameSuffix|commonLabels|labels|"
+            "commonAnnotations|images|replicas|patches|patchesJson6902|patchesStrategicMerge|configMapGenerator|"
+            "secretGenerator|generatorOptions|helmCharts|buildMetadata|sortOptions|replacements|vars|transformers|"
+            "generators");
+        for (const auto& member : document.root->members)
+            if (!knownKey.matches(member.key.scalar))
+                cluster.gaps.push_back(
+                    notEmulatedGap(member.key.scalar, locationOf(member.key, document.location.file)));
         for (const std::string key : {"replacements", "vars", "transformers", "generators"})
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
                 const SourceLocation location = locationOf(item, document.location.file);
-                const std::string text =
-                    formatText(I18n::tr("HA Lab does not apply %1. Check the output of kustomize build."), {key});
+                const std::string text = notEmulatedGap(key, location).text;
                 const auto& targets = itemsOf(memberOf(&item, "targets"));
                 const std::string variable = "$(" + memberText(&item, "name") + ")";
                 const bool mayMatter =
@@ -181,10 +212,7 @@ private:
                 formatText(I18n::tr("%1 is not among the files."), {redacted}));
             return;
         }
-        for (const SourceDocument& document : documentsOf(m_input, path)) {
-            std::ranges::move(manifestsOf(document), std::back_inserter(cluster.objects));
-            cluster.isComplete = cluster.isComplete && document.root;
-        }
+        cluster.addObjectsOfFile(m_input, path);
     }
 
     void applyPatches(const std::string& folder, const SourceDocument& document, ManifestCluster& cluster)
@@ -196,6 +224,10 @@ private:
                 const std::string path = resolvePath(folder, isText ? item.scalar : memberText(&item, "path"));
                 const auto* text = isText ? &item : memberOf(&item, "patch");
                 const auto* target = memberOf(&item, "target");
+                for (const auto& member : item.members)
+                    if (const std::string& name = member.key.scalar;
+                        name != "path" && name != "patch" && name != "target")
+                        cluster.gaps.push_back(notEmulatedGap(name, locationOf(member.key, document.location.file)));
                 if (m_input.files.contains(path)) {
                     m_consumedFiles.insert(path);
                     m_input.usedFiles.insert(path);
@@ -218,16 +250,12 @@ private:
             const auto pattern = Regex::compileAnchored(expected);
             return expected.empty() || expected == value || (pattern && pattern->matches(value));
         };
-        std::string selector = memberText(target, "labelSelector");
-        while (!selector.empty()) {
-            const std::string requirement = selector.substr(0, selector.find(','));
-            selector.erase(0, requirement.size() + 1);
-            const auto equals = requirement.find('=');
-            const auto label = manifest.labels.find(requirement.substr(0, equals));
-            if (label == manifest.labels.end() ||
-                (equals != std::string::npos && label->second != requirement.substr(requirement.rfind('=') + 1)))
-                return false;
-        }
+        if (const auto selector = parseSelectorText(memberText(target, "labelSelector"));
+            selector && !selector->matches(manifest.labels))
+            return false;
+        const std::string apiVersion = memberText(manifest.root.get(), "apiVersion");
+        if (!apiVersion.empty() && !fieldMatches("version", std::string(fileNameOf(apiVersion))))
+            return false;
         return fieldMatches("kind", manifest.kind) && fieldMatches("group", manifest.group) &&
             (fieldMatches("name", manifest.originalName) || fieldMatches("name", manifest.name)) &&
             fieldMatches("namespace", manifest.nameSpace);
@@ -242,12 +270,17 @@ private:
         }
         const bool isList = document.root->kind == yaml::Node::Kind::Sequence;
         const auto patchManifests = manifestsOf(document);
+        static const Regex directive = *Regex::compile(R"(\$(retainKeys|setElementOrder|deleteFromPrimitiveList))");
+        const bool isSupported = memberOf(target, "annotationSelector") == nullptr &&
+            parseSelectorText(memberText(target, "labelSelector")) && !directive.matches(document.text);
+        bool hasMatch = false;
         for (Manifest& manifest : cluster.objects) {
             const bool isNamed = !patchManifests.empty() && patchManifests.front().kind == manifest.kind &&
                 (patchManifests.front().name == manifest.originalName || patchManifests.front().name == manifest.name);
             if (target != nullptr ? !matchesTarget(manifest, target) : !isNamed)
                 continue;
-            bool isApplied = manifest.document != nullptr && memberOf(target, "annotationSelector") == nullptr;
+            hasMatch = true;
+            bool isApplied = manifest.document != nullptr && isSupported;
             if (isApplied) {
                 editManifest(manifest, [&](yaml::Node& root) {
                     if (isList)
@@ -263,6 +296,10 @@ private:
                         I18n::tr("HA Lab could not apply this patch to the %1 %2."), {manifest.kind, manifest.name}),
                     *aspect);
         }
+        if (!hasMatch && target == nullptr)
+            cluster.markIncomplete(Gap::Reason::Skipped, document.location,
+                I18n::tr(
+                    "This patch matches no object that was read. kustomize refuses a patch that matches nothing."));
         std::erase_if(cluster.objects,
             [&](const Manifest& manifest) { return memberText(manifest.root.get(), "$patch") == "delete"; });
     }
@@ -293,7 +330,8 @@ private:
                 setImage(manifest, item);
         for (const auto& item : itemsOf(memberOf(&root, "replicas")))
             for (Manifest& manifest : cluster.objects)
-                if (manifest.originalName == memberText(&item, "name") &&
+                if ((manifest.originalName == memberText(&item, "name") || manifest.name == memberText(&item, "name") ||
+                        manifest.name == prefix + memberText(&item, "name") + suffix) &&
                     memberAt(manifest.root.get(), "spec.template"))
                     editManifest(manifest, [&](yaml::Node& manifestRoot) {
                         setScalar(
@@ -341,6 +379,7 @@ private:
     std::map<std::string, std::string> m_kustomizationFiles; ///< Path of the kustomization file, by folder.
     /// Number of kustomizations applied so far.
     int m_appliedCount = 0;
+    bool m_hasHelmCharts = false; ///< True if the current top-level kustomization or one of its bases has `helmCharts`.
     std::set<std::string> m_includedPaths; ///< Folders and files that some kustomization includes.
 };
 

@@ -61,6 +61,15 @@ const ValuesLayer& findDefiningLayer(const std::vector<ValuesLayer>& layers, std
     return layers.back();
 }
 
+/// Spells all booleans as true or false. Helm reads YAML 1.1, in which "no" and "off" are booleans, too.
+void normalizeBooleans(Node& node)
+{
+    if (node.kind == Node::Kind::Scalar && yaml::tagOf(node) == "!!bool")
+        node.scalar = isTrue(&node) ? "true" : "false";
+    for (yaml::Member& member : node.members)
+        normalizeBooleans(member.value);
+}
+
 void markValuesUnknown(HelmRelease& release, Gap::Reason reason, std::string text)
 {
     release.areDefaultsKnown = false;
@@ -94,10 +103,7 @@ void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::stri
 void addSetting(HelmRelease& release, const std::string& path, const SourceValue& value)
 {
     if (path.find_first_of("[\\$") != std::string::npos || value.value.starts_with('{')) {
-        release.gaps.push_back({.reason = Gap::Reason::Skipped,
-            .location = value.location,
-            .text = formatText(
-                I18n::tr("The setting %1 is not applied. HA Lab reads only plain keys with one value."), {path})});
+        release.unappliedSettings.push_back({.value = "--set=" + path + "=" + value.value, .location = value.location});
         return;
     }
     constexpr std::size_t keysMax = 32;
@@ -131,6 +137,8 @@ std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& f
 
 void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder)
 {
+    if (const auto file = resolvePath(folder, "Chart.yaml"); input.files.contains(file))
+        release.chartFile = file;
     release.subcharts = readSubcharts(input, folder);
     if (!release.subcharts.empty() && input.files.contains(resolvePath(folder, "values.yaml")))
         addValuesFile(input, release, folder, {.value = "values.yaml", .location = release.location});
@@ -152,6 +160,7 @@ HelmRelease mergeLayers(const HelmRelease& release, std::string_view path)
         mergeValues(out.values, layer.values);
     if (release.layers.size() > 1)
         copyPositions(out.values, &definingLayer.values, definingLayer.values);
+    normalizeBooleans(out.values);
     return out;
 }
 

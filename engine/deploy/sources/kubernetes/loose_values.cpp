@@ -2,10 +2,14 @@
 // otherwise that is inferred from their file names and content.
 
 #include "base/i18n.h"
+#include "base/json.h"
+#include "base/regex.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
+#include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -19,9 +23,9 @@ namespace {
 /// Returns the positional arguments of a `helm` command: verb, release and chart.
 std::vector<SourceValue> positionalHelmArguments(const shell::ShellCommand& command)
 {
-    static constexpr std::array<std::string_view, 15> optionsWithValue{"-f", "-n", "--history-max", "--kube-context",
-        "--kubeconfig", "--namespace", "--output-dir", "--post-renderer", "--repo", "--set", "--set-file",
-        "--set-string", "--timeout", "--values", "--version"};
+    static constexpr std::array<std::string_view, 19> optionsWithValue{"-f", "-n", "--description", "--labels",
+        "--set-json", "--set-literal", "--history-max", "--kube-context", "--kubeconfig", "--namespace", "--output-dir",
+        "--post-renderer", "--repo", "--set", "--set-file", "--set-string", "--timeout", "--values", "--version"};
     std::vector<SourceValue> out;
     for (std::size_t i = 1; i < command.words.size(); ++i)
         if (!command.words[i].value.starts_with('-') &&
@@ -38,6 +42,58 @@ void setChart(DeploymentInput& input, HelmRelease& release, const std::string& f
         loadLocalChart(input, release, folderOf(chartFile));
     if (chart.known && (chartFile.empty() || !supportedChartName(chart.value).empty()))
         release.chart = chart.value;
+}
+
+/// Applies the --set flags of `command` in Helm's order of precedence.
+void addSettingFlags(const shell::ShellCommand& command, HelmRelease& release)
+{
+    for (const SourceValue& setting : optionValues(command, {"--set-json"})) {
+        const auto equals = setting.value.find('=');
+        const std::string path = setting.value.substr(0, equals), text = setting.value.substr(equals + 1);
+        if (!setting.known || equals == std::string::npos || path.find_first_of("{[\\") != std::string::npos ||
+            !json::parse(text)) {
+            release.unappliedSettings.push_back({.value = "--set-json=" + setting.value, .location = setting.location});
+            continue;
+        }
+        std::string nested = "{" + path + ": ";
+        replaceAll(nested, ".", ": {");
+        ValuesLayer& layer = release.layers.emplace_back();
+        layer.document.location = {.file = setting.location.file};
+        layer.values.line = setting.location.line;
+        layer.values = parseSnippetAt(nested + text + std::string(splitAt(path, '.').size(), '}'), layer.values);
+    }
+    for (const SourceValue& settings : optionValues(command, {"--set", "--set-string"})) {
+        std::string setting;
+        for (const std::string& part : splitAt(settings.value, ',')) {
+            setting += (setting.empty() ? "" : ",") + part;
+            if (setting.ends_with('\\') || std::ranges::count(setting, '{') > std::ranges::count(setting, '}'))
+                continue; // the comma belongs to the value
+            if (const auto equals = setting.find('='); equals != std::string::npos)
+                addSetting(release, setting.substr(0, equals),
+                    {.value = setting.substr(equals + 1),
+                        .location = settings.location,
+                        .known = !isTemplate(setting)});
+            setting.clear();
+        }
+    }
+    for (const SourceValue& setting : optionValues(command, {"--set-literal"}))
+        release.unappliedSettings.push_back({.value = "--set-literal=" + setting.value, .location = setting.location});
+}
+
+/// Records each flag of `command` that is neither applied nor known to leave the manifests unchanged.
+void addUnknownFlagGaps(const shell::ShellCommand& command, HelmRelease& release)
+{
+    static const Regex known = *Regex::compileAnchored(
+        "-[fin]|--(values|set|set-string|set-json|set-literal|namespace|version|repo|reuse-values|reset-values|"
+        "install|create-namespace|wait.*|timeout|atomic|rollback-on-failure|cleanup-on-fail|force.*|debug|dry-run|"
+        "kube.*|history-max|description|labels|dependency-update|skip-crds|no-hooks|hide-notes|devel)");
+    for (const SourceValue& word : command.words)
+        if (const auto flag = word.value.substr(0, word.value.find('='));
+            flag.size() > 1 && flag.starts_with('-') && !known.matches(flag))
+            release.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .aspect = ServerAspect::All,
+                .location = word.location,
+                .text = formatText(I18n::tr("HA Lab does not apply %1."), {flag})});
 }
 
 void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
@@ -62,14 +118,10 @@ void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
         if (std::ranges::find(command.words, "--reuse-values", &SourceValue::value) != command.words.end())
             addLayer(release, documentOf(input, {}), "--reuse-values");
         for (const SourceValue& file : files)
-            addValuesFile(input, release, command.folder, file);
-        for (const SourceValue& settings : optionValues(command, {"--set", "--set-string"}))
-            for (const std::string& setting : splitAt(settings.value, ','))
-                if (const auto equals = setting.find('='); equals != std::string::npos)
-                    addSetting(release, setting.substr(0, equals),
-                        {.value = setting.substr(equals + 1),
-                            .location = settings.location,
-                            .known = !isTemplate(setting)});
+            for (const std::string& name : splitAt(file.value, ','))
+                addValuesFile(input, release, command.folder, {.value = name, .location = file.location});
+        addSettingFlags(command, release);
+        addUnknownFlagGaps(command, release);
     }
 }
 
@@ -158,7 +210,8 @@ HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
     if (root == nullptr || root->kind != yaml::Node::Kind::Map)
         return out;
     const std::string stack = "kube-prometheus-stack";
-    out.subcharts = readSubcharts(input, folderOf(name));
+    if (!isVendoredChart(input, folderOf(name)))
+        out.subcharts = readSubcharts(input, folderOf(name));
     if (out.subcharts.empty())
         out.subcharts = {{.chart = stack, .valuesKey = stack, .version = {}}};
     if (std::ranges::none_of(
@@ -168,6 +221,8 @@ HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
     if (out.chart.empty() && fileNameOf(name).find("values") == std::string_view::npos)
         return {};
     out.location = {.file = name};
+    if (const auto chartFile = resolvePath(folderOf(name), "Chart.yaml"); input.files.contains(chartFile))
+        out.chartFile = chartFile;
     out.layers = {{.document = document, .values = *root}};
     return out;
 }
@@ -244,7 +299,8 @@ void addReleasesOfFiles(DeploymentInput& input, std::vector<HelmRelease>& out)
     for (const std::string& name : names) {
         auto candidate = releaseOfFile(input, name);
         if (!candidate.layers.empty() &&
-            (fileNameOf(name) != "values.yaml" || !isVendoredChart(input, folderOf(name))) &&
+            (fileNameOf(name) != "values.yaml" || name == rootFolderOf(input.files) + "values.yaml" ||
+                !isVendoredChart(input, folderOf(name))) &&
             !(fileNameOf(folderOf(name)) == "ci" && isVendoredChart(input, folderOf(folderOf(name)))))
             files.push_back(std::move(candidate));
         else if (!candidate.chart.empty() && fileNameOf(name) == "values.yaml")
@@ -284,6 +340,19 @@ void addReleasesOfFiles(DeploymentInput& input, std::vector<HelmRelease>& out)
     }
 }
 
+/// Adds a release for each of the user's own charts that nothing installs. Only the real Helm can read those.
+void addReleasesOfCharts(DeploymentInput& input, std::vector<HelmRelease>& out)
+{
+    for (const auto& file : input.files) {
+        const std::string folder = folderOf(file.first);
+        if (fileNameOf(file.first) != "Chart.yaml" || !hasServerTemplates(input, folder) ||
+            isVendoredChart(input, folder) || std::ranges::find(out, file.first, &HelmRelease::chartFile) != out.end())
+            continue;
+        out.emplace_back().location = {.file = file.first};
+        loadLocalChart(input, out.back(), folder);
+    }
+}
+
 } // namespace
 
 std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName)
@@ -292,6 +361,8 @@ std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std:
     addReleasesOfScripts(input, releases);
     addReleasesOfHelmfiles(input, releases);
     addReleasesOfFiles(input, releases);
+    if (input.options.render)
+        addReleasesOfCharts(input, releases);
     std::vector<ManifestCluster> out;
     std::map<std::string, int> counts; // number of sites per file
     std::set<std::string> seen; // a script may install the same release in two branches
@@ -299,7 +370,7 @@ std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std:
         std::string fingerprint = release.chart;
         std::string file = release.location.file;
         for (ValuesLayer& layer : release.layers) {
-            if (release.name.empty())
+            if (release.name.empty() && !input.options.render)
                 markReleaseNameUnknown(layer.values);
             fingerprint += canonicalYaml(layer.values);
             if (layer.document.root) {
@@ -314,7 +385,7 @@ std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std:
         const int count = ++counts[file];
         out.push_back(
             {.site = "helm:" + file + (count > 1 ? " " + std::to_string(count) : ""), .objects = {}, .file = file});
-        installRelease(std::move(release), out.back(), input.deployment.ignoredSettings);
+        installRelease(input, std::move(release), out.back());
     }
     return out;
 }

@@ -1,6 +1,7 @@
 #include "deploy/sources/kubernetes/manifest.h"
 
 #include "base/base64.h"
+#include "base/regex.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -70,6 +71,21 @@ std::vector<Manifest> manifestsOf(const SourceDocument& document)
     if (document.root)
         addManifests(document, document.root, out, 0);
     return out;
+}
+
+ServerSyntax syntaxOf(const Manifest& manifest)
+{
+    static const Regex version = *Regex::compile(R"(-([^a-z].*|v\d.*)?$)");
+    const auto label = manifest.labels.find(manifest.labels.contains("chart") ? "chart" : "helm.sh/chart");
+    const std::string chart = label == manifest.labels.end() ? std::string() : version.replaceAll(label->second, "");
+    if (manifest.kind == "Prometheus" || manifest.kind == "Alertmanager")
+        return chart == "kube-prometheus-stack" ? ServerSyntax::StackChart : ServerSyntax::Operator;
+    if (chart == "prometheus")
+        return ServerSyntax::PrometheusChart;
+    if (chart == "alertmanager")
+        return ServerSyntax::AlertmanagerChart;
+    return manifest.kind == "Deployment" || manifest.kind == "StatefulSet" ? ServerSyntax::Workload
+                                                                           : ServerSyntax::Other;
 }
 
 bool looksLikeManifest(std::string_view text)

@@ -36,6 +36,8 @@ struct Manifest {
 /// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.
 std::map<std::string, SourceDocument> filesOf(const Manifest& manifest);
 
+/// Returns the syntax in which the user changes the servers of `manifest`. A chart is recognized by its labels.
+ServerSyntax syntaxOf(const Manifest& manifest);
 /// Returns the objects in `document`, expanding Lists. The result is empty if it is not a manifest.
 std::vector<Manifest> manifestsOf(const SourceDocument& document);
 

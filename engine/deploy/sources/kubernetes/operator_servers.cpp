@@ -309,6 +309,7 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         DeployedServer server = prototype;
         server.kind = kind;
         server.isOperatorManaged = true;
+        server.syntax = syntaxOf(manifest);
         server.name = uniqueServerName(site, name, manifest.nameSpace);
         server.site = site.cluster.site;
         server.resource = site.deployment.resources.back().name;

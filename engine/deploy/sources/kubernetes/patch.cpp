@@ -44,6 +44,14 @@ std::string mergeKeyValue(const Node& item, std::string_view mergeKey)
 
 void mergeItems(Node& base, const Node& patch, std::string_view mergeKey)
 {
+    const auto isReplaceDirective = [](const Node& item) {
+        return item.members.size() == 1 && memberText(&item, "$patch") == "replace";
+    };
+    if (std::ranges::any_of(patch.items, isReplaceDirective)) {
+        replaceKeepingPosition(base, patch);
+        std::erase_if(base.items, isReplaceDirective);
+        return;
+    }
     for (const Node& item : patch.items) {
         const std::string itemId = mergeKeyValue(item, mergeKey);
         const auto found = std::ranges::find_if(

@@ -150,7 +150,7 @@ std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestClust
                     .objects = {},
                     .isComplete = false,
                     .file = release.location.file});
-        installRelease(release, isDuplicate ? extraClusters.back() : cluster, input.deployment.ignoredSettings);
+        installRelease(input, release, isDuplicate ? extraClusters.back() : cluster);
     }
     return extraClusters;
 }

@@ -46,6 +46,7 @@ Manifest makeChartObject(const HelmRelease& release, std::string_view group, std
     out.name = out.originalName = name;
     out.nameSpace = release.nameSpace;
     out.labels["release"] = release.name;
+    out.labels["helm.sh/chart"] = release.chart;
     out.location = locationOf(locationNode, release.document.location.file);
     out.root = std::make_shared<const yaml::Node>(std::move(root));
     return out;

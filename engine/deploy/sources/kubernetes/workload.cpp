@@ -212,6 +212,7 @@ void addPods(ClusterContext& site, const Manifest& manifest, const yaml::Node& p
         DeployedServer server = makePodServer(site, manifest, pod, container, identity, volumes);
         server.gaps.insert(server.gaps.end(), count.gaps.begin(), count.gaps.end());
         server.names = podDnsNames(site, manifest, &pod, identity);
+        server.syntax = syntaxOf(manifest);
         if (isTrue(memberOf(&pod, "hostNetwork")))
             server.names.emplace_back("localhost"); // it shares the network of its machine
         if (out.hasResource)

@@ -1,0 +1,28 @@
+#pragma once
+
+// Supplies what a drill needs but repositories often lack, because it is secret or generated. Each function changes a
+// copy of the deployment, and adds a sentence for the top of the report to `caveats`.
+
+#include "deploy/sources/source.h"
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// Gives each server whose configuration was not read a file of `input` that looks like its source, such as
+/// alertmanager.yml.example. An Alertmanager without such a file gets a single route.
+void supplyConfigurations(const DeploymentInput& input, Deployment& deployment, std::vector<std::string>& caveats);
+/// Fills in the placeholders and blanked secrets that keep a configuration from loading. Real mistakes remain.
+void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& caveats);
+/// Adds webhooks if no receiver of any Alertmanager has an integration.
+void supplyReceivers(Deployment& deployment, std::vector<std::string>& caveats);
+/// Adds an alert for each route if no Prometheus has one other than a heartbeat. Returns true if it did.
+bool supplyRules(Deployment& deployment, std::vector<std::string>& caveats);
+
+/// Applies `change` to the YAML of the server's main configuration file, if it has one. Nodes keep their positions in
+/// the user's file. Call readSetups() afterwards.
+void editConfiguration(DeployedServer& server, const std::function<void(yaml::Node& root)>& change);
+
+} // namespace halab::deploy

@@ -1,0 +1,24 @@
+#pragma once
+
+// Divides the servers of a repository into the deployments that can run by themselves.
+
+#include "check/deployment_view.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// Servers that work together. The file of the first one names the deployment.
+using DeploymentCandidate = std::vector<const DeployedServer*>;
+
+/// Returns the deployments in `input`. An Alertmanager that is defined apart from any Prometheus can be in several.
+std::vector<DeploymentCandidate> findDeploymentCandidates(
+    const DeploymentInput& input, const lint::DeploymentView& view);
+
+/// Returns the file that the user starts or applies to get `server`, such as its kustomization.
+const std::string& entryFileOf(const DeploymentInput& input, const DeployedServer& server);
+
+bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind);
+
+} // namespace halab::deploy
