@@ -89,7 +89,8 @@ private:
         if (web != nullptr && web->originIfKnown == ValueOrigin::Read && !web->value.empty() &&
             !m_view.deployment().isRunning)
             addGap(ServerAspect::Other, {}, web->location,
-                I18n::tr("HA Lab does not check whether others have the passwords and certificates for this server."));
+                I18n::tr(
+                    "HA Lab does not check whether all others have the passwords and certificates for this server."));
         const WorkloadResource* resource = m_view.resourceOf(m_server);
         if (resource != nullptr && resource->isKubernetes && resource->replicas.value_or(1) > 1 &&
             (resource->antiAffinity == WorkloadResource::AntiAffinity::Unknown ||

@@ -1,13 +1,11 @@
 // Lint rules for notifications that reach nobody.
 
-#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/url.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::deploy::lint {
 
@@ -34,15 +32,6 @@ void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
                 return; // one finding is enough
             }
     }
-}
-
-/// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
-bool isDiscardReceiverName(std::string_view name)
-{
-    constexpr std::array<std::string_view, 9> words{
-        "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
-    const std::string lower = lowerAscii(std::string(name));
-    return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
 }
 
 bool hasEmptyReceiver(const AlertmanagerSetup& setup, const DeployedRoute& route)

@@ -22,6 +22,14 @@ extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, peerTime
     peerWaitExceedsGroupInterval;
 // receivers.cpp: receivers that do not reach a person
 extern const LintRule leftoverLabReceiver, nobodyIsNotified;
+// routing.cpp: alerts that the configuration keeps from their receivers
+extern const LintRule receiverUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
+// sending.cpp: notifications that cannot be sent
+extern const LintRule templateUndefined, receiverOnLocalhost;
+// unscraped_series.cpp: alerts on series that no server stores
+extern const LintRule seriesNotScraped;
+// web_access.cpp: connections that an Alertmanager does not accept
+extern const LintRule alertsNotAccepted;
 // discontinued_services.cpp: integrations whose service is being discontinued
 extern const LintRule opsgenieEnds, teamsWebhooksEnded;
 // heartbeat.cpp: the always-firing alert that shows that monitoring works

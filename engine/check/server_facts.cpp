@@ -1,11 +1,13 @@
 #include "check/server_facts.h"
 
+#include "base/ascii.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/url.h"
 #include "host/address.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 namespace halab::deploy::lint {
@@ -246,6 +248,25 @@ std::string kindName(ServerKind kind, std::size_t count)
     if (kind == ServerKind::Prometheus)
         return count == 1 ? "Prometheus" : I18n::tr("Prometheus servers");
     return count == 1 ? "Alertmanager" : "Alertmanagers";
+}
+
+bool isDiscardReceiverName(std::string_view name)
+{
+    constexpr std::array<std::string_view, 9> words{
+        "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
+    const std::string lower = lowerAscii(std::string(name));
+    return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
+}
+
+bool isPagingSeverity(std::string_view severity) { return severity == "critical" || severity == "page"; }
+
+bool wereAllRulesRead(const Deployment& deployment)
+{
+    const auto lacksConfiguration = [](const DeployedServer* server) { return !server->prometheus; };
+    return std::ranges::none_of(deployment.serversOfKind(ServerKind::Prometheus), lacksConfiguration) &&
+        std::ranges::none_of(gapsOf(deployment), [](const GapWithServers& listed) {
+            return listed.gap.aspect == ServerAspect::Rules || listed.gap.key == "defaultRules";
+        });
 }
 
 } // namespace halab::deploy::lint

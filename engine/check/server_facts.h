@@ -66,4 +66,13 @@ std::string kindName(ServerKind kind, std::size_t count);
 /// Returns true for a Prometheus in agent mode, which only forwards samples and has no rules.
 bool isAgent(const DeployedServer& server);
 
+/// Returns true if every Prometheus' alerting rules were read, including a chart's default rules.
+bool wereAllRulesRead(const Deployment& deployment);
+
+/// Returns true for a value of the `severity` label that is meant to wake somebody.
+bool isPagingSeverity(std::string_view severity);
+
+/// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
+bool isDiscardReceiverName(std::string_view name);
+
 } // namespace halab::deploy::lint

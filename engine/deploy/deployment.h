@@ -128,6 +128,8 @@ struct DeployedServer {
     /// The ports through which peers can reach this Alertmanager's gossip listener, as set by a NetworkPolicy, a
     /// Service or a port mapping. Empty if access is not restricted.
     std::vector<PublishedPort> gossipIngressPorts;
+    /// The NetworkPolicy that keeps a Prometheus from this Alertmanager's web port, by the name of the Prometheus.
+    std::map<std::string, SourceLocation> blockedSenders = {};
     /// Whether the server can detect its own gossip address without --cluster.advertise-address. Only an address that
     /// its peers can reach counts.
     Tristate detectsOwnAddress = Tristate::Unknown;

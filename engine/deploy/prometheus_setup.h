@@ -26,6 +26,21 @@ struct TargetSources {
     bool isFileSdComplete = false; ///< True if all file_sd files were read and no other service discovery is used.
 };
 
+/// A port of a Prometheus or Alertmanager pod that a ServiceMonitor or PodMonitor selects.
+struct MonitorTarget {
+    std::string server; ///< See DeployedServer::name.
+    model::Labels labels; ///< The target's labels after the operator's and the monitor's relabelling.
+    bool isSidecar = false; ///< The port belongs to another container, so it lacks the server's metrics.
+};
+
+/// One entry of the `endpoints` of a ServiceMonitor or PodMonitor.
+struct MonitorEndpoint {
+    std::vector<MonitorTarget> targets = {};
+    std::string path = {}; ///< Empty if a chart derives it from the server's route prefix.
+    std::optional<Duration> interval = {};
+    prometheus::RelabelConfigs metricRelabelling = {};
+};
+
 struct ScrapeJob {
     SourceValue name;
     TargetSources targets;
@@ -37,6 +52,8 @@ struct ScrapeJob {
     std::string metricsPath = "/metrics";
     SourceLocation location;
     bool isSharded = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
+    /// The endpoints at which a monitor finds servers of the deployment. std::nullopt if the files do not show them.
+    std::optional<std::vector<MonitorEndpoint>> monitorEndpoints = std::vector<MonitorEndpoint>();
 };
 
 /// One entry of `alerting.alertmanagers`.
@@ -46,6 +63,7 @@ struct AlertmanagerTargets {
     /// The value of `api_version`. If empty, the release's default applies, which is v2 except in old releases.
     SourceValue apiVersion;
     bool relabelsTargets = false; ///< True if relabel_configs may rewrite the targets.
+    std::string discoveryProblem = {}; ///< Why this entry finds no Alertmanager. Empty if it may find one.
     /// The alert_relabel_configs of this `alertmanagers` entry. They apply after the global alert relabelling.
     /// Supported since Prometheus 2.51.
     prometheus::RelabelConfigs alertRelabelling;

@@ -41,6 +41,8 @@ struct ClusterNodes {
     /// Sentences for the user that describe which faults the lab reproduces, and how the lab differs from the real
     /// deployment.
     std::vector<std::string> notes;
+    std::vector<std::string> guesses; ///< The notes about guesses that decide whether any alert arrives.
+    std::set<std::string> proxiedReceivers; ///< See lab::drill::DrillCluster::proxiedReceivers.
 
     /// Returns the node that represents `server`, or nullptr.
     lab::NodeSpec* nodeFor(const std::string& server);

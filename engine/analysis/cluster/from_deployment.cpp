@@ -67,8 +67,10 @@ void addGapNotes(Deployment deployment, std::vector<std::string>& notes)
 
 } // namespace
 
-Result<ClusterNodes> DeploymentTranslator::run(const std::vector<std::string>& earlierNotes)
+Result<ClusterNodes> DeploymentTranslator::run(
+    const std::vector<std::string>& earlierNotes, std::vector<std::string> guesses)
 {
+    m_guesses = std::move(guesses);
     HALAB_TRY(addServers());
     if (m_nodes.empty())
         return fail(ErrorKind::NotFound, "it contains neither a Prometheus nor an Alertmanager");
@@ -103,7 +105,10 @@ Result<ClusterNodes> DeploymentTranslator::run(const std::vector<std::string>& e
     out.settlingTime = settlingTimeOf(m_input.deployment);
     out.notes = std::move(m_faultNotes);
     out.notes.insert(out.notes.end(), earlierNotes.begin(), earlierNotes.end());
+    out.notes.insert(out.notes.end(), m_guesses.begin(), m_guesses.end());
     out.notes.insert(out.notes.end(), m_notes.begin(), m_notes.end());
+    out.guesses = std::move(m_guesses);
+    out.proxiedReceivers = std::move(m_proxiedReceivers);
     return out;
 }
 
@@ -124,15 +129,18 @@ Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
     std::vector<std::string> notes;
     translation::addUnreproducedFaultNotes(findings, notes);
     translation::addGapNotes(deployment, notes);
-    auto withFiles = withOperatorFiles(deployment, notes);
-    auto cluster = translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes);
+    std::vector<std::string> guesses;
+    auto withFiles = withOperatorFiles(deployment, notes, guesses);
+    auto cluster =
+        translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes, std::move(guesses));
     const auto secrets = findSecrets(deployment);
     if (!cluster) {
         cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
         return cluster;
     }
-    for (std::string& note : cluster->notes)
-        note = redact::redactMessage(note, secrets);
+    for (auto* sentences : {&cluster->notes, &cluster->guesses})
+        for (std::string& note : *sentences)
+            note = redact::redactMessage(note, secrets);
     return cluster;
 }
 

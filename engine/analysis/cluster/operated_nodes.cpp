@@ -73,7 +73,8 @@ std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vect
 /// Replaces platform service discovery of Alertmanagers with a static list, because a lab has no platform to query.
 /// Applies only if `server` has a single `alertmanagers` entry that relies on such discovery alone. The list has the
 /// Alertmanagers of the same site, such as the same Compose project or Kubernetes cluster.
-void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
+void replaceAlertmanagerDiscovery(
+    const Deployment& deployment, DeployedServer& server, std::vector<std::string>& guesses)
 {
     const auto& entries = server.prometheus->alertmanagers;
     const auto isPlatformDiscovery = [](const SourceValue& discovery) {
@@ -105,19 +106,21 @@ void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& 
     if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", quoteYaml) + "]}]}", {}) ||
         (!retainedYaml.empty() && !file->addMembers(path, retainedYaml, {})))
         return;
-    notes.push_back(guessedTargetsNote(entries.front(), targets));
+    guesses.push_back(guessedTargetsNote(entries.front(), targets));
     document = makeDocument(edit::textOf(file->lines()), document.location);
     server.prometheus.reset();
 }
 
 std::string formatAlertingSection(
-    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& notes)
+    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& guesses)
 {
     const PrometheusSetup& setup = *server.prometheus;
     const bool hasStaticTargets = std::ranges::any_of(
         setup.alertmanagers, [](const auto& entry) { return !entry.targets.staticTargets.empty(); });
     std::string items;
     for (const AlertmanagerTargets& entry : setup.alertmanagers) {
+        if (!entry.discoveryProblem.empty())
+            continue;
         std::vector<std::string> targets;
         targets.reserve(entry.targets.staticTargets.size());
         for (const SourceValue& target : entry.targets.staticTargets)
@@ -126,7 +129,7 @@ std::string formatAlertingSection(
             for (const DeployedServer* alertmanager : deployment.serversOfKind(ServerKind::Alertmanager))
                 targets.push_back(webHostAndPort(*alertmanager));
         if (!entry.targets.discoveryKeys.empty() || entry.relabelsTargets || !entry.isAlertRelabellingKnown)
-            notes.push_back(guessedTargetsNote(entry, targets));
+            guesses.push_back(guessedTargetsNote(entry, targets));
         if (!targets.empty())
             items += "  - path_prefix: " + quoteYaml(entry.pathPrefix.empty() ? "/" : entry.pathPrefix) +
                 "\n    static_configs:\n    - targets:\n      - " + joined(targets, "\n      - ", quoteYaml) + "\n";
@@ -136,33 +139,27 @@ std::string formatAlertingSection(
         (items.empty() ? "" : "  alertmanagers:\n" + items);
 }
 
-/// Returns static scrape configs that replace a self-monitoring ServiceMonitor of kube-prometheus-stack. Returns an
-/// empty string if `job` is not such a monitor. The monitor is named after the Kubernetes resource of the servers that
-/// it scrapes. It scrapes two ports of each pod under one job.
-std::string formatChartMonitorJobs(const Deployment& deployment, const ScrapeJob& job)
+/// Returns a static scrape config for the servers that one endpoint of a ServiceMonitor or PodMonitor finds.
+std::string formatMonitorJob(const Deployment& deployment, const std::string& name, const MonitorEndpoint& endpoint)
 {
-    std::string servers, reloaders, path;
-    for (const DeployedServer& server : deployment.servers) {
-        // With cleanPrometheusOperatorObjectNames, only the monitor's name ends with the program's name.
-        const bool isMonitoredByJob = server.resource.ends_with("/" + job.name.value) ||
-            (server.resource + "-" + server.resource.substr(0, server.resource.find('/')))
-                .ends_with("/" + job.name.value);
-        if (!server.isOperatorManaged || !isMonitoredByJob || !job.targets.staticTargets.empty())
+    // The server answers in place of its sidecar, which contributes only `up`.
+    const bool isSidecar = endpoint.targets.front().isSidecar;
+    std::string path = endpoint.path, groups;
+    for (const MonitorTarget& target : endpoint.targets) {
+        const DeployedServer* server = deployment.server(target.server);
+        if (server == nullptr)
             continue;
-        const auto item = [&](const std::string& extraLabels) {
-            return "  - targets: [" + quoteYaml(webHostAndPort(server)) +
-                "]\n    labels: {job: " + quoteYaml(job.name.value) + ", pod: " + quoteYaml(server.name) + ", " +
-                extraLabels + "}\n";
-        };
-        servers += item("endpoint: http-web");
-        reloaders += item("endpoint: reloader-web, instance: '" + server.name + ":8080'");
-        path = "\n  metrics_path: " + quoteYaml(lint::webPathOf(server) + "/metrics") + "\n";
+        if (endpoint.path.empty() || isSidecar)
+            path = lint::webPathOf(*server) + "/metrics";
+        groups += "  - targets: [" + quoteYaml(webHostAndPort(*server)) + "]\n    labels:\n";
+        for (const auto& [label, value] : target.labels)
+            groups += "      " + quoteYaml(std::string(label)) + ": " + quoteYaml(std::string(value)) + "\n";
     }
-    if (servers.empty())
-        return {};
-    return "- job_name: " + quoteYaml(job.name.value) + path + "  static_configs:\n" + servers +
-        "- job_name: " + quoteYaml(job.name.value + "-reloader") + path +
-        "  metric_relabel_configs: [{action: drop}]\n  static_configs:\n" + reloaders;
+    const std::string rules =
+        isSidecar ? "  - action: drop\n" : joined(endpoint.metricRelabelling, "", formatRelabelItem);
+    return "- job_name: " + quoteYaml(name) + "\n  metrics_path: " + quoteYaml(path) + "\n" +
+        (endpoint.interval ? "  scrape_interval: " + formatDuration(*endpoint.interval) + "\n" : "") +
+        (rules.empty() ? "" : "  metric_relabel_configs:\n" + rules) + "  static_configs:\n" + groups;
 }
 
 std::string formatScrapeConfigs(
@@ -170,10 +167,13 @@ std::string formatScrapeConfigs(
 {
     std::string out;
     std::set<std::string> omittedJobs;
+    int monitorCount = 0;
     for (const ScrapeJob& job : server.prometheus->jobs) {
-        const std::string text = formatChartMonitorJobs(deployment, job);
-        out += text;
-        if (text.empty())
+        const auto endpoints = job.monitorEndpoints.value_or(std::vector<MonitorEndpoint>());
+        for (const MonitorEndpoint& endpoint : endpoints)
+            out += formatMonitorJob(
+                deployment, "monitor/" + job.name.value + "/" + std::to_string(monitorCount++), endpoint);
+        if (endpoints.empty())
             omittedJobs.insert(job.name.value);
     }
     if (!out.empty())
@@ -186,8 +186,8 @@ std::string formatScrapeConfigs(
     yaml::Node jobs;
     for (const yaml::Node& job : itemsOf(memberOf(root, "scrape_configs"))) {
         const std::string name = scalarOf(memberOf(&job, "job_name"), {}).value;
-        omittedJobs.erase(name);
-        if (out.empty() || name != "monitoring") // That job would scrape the servers a second time.
+        // Exports replace the monitors with one job of this name.
+        if (omittedJobs.erase(name) > 0 || name != "monitoring")
             jobs.items.push_back(job);
     }
     if (!omittedJobs.empty())
@@ -224,7 +224,8 @@ std::string formatRemainingRules(const PrometheusSetup& setup, const PrometheusS
 
 /// Generates prometheus.yml and the rule files for a Prometheus that has no configuration file. Sets --config.file to
 /// the generated prometheus.yml.
-void generatePrometheusFiles(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
+void generatePrometheusFiles(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes,
+    std::vector<std::string>& guesses)
 {
     const auto add = [&](const std::string& name, const std::string& text) {
         server.files.push_back({.path = operatorConfigFolder + name,
@@ -258,8 +259,8 @@ void generatePrometheusFiles(const Deployment& deployment, DeployedServer& serve
             names += "- " + std::string(fileNameOf(file.path)) + "\n";
     add("prometheus.yml",
         "# Generated from the resources of prometheus-operator.\n" + formatGlobalSection(*server.prometheus) + "\n" +
-            formatAlertingSection(deployment, server, notes) + (names.empty() ? "" : "\nrule_files:\n" + names) + "\n" +
-            formatScrapeConfigs(deployment, server, notes));
+            formatAlertingSection(deployment, server, guesses) + (names.empty() ? "" : "\nrule_files:\n" + names) +
+            "\n" + formatScrapeConfigs(deployment, server, notes));
     if (!server.prometheus->remoteWriteLocations.empty())
         notes.push_back(I18n::tr("Remote write and the Thanos sidecar are left out."));
     std::erase_if(server.flags, [](const ServerFlag& flag) { return flag.name == "config.file"; });
@@ -270,16 +271,17 @@ void generatePrometheusFiles(const Deployment& deployment, DeployedServer& serve
 
 } // namespace
 
-Deployment withOperatorFiles(const Deployment& deployment, std::vector<std::string>& notes)
+Deployment withOperatorFiles(
+    const Deployment& deployment, std::vector<std::string>& notes, std::vector<std::string>& guesses)
 {
     Deployment out = deployment;
     for (DeployedServer& server : out.servers) {
         if (server.prometheus && mainConfigFile(server) == nullptr)
-            generatePrometheusFiles(deployment, server, notes);
+            generatePrometheusFiles(deployment, server, notes, guesses);
         else if (!server.operatorGeneratedFiles.empty())
             server.files = server.operatorGeneratedFiles;
         else if (server.prometheus && !deployment.isRunning)
-            replaceAlertmanagerDiscovery(deployment, server, notes);
+            replaceAlertmanagerDiscovery(deployment, server, guesses);
     }
     readSetups(out);
     return out;

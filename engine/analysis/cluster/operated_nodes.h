@@ -13,6 +13,8 @@ namespace halab::deploy {
 /// Returns a copy of `deployment` with the configuration files that prometheus-operator would generate. Where
 /// Prometheus would discover the deployment's own servers, the files list them as static targets. Appends to `notes`
 /// how the result differs from the real deployment.
-Deployment withOperatorFiles(const Deployment& deployment, std::vector<std::string>& notes);
+/// `guesses` gets a sentence for each list of Alertmanagers that had to be guessed.
+Deployment withOperatorFiles(
+    const Deployment& deployment, std::vector<std::string>& notes, std::vector<std::string>& guesses);
 
 } // namespace halab::deploy

@@ -320,7 +320,7 @@ std::string expandUrlVariables(std::string text, std::vector<std::string>& notes
 
 std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken)
 {
-    static constexpr std::size_t lengthMax = 50; // Leaves space for a numeric suffix.
+    static constexpr std::size_t lengthMax = 60; // Leaves space for a numeric suffix.
     const auto isAllowed = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
             c == '.';

@@ -3,7 +3,11 @@
 #include "analysis/cluster/server_node.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "check/sending.h"
 #include "cluster/nodes/kinds.h"
+#include "deploy/paths.h"
+#include "deploy/setups.h"
+#include "deploy/yaml_values.h"
 #include "host/address.h"
 #include "host/kernel/aliases.h"
 
@@ -133,10 +137,30 @@ std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::v
             node.plays = formatText(I18n::tr("%1 of other jobs"), {formatTargetCount(sharedTargetCount)});
     }
     for (const NodeSpec& node : out)
-        notes.push_back(
-            formatText(I18n::tr("%1 stands in for %2. It answers scrapes until you stop it, without the real metrics."),
-                {node.name, node.plays}));
+        notes.push_back(formatText(
+            I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics."), {node.name, node.plays}));
     return out;
+}
+
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, std::vector<std::string>& notes)
+{
+    const ServerFile* main = configurationFile(server);
+    if (main == nullptr || lint::wereAllTemplatesRead(server))
+        return;
+    std::set<std::string> names;
+    for (const SourceValue& name : lint::findUndefinedTemplates(server))
+        names.insert(name.value);
+    const auto& patterns = itemsOf(memberOf(main->document.root.get(), "templates"));
+    if (names.empty() || patterns.empty())
+        return;
+    std::string path = resolvePath(folderOf(main->path), patterns.front().scalar);
+    replaceAll(path, "*", "stand-in");
+    for (const std::string& name : names)
+        node.files[path] += "{{ define \"" + name + "\" }}stand-in{{ end }}\n";
+    node.originalFiles[path] = node.files[path];
+    node.sources.emplace(path, "conf/stand-ins/" + std::string(fileNameOf(path)));
+    notes.push_back(
+        formatText(I18n::tr("These templates were not read, and are assumed to exist: %1."), {joinAbbreviated(names)}));
 }
 
 } // namespace halab::deploy

@@ -3,6 +3,7 @@
 // Creates the nodes that stand in for what cannot run in a lab: notification services and scrape targets.
 
 #include "cluster/nodes/services.h"
+#include "deploy/deployment.h"
 #include "exercise/exercise.h"
 
 #include <map>
@@ -25,5 +26,8 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
 std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::vector<Endpoint>>& jobs,
     std::set<std::string>& taken, std::vector<std::string>& notes);
+
+/// Defines the templates that the receivers of `server` use and that may be in files which were not read.
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

@@ -57,8 +57,8 @@ public:
     }
 
     /// Converts the deployment into lab nodes. The result's notes are in this order: the deployment's faults,
-    /// `earlierNotes`, and the ways in which the lab differs from the deployment.
-    Result<ClusterNodes> run(const std::vector<std::string>& earlierNotes);
+    /// `earlierNotes`, `guesses`, and the ways in which the lab differs from the deployment.
+    Result<ClusterNodes> run(const std::vector<std::string>& earlierNotes, std::vector<std::string> guesses);
 
 private:
     /// An address that a Prometheus uses but at which nothing listens.
@@ -75,6 +75,8 @@ private:
     /// Adds a copy of `node` for each instance that `server` represents.
     void addInstances(const DeployedServer& server, const NodeSpec& node);
     void connectAlerts(const DeployedServer& server);
+    /// Cuts the links to the Alertmanagers at `address` that do not accept the alerts of `entry`.
+    void blockRefusedAlerts(const DeployedServer& server, const AlertmanagerTargets& entry, const SourceValue& address);
     void connectScrapes(const DeployedServer& server);
     void connectAlertmanager(const DeployedServer& server);
     /// If the server's real peers are unknown, sets --cluster.peer of `node` to all members of the server's replica
@@ -159,6 +161,11 @@ private:
     /// Notes for the user. m_faultNotes describes the deployment's faults. m_notes describes how the lab differs from
     /// the deployment.
     std::vector<std::string> m_faultNotes, m_notes;
+    std::vector<std::string> m_guesses; ///< See ClusterNodes::guesses.
+    /// The machines of the proxies through which each notification host is reached. An empty name stands for a direct
+    /// connection or an unknown machine.
+    std::map<std::string, std::set<std::string>> m_proxyMachines;
+    std::set<std::string> m_proxiedReceivers;
 };
 
 } // namespace halab::deploy::translation

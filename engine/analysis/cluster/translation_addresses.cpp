@@ -8,6 +8,7 @@
 #include "analysis/cluster/translation.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "check/web_access.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "host/kernel/aliases.h"
@@ -142,8 +143,9 @@ AddressResolution DeploymentTranslator::resolveAddress(
         }
     }
     if (isGuess && out == AddressResolution::Found)
-        m_notes.push_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
-            {address.value, lint::formatServerNames(servers)}));
+        (purpose == AddressPurpose::Alerts ? m_guesses : m_notes)
+            .push_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
+                {address.value, lint::formatServerNames(servers)}));
     return out;
 }
 
@@ -169,6 +171,27 @@ bool DeploymentTranslator::addBalancer(const DeployedServer& from, const SourceV
     return true;
 }
 
+void DeploymentTranslator::blockRefusedAlerts(
+    const DeployedServer& server, const AlertmanagerTargets& entry, const SourceValue& address)
+{
+    if (m_input.deployment.isRunning) // Running servers have already reported what works.
+        return;
+    for (const DeployedServer* alertmanager :
+        m_view.resolveAddress(server, address, ServerKind::Alertmanager).servers) {
+        const auto access = lint::checkAlertAccess(server, entry, *alertmanager);
+        if (access.isAccepted == Tristate::Unknown)
+            m_guesses.push_back(
+                I18n::tr("Prometheus is assumed to have the password or certificate for the Alertmanagers."));
+        if (access.isAccepted != Tristate::No)
+            continue;
+        m_faultNotes.push_back(formatText(
+            I18n::tr("%1: %2 Here their link is cut."), {formatFileAndLine(access.location), access.problem}));
+        for (NodeSpec* from : nodesOf(server))
+            for (const NodeSpec* to : nodesOf(*alertmanager))
+                from->blocked[to->name] = lab::Blocked::All;
+    }
+}
+
 void DeploymentTranslator::connectAlerts(const DeployedServer& server)
 {
     for (const auto& entry : server.prometheus->alertmanagers) {
@@ -183,6 +206,7 @@ void DeploymentTranslator::connectAlerts(const DeployedServer& server)
                 continue;
             const AddressResolution resolution =
                 resolveAddress(server, address, ServerKind::Alertmanager, AddressPurpose::Alerts);
+            blockRefusedAlerts(server, entry, address);
             if (resolution < AddressResolution::Unknown)
                 m_unreachable.push_back({.from = &server, .address = address, .purpose = AddressPurpose::Alerts});
             else if (resolution == AddressResolution::Unknown &&

@@ -37,6 +37,12 @@ void DeploymentTranslator::addStandIns()
         std::ranges::move(makeTargetStandIns(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
         for (NodeSpec& node : nodes) {
             node.machine = machine;
+            // Nodes reach a stand-in directly, so it takes the place of its only proxy, too.
+            if (const auto& proxies = m_proxyMachines[node.plays];
+                machine.empty() && proxies.size() == 1 && !proxies.begin()->empty()) {
+                node.machine = *proxies.begin();
+                m_proxiedReceivers.insert(node.name);
+            }
             m_nodes.push_back(std::move(node));
         }
     }
@@ -60,7 +66,7 @@ void DeploymentTranslator::addMissingNodes()
         NodeSpec& node = addNode(NodeKind::Alertmanager);
         addNodeAlias(node, formatNodeAlias(node, endpointOf(address), node.webPort));
         peers.push_back(node.name + ":" + std::to_string(gossipPort));
-        m_notes.push_back(
+        m_guesses.push_back(
             formatText(I18n::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with the "
                                 "workshop's configuration."),
                 {address, node.name}));

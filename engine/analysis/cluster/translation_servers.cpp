@@ -108,6 +108,8 @@ Status DeploymentTranslator::addServers()
             std::vector<lab::NotificationEndpoint> secretServices;
             if (node->kind != lab::NodeKind::Prometheus || !lab::prometheusReleaseOf(*node).skipsLegacyKeys)
                 secretServices = addStandInSecrets(*node);
+            if (kind == ServerKind::Alertmanager)
+                addStandInTemplates(*server, *node, m_guesses);
             addInstances(*server, *node);
             addServices(*server, std::move(secretServices));
         }
@@ -117,6 +119,8 @@ Status DeploymentTranslator::addServers()
 void DeploymentTranslator::addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services)
 {
     for (lab::NotificationEndpoint& service : services) {
+        for (const std::string& proxy : service.proxyHosts)
+            m_proxyMachines[service.endpoint.host].insert(proxy.empty() ? proxy : machineAt(from, proxy));
         auto& machineServices = m_missing[machineAt(from, service.endpoint.host)].services;
         machineServices.push_back(std::move(service));
     }

@@ -2,6 +2,7 @@
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/integrations/integrations.h"
+#include "base/text.h"
 #include "base/url.h"
 
 #include <algorithm>
@@ -31,6 +32,18 @@ Endpoint integrationEndpoint(const alertmanager::IntegrationConfig& integration)
     return {};
 }
 
+std::string proxyHostOf(const alertmanager::IntegrationConfig& integration, const Endpoint& endpoint)
+{
+    const auto* http = integration.settings.block("http_config");
+    if (http == nullptr)
+        return {};
+    for (const std::string& entry : splitAt(http->text("no_proxy"), ','))
+        if (const auto suffix = trimmed(entry, " *"); !entry.empty() && endpoint.host.ends_with(suffix))
+            return {};
+    const auto url = parseUrl(http->text("proxy_url"));
+    return url ? url->host : std::string();
+}
+
 } // namespace
 
 std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml)
@@ -49,6 +62,7 @@ std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& ale
             if (entry == out.end())
                 entry = out.insert(entry, {.integration = integration.type, .endpoint = endpoint});
             entry->receivers.push_back(receiver.name);
+            entry->proxyHosts.push_back(proxyHostOf(integration, endpoint));
         }
     }
     return out;

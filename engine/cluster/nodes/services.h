@@ -13,6 +13,8 @@ struct NotificationEndpoint {
     std::string integration; ///< The type of the Alertmanager integration, such as "slack".
     Endpoint endpoint; ///< The host and port that the integration sends to, such as hooks.slack.com:443.
     std::vector<std::string> receivers = {}; ///< The names of the receivers that send there.
+    std::vector<std::string> proxyHosts =
+        {}; ///< The host of the proxy_url for each of `receivers`, or an empty string.
 };
 
 /// Returns the distinct hosts and ports to which an Alertmanager configuration sends notifications, in the order of its

@@ -1,6 +1,7 @@
 // Builds the PrometheusSetup of an operator-managed Prometheus from the resources that the operator would turn into its
 // configuration.
 
+#include "deploy/sources/kubernetes/monitor_targets.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"
@@ -123,6 +124,7 @@ void setAlerting(const ClusterContext& site, const Manifest& manifest, const yam
         targets.relabelsTargets = memberOf(&entry, "relabelings") != nullptr;
         targets.isAlertRelabellingKnown = memberOf(&entry, "alertRelabelings") == nullptr;
         addAlertmanagerTargets(site, manifest, entry, targets);
+        targets.discoveryProblem = findDiscoveryProblem(site, manifest, entry);
         setup.alertmanagers.push_back(std::move(targets));
     }
     if (const auto* additional = memberOf(spec, "additionalAlertManagerConfigs")) {
@@ -204,6 +206,8 @@ void setJobs(const ClusterContext& site, const Manifest& manifest, const yaml::N
         const Tristate isSelected = selectsResource(site.cluster, manifest, scrapeKind->selectorPrefix, object);
         if (isSelected == Tristate::Yes)
             setup.jobs.push_back(toScrapeJob(object, *objectSpec));
+        if (isSelected == Tristate::Yes && object.kind.ends_with("Monitor"))
+            setup.jobs.back().monitorEndpoints = findMonitorEndpoints(site, object);
         isAnyKnown = isAnyKnown || isSelected == Tristate::Yes;
         setup.areJobsKnown = setup.areJobsKnown && isSelected != Tristate::Unknown;
     }

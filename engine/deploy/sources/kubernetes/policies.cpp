@@ -1,4 +1,5 @@
-// Uses the Kubernetes model to determine whether NetworkPolicies let Alertmanagers gossip over both TCP and UDP.
+// Uses the Kubernetes model to determine whether NetworkPolicies let Alertmanagers gossip over both TCP and UDP, and
+// receive alerts.
 
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
@@ -14,13 +15,14 @@ namespace {
 /// Pointer to either the ingress or the egress rules of a policy.
 using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 
-/// The combined effect of the Kubernetes NetworkPolicies on Alertmanager gossip in one direction (ingress or egress).
-struct GossipFilter {
-    /// `isRestricted` is true if any NetworkPolicy may select the Alertmanager pods. `isKnown` is false if the
-    /// policies' effect on gossip is uncertain.
+/// The combined effect of the Kubernetes NetworkPolicies on traffic to an Alertmanager port in one direction (ingress
+/// or egress).
+struct PortFilter {
+    /// `isRestricted` is true if any NetworkPolicy may select the pods. `isKnown` is false if the
+    /// policies' effect is uncertain.
     bool isRestricted = false, isKnown = true;
     bool allowsTcp = true, allowsUdp = true;
-    /// The source location of the last NetworkPolicy `ports` entry that covers the gossip port. If there is no such
+    /// The source location of the last NetworkPolicy `ports` entry that covers the port. If there is no such
     /// entry, the location of the first applicable NetworkPolicy.
     SourceLocation location;
 };
@@ -49,11 +51,14 @@ std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     return policies;
 }
 
-GossipFilter evaluateGossipPolicies(ClusterContext& site, const PodGroup& pods, Direction direction, int port)
+PortFilter evaluatePolicies(
+    ClusterContext& site, const PodGroup& senders, const PodGroup& alertmanagers, Direction direction, int port)
 {
+    const k8s::Pod from = modelPods(site, senders).back(), to = modelPods(site, alertmanagers).front();
+    const bool isIngress = direction == &k8s::NetworkPolicy::ingress;
+    const PodGroup& pods = isIngress ? alertmanagers : senders;
     const auto replicas = modelPods(site, pods);
-    const k8s::Pod &from = replicas.back(), &to = replicas.front();
-    GossipFilter filter;
+    PortFilter filter;
     std::vector<k8s::NetworkPolicy> policies;
     for (const Manifest& manifest : site.cluster.objects) {
         const auto* spec = memberOf(manifest.root.get(), "spec");
@@ -63,10 +68,12 @@ GossipFilter evaluateGossipPolicies(ClusterContext& site, const PodGroup& pods, 
         std::vector<k8s::ManifestError> errors;
         const auto policy =
             k8s::readNetworkPolicy(k8s::ManifestField::forUserDeployment(spec, errors), manifest.nameSpace);
-        const Tristate isSelected = policy.selects(from) ? Tristate::Yes : selects(policy.pods, to.labels);
+        const Tristate isSelected =
+            policy.selects(replicas.back()) ? Tristate::Yes : selects(policy.pods, replicas.front().labels);
         if (!(policy.*direction) || isSelected == Tristate::No)
             continue;
-        addFieldGaps(site, pods, errors, manifest.location.file, ServerAspect::Other);
+        if (&senders == &alertmanagers) // otherwise the gaps would be recorded twice
+            addFieldGaps(site, pods, errors, manifest.location.file, ServerAspect::Other);
         filter.isKnown = filter.isKnown && isSelected == Tristate::Yes && errors.empty();
         if (policies.empty())
             filter.location = nameLocation(manifest);
@@ -80,10 +87,39 @@ GossipFilter evaluateGossipPolicies(ClusterContext& site, const PodGroup& pods, 
     filter.isRestricted = !policies.empty();
     filter.allowsTcp = k8s::allowsTraffic(policies, &from, to, "TCP", port);
     filter.allowsUdp = k8s::allowsTraffic(policies, &from, to, "UDP", port);
-    const auto permissive = assumeUnknownPeersMatch(policies, direction, to);
+    const auto permissive = assumeUnknownPeersMatch(policies, direction, isIngress ? from : to);
     filter.isKnown = filter.isKnown && filter.allowsTcp == k8s::allowsTraffic(permissive, &from, to, "TCP", port) &&
         filter.allowsUdp == k8s::allowsTraffic(permissive, &from, to, "UDP", port);
     return filter;
+}
+
+/// Records which Prometheus servers can certainly reach none of the TCP ports on which `alertmanagers` may take alerts.
+void recordBlockedSenders(ClusterContext& site, const PodGroup& alertmanagers)
+{
+    auto& servers = site.deployment.servers;
+    const int gossipPort = gossipPortOf(servers[alertmanagers.serverIndexes.front()]);
+    // With listenLocal, alerts arrive at the port of a proxy in the pod.
+    if (!site.cluster.isComplete || isTrue(memberOf(alertmanagers.spec, "listenLocal")))
+        return;
+    for (const PodGroup& senders : site.podGroups) {
+        if (senders.serverIndexes.empty() || servers[senders.serverIndexes.front()].kind != ServerKind::Prometheus)
+            continue;
+        std::optional<SourceLocation> policy;
+        const auto isClosed = [&](const k8s::ContainerPortSpec& port) {
+            if (port.number == gossipPort)
+                return true;
+            for (const Direction direction : {&k8s::NetworkPolicy::ingress, &k8s::NetworkPolicy::egress})
+                if (const auto filter = evaluatePolicies(site, senders, alertmanagers, direction, port.number);
+                    filter.isKnown && !filter.allowsTcp)
+                    return (policy = filter.location).has_value();
+            return false;
+        };
+        if (!std::ranges::all_of(alertmanagers.ports, isClosed) || !policy)
+            continue;
+        for (const auto to : alertmanagers.serverIndexes)
+            for (const auto from : senders.serverIndexes)
+                servers[to].blockedSenders[servers[from].name] = *policy;
+    }
 }
 
 } // namespace
@@ -94,9 +130,14 @@ void applyNetworkPolicies(ClusterContext& site)
         if (pods.serverIndexes.empty() ||
             site.deployment.servers[pods.serverIndexes.front()].kind != ServerKind::Alertmanager)
             continue;
+        // The policy of a chart is modelled only as far as gossip is concerned.
+        if (std::ranges::none_of(site.cluster.objects, [](const Manifest& manifest) {
+                return isStandardNetworkPolicy(manifest) && manifest.document == nullptr;
+            }))
+            recordBlockedSenders(site, pods);
         const auto port = gossipPortOf(site.deployment.servers[pods.serverIndexes.front()]);
-        const auto ingress = evaluateGossipPolicies(site, pods, &k8s::NetworkPolicy::ingress, port);
-        const auto egress = evaluateGossipPolicies(site, pods, &k8s::NetworkPolicy::egress, port);
+        const auto ingress = evaluatePolicies(site, pods, pods, &k8s::NetworkPolicy::ingress, port);
+        const auto egress = evaluatePolicies(site, pods, pods, &k8s::NetworkPolicy::egress, port);
         const auto addGap = [&](const SourceLocation& location, const std::string& text) {
             addWorkloadGap(site, pods, {.reason = Gap::Reason::Skipped, .location = location, .text = text});
         };
@@ -111,7 +152,8 @@ void applyNetworkPolicies(ClusterContext& site)
         const bool isKnown = ingress.isKnown && egress.isKnown && site.cluster.isComplete;
         addGap(ingress.isRestricted ? ingress.location : egress.location,
             isKnown
-                ? I18n::tr("HA Lab judges whether this policy lets gossip through, but not alerts or notifications.")
+                ? I18n::tr("HA Lab judges whether this policy lets gossip through, but not notifications, and not "
+                           "always alerts.")
                 : I18n::tr("The files do not show whether this policy lets gossip, alerts and notifications through."));
         if (!isKnown)
             continue;

@@ -1,0 +1,17 @@
+#pragma once
+
+// Finds what keeps Alertmanager from sending a notification. Used by lint rules, and to build the simulated copy.
+
+#include "deploy/deployment.h"
+
+#include <vector>
+
+namespace halab::deploy::lint {
+
+/// Returns the templates that the receivers of `alertmanager` use, and that no file which was read defines.
+std::vector<SourceValue> findUndefinedTemplates(const DeployedServer& alertmanager);
+
+/// Returns true if each pattern under `templates` matches files, and all of them were read.
+bool wereAllTemplatesRead(const DeployedServer& alertmanager);
+
+} // namespace halab::deploy::lint
