@@ -44,6 +44,7 @@ struct DrillArguments {
     std::string format = "text", timing, recordingFolder;
     ServerQueryOptions queryOptions;
     lab::drill::DrillOptions options;
+    bool isVerbose = false;
 };
 
 int reportDrillError(const std::string& message)
@@ -221,7 +222,8 @@ int runDrill(const DrillArguments& request)
     DrillOutput output{.result = drill.result(),
         .options = request.options,
         .defaultLocation = defaultLocation,
-        .isInterrupted = wasInterrupted()};
+        .isInterrupted = wasInterrupted(),
+        .isVerbose = request.isVerbose};
     markAcceptedFindings(disk, *accepted, request, output);
     const auto scenario = drill.scenario();
     const auto saved = request.recordingFolder.empty() || !scenario
@@ -255,6 +257,8 @@ int drillDeployment(const Arguments& arguments)
         "within", options.allowedDelay, "How much later than without a failure a notification may arrive.");
     flags.choice("format", request.format, formats,
         "Output format: for people, for scripts, for code scanning, for GitHub, or as a test report.");
+    flags.boolean("verbose", request.isVerbose,
+        "Also print each finding's timeline, the table of all failures, and what was assumed and not tried.");
     flags.string("save", request.recordingFolder,
         "Write a recording of each finding into this folder. The window and the web page open them.");
     flags.integer("seed", seed, 0, std::numeric_limits<int>::max(), "The same input and seed give the same report.");

@@ -1,6 +1,7 @@
 #include "cli/drill_output.h"
 
 #include "base/display_escape.h"
+#include "base/edit/annotated_line.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "check/formats.h"
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 namespace halab::app {
@@ -71,24 +73,34 @@ std::string formatRunCounts(const DrillOutput& output)
     return out + ", seed " + std::to_string(options.seed) + ".";
 }
 
-std::string formatCause(const deploy::RootCause& cause)
+std::string formatQuotedLocation(const deploy::QuotedLocation& quoted)
 {
-    std::string out = wrapSanitizedParagraph("  Why:   ", cause.explanation);
-    for (const auto& [location, line] : cause.locations)
-        out += "         " +
-            escapeLineForDisplay(formatCompilerLocation(location) + (line.empty() ? "" : ": " + trimSpace(line))) +
-            "\n";
-    out += wrapSanitizedParagraph("  Helps: ", cause.advice);
-    if (!cause.repair)
-        return out;
-    for (const auto& lines : cause.repair->changedLines) {
+    return "         " +
+        escapeLineForDisplay(formatCompilerLocation(quoted.location) +
+            (quoted.lineText.empty() ? "" : ": " + trimSpace(quoted.lineText))) +
+        "\n";
+}
+
+std::string formatChangedLines(const deploy::DrillRepair& repair)
+{
+    std::string out;
+    for (const auto& lines : repair.changedLines) {
         out += "         " + escapeLineForDisplay(formatCompilerLocation(lines.location)) + "\n";
         for (const auto& line : lines.before)
             out += "         - " + escapeLineForDisplay(line) + "\n";
         for (const auto& line : lines.after)
             out += "         + " + escapeLineForDisplay(line) + "\n";
     }
-    return out + wrapSanitizedParagraph("         ", cause.repair->resultText);
+    return out;
+}
+
+std::string formatCause(const deploy::RootCause& cause)
+{
+    return wrapSanitizedParagraph("  Why:   ", cause.explanation) + joined(cause.locations, "", formatQuotedLocation) +
+        wrapSanitizedParagraph("  Helps: ", cause.advice) +
+        (cause.repair
+                ? formatChangedLines(*cause.repair) + wrapSanitizedParagraph("         ", cause.repair->resultText)
+                : "");
 }
 
 /// Returns the command that opens a finding's recording: "halab findings/once-nothing.halab (the story begins at
@@ -121,6 +133,99 @@ std::string formatFindingGroup(const DrillOutput& output, const std::vector<std:
                    "  Also:  ", formatFindingSentence(findings[group[i]]) + " [" + findings[group[i]].id + "]") +
             formatRecordingLine(output, group[i]);
     return out;
+}
+
+/// Returns the first `count` lines of `text`, each cut to the width of the report. An ellipsis marks each cut.
+std::string clipLines(const std::string& text, std::size_t count)
+{
+    constexpr int columns = 100;
+    auto lines = edit::splitLines(text);
+    if (lines.size() > count) {
+        lines.resize(count);
+        lines.back() += " …";
+    }
+    return joined(lines, "", [](const std::string& line) {
+        const bool fits = edit::byteOffsetOfColumn(line, columns + 1) == line.size();
+        return (fits ? line : line.substr(0, edit::byteOffsetOfColumn(line, columns)) + "…") + "\n";
+    });
+}
+
+/// Formats findings that share a cause in at most 12 lines. A repair is shown only if it worked.
+std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
+{
+    constexpr std::size_t linesMax = 12, paragraphLinesMax = 3;
+    const auto countLines = [](const std::string& text) {
+        return static_cast<std::size_t>(std::ranges::count(text, '\n'));
+    };
+    const auto paragraph = [](const std::string& prefix, const std::string& text) {
+        return clipLines(wrapSanitizedParagraph(prefix, text), paragraphLinesMax);
+    };
+    const auto& findings = output.result.report.findings;
+    const DrillFinding& first = findings[group.front()];
+    const auto* cause = output.result.causeOf(group.front());
+    std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    if (cause != nullptr) {
+        out += paragraph("  Why:   ", cause->explanation);
+        out += cause->locations.empty() ? "" : formatQuotedLocation(cause->locations.front());
+        out += paragraph("  Helps: ", cause->advice);
+    }
+    const std::string others =
+        joined(std::span(group).subspan(1), " ", [&](std::size_t i) { return "[" + findings[i].id + "]"; });
+    const std::string also = clipLines(wrapSanitizedParagraph("  Also:  ", others), 2),
+                      watch = formatRecordingLine(output, group.front());
+    if (cause != nullptr && cause->repair && cause->repair->isEffective) {
+        const std::string change =
+            "  Tried: With this change, it no longer happens.\n" + formatChangedLines(*cause->repair);
+        out += countLines(out + change + also + watch) <= linesMax
+            ? change
+            : "  Tried: With the change that --verbose shows, it no longer happens.\n";
+    }
+    return clipLines(out + also, linesMax - countLines(watch)) + watch;
+}
+
+/// Formats who gets which alerts when nothing fails.
+std::string formatDeliveryTable(const DrillOutput& output)
+{
+    constexpr std::size_t briefRowsMax = 8, titleWidthMax = 30, countWidth = 11;
+    const auto& all = output.result.report.deliveries;
+    const auto rows = std::span(all).first(output.isVerbose ? all.size() : std::min(all.size(), briefRowsMax));
+    std::size_t width = 0;
+    for (const auto& row : rows)
+        width = std::max(width, std::min(row.title.size(), titleWidthMax));
+    const auto padded = [](std::string text, std::size_t size) {
+        return text.append(std::max(size, text.size() + 2) - text.size(), ' ');
+    };
+    std::string out = rows.empty() ? "" : "\nWho gets what when nothing fails:\n";
+    for (const auto& row : rows) {
+        const std::string lines = wrapSanitizedParagraph(
+            "  " + padded(escapeLineForDisplay(row.title), width + 2) + padded(describeRuleCount(row), countWidth),
+            describeOutcomes(row));
+        out += output.isVerbose ? lines + wrapSanitizedParagraph("      ", joined(row.rules)) : clipLines(lines, 3);
+    }
+    return rows.size() == all.size() ? out : out + "  and " + std::to_string(all.size() - rows.size()) + " more\n";
+}
+
+/// Formats one line for each overall verdict, with the promises that have it.
+std::string formatPromiseSummary(const DrillReport& report)
+{
+    using enum DrillCell::Verdict;
+    std::vector<std::string> broken, kept, open;
+    for (const auto promise : promises) {
+        const auto count = [&](DrillCell::Verdict verdict) {
+            return std::ranges::count(
+                report.rows, verdict, [&](const DrillRow& row) { return row.cells.at(indexOf(promise)).verdict; });
+        };
+        const std::string name(keywordOf(promise));
+        if (count(Broken) > 0)
+            broken.push_back(name + " (" + std::to_string(count(Broken)) + ")");
+        else if (count(Kept) > 0)
+            kept.push_back(name + " (" + std::to_string(count(Kept)) + ")");
+        else
+            open.push_back(name);
+    }
+    return "Promises, with their number of cases out of " + std::to_string(report.rows.size()) + ":\n" +
+        wrapSanitizedParagraph("  Broken:     ", joined(broken)) +
+        wrapSanitizedParagraph("  Kept:       ", joined(kept)) + wrapSanitizedParagraph("  Not judged: ", joined(open));
 }
 
 std::string formatVerdictCell(const DrillCell& cell)
@@ -208,7 +313,9 @@ std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSection
 
 std::string formatDrillVerdict(const DrillReport& report)
 {
-    return wrapSanitizedParagraph("", report.headline) + wrapSanitizedParagraph("", report.summary);
+    return wrapSanitizedParagraph("", report.headline) + joined(report.caveats, "", [](const std::string& caveat) {
+        return wrapSanitizedParagraph("  - ", caveat);
+    }) + wrapSanitizedParagraph("", report.summary);
 }
 
 /// Formats the end of the report: the notes, what was not tried, and the run counts.
@@ -220,12 +327,31 @@ std::string formatDrillFooter(const DrillOutput& output)
     return out + formatBulletList("Not tried", output.result.report.notTested) + "\n" + formatRunCounts(output) + "\n";
 }
 
+/// Formats the end of the short report, which counts what --verbose lists.
+std::string formatBriefFooter(const DrillOutput& output)
+{
+    const DrillReport& report = output.result.report;
+    std::string out = "\n" + (report.rows.empty() ? "" : formatPromiseSummary(report));
+    out += clipLines(
+        wrapSanitizedParagraph("Accepted in .halab.yaml: ",
+            joined(output.acceptanceReasons, ", ", [&](const auto& entry) { return report.findings[entry.first].id; })),
+        2);
+    const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
+    return out +
+        wrapSanitizedParagraph("",
+            formatRunCounts(output) + " --verbose lists each failure, what no configuration can prevent (" +
+                std::to_string(unavoidable) + "), what was assumed (" + std::to_string(report.assumptions.size()) +
+                ") and what was not tried (" + std::to_string(report.notTested.size()) + ").");
+}
+
 std::string renderDrillText(const DrillOutput& output)
 {
-    std::string out = formatDrillVerdict(output.result.report);
+    std::string out = formatDrillVerdict(output.result.report) + formatDeliveryTable(output);
     for (const auto& group : groupOpenFindings(output))
-        out += "\n" + formatFindingGroup(output, group);
-    return out + formatVerdictTable(output.result.report) + formatDrillFooter(output);
+        out += "\n" + (output.isVerbose ? formatFindingGroup(output, group) : formatBriefFindingGroup(output, group));
+    return out +
+        (output.isVerbose ? formatVerdictTable(output.result.report) + formatDrillFooter(output)
+                          : formatBriefFooter(output));
 }
 
 void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
@@ -321,6 +447,24 @@ void writeRow(json::Writer& out, const DrillReport& report, const DrillRow& row)
     out.endObject().endObject();
 }
 
+void writeDelivery(json::Writer& out, const lab::drill::DeliveryRow& row)
+{
+    static constexpr std::array states{
+        "arrives", "discarded", "not-judged", "not-sent", "not-received", "muted", "inhibited", "send-fails"};
+    writeStringArray(out.beginObject().field("title", row.title), "rules", row.rules);
+    out.key("receivers").beginArray();
+    for (const auto& outcome : row.outcomes) {
+        out.beginObject()
+            .field("name", outcome.receiver)
+            .field("state", states.at(static_cast<std::size_t>(outcome.state)))
+            .field("detail", outcome.detail);
+        out.field("secondsMin", roundedSeconds(outcome.delayMin))
+            .field("secondsMax", roundedSeconds(outcome.delayMax))
+            .endObject();
+    }
+    out.endArray().endObject();
+}
+
 std::string renderDrillJson(const DrillOutput& output)
 {
     static constexpr std::array outcomes{"nothing-found", "broken", "not-judged"};
@@ -343,6 +487,10 @@ std::string renderDrillJson(const DrillOutput& output)
                 writeFinding(out, output, i);
         out.endArray();
     }
+    out.key("deliveries").beginArray();
+    for (const auto& row : report.deliveries)
+        writeDelivery(out, row);
+    writeStringArray(out.endArray(), "caveats", report.caveats);
     out.key("rows").beginArray();
     for (const DrillRow& row : report.rows)
         writeRow(out, report, row);
@@ -383,7 +531,8 @@ deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
         .findings = {},
         .lookUpRule = promiseRule,
         .actionVerb = "tried",
-        .notes = {trimSpace(report.headline + " " + report.summary), formatRunCounts(output)},
+        .notes = {trimSpace(trimSpace(report.headline + " " + joined(report.caveats, " ")) + " " + report.summary),
+            formatRunCounts(output)},
         .summary = formatDrillVerdict(report) + formatDrillFooter(output),
         .placeholderTestName = isJudged ? "all failures that were tried" : "nothing could be judged",
         .hasVerdict = isJudged};

@@ -19,6 +19,7 @@ struct DrillOutput {
     std::map<std::size_t, std::string> acceptanceReasons = {};
     std::map<std::size_t, std::string> recordingPaths = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;
+    bool isVerbose = false; ///< The text format also has the timelines, the table of all failures, and the notes.
 
     /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). A drill cannot pass if it
     /// was interrupted, if nothing was evaluated, or if the deployment notifies nobody.

@@ -2,6 +2,7 @@
 
 #include "analysis/lab_folder.h"
 #include "base/yaml.h"
+#include "cluster/design/lab_text.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/substitute.h"
 #include "host/world.h"
@@ -41,6 +42,16 @@ void collectTimingChanges(
     for (const yaml::Member& member : timed.members)
         if (original != nullptr)
             collectTimingChanges(member.value, original->find(member.key.scalar), childPath(member.key.scalar), out);
+}
+
+std::vector<TimingChange> findTimingChanges(const std::string& original, const std::string& timed)
+{
+    const auto originalRoot = yaml::load(original, {}, yaml::Dialect::GoV2);
+    const auto timedRoot = yaml::load(timed, {}, yaml::Dialect::GoV2);
+    std::vector<TimingChange> changes;
+    if (originalRoot && timedRoot)
+        collectTimingChanges(*timedRoot, &*originalRoot, {}, changes);
+    return changes;
 }
 
 /// Returns the value at the dotted `path` and the last map key on that path. Either can be nullptr.
@@ -140,12 +151,7 @@ std::string revertTiming(std::string current, const std::string& original, const
 {
     if (current == timed || original == timed)
         return current == timed ? original : current;
-    const auto originalRoot = yaml::load(original, {}, yaml::Dialect::GoV2);
-    const auto timedRoot = yaml::load(timed, {}, yaml::Dialect::GoV2);
-    std::vector<TimingChange> changes;
-    if (originalRoot && timedRoot)
-        collectTimingChanges(*timedRoot, &*originalRoot, {}, changes);
-    for (const TimingChange& change : changes) {
+    for (const TimingChange& change : findTimingChanges(original, timed)) {
         const auto root = yaml::load(current, {}, yaml::Dialect::GoV2);
         const auto [value, key] = root ? findAtPath(*root, change.path) : std::pair<const Node*, const Node*>();
         if (value == nullptr || value->scalar != change.timed)
@@ -158,12 +164,24 @@ std::string revertTiming(std::string current, const std::string& original, const
     return current;
 }
 
-Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+std::string reapplyTiming(std::string current, const std::string& original, const std::string& timed)
+{
+    if (current == original)
+        return timed;
+    for (const TimingChange& change : findTimingChanges(original, timed))
+        current = lab::substituteScalar(current, change.path, change.timed).value_or(current);
+    return current;
+}
+
+namespace {
+
+/// Returns the lab with its current nodes and site, and with the timing preset undone.
+Result<lab::Exercise> loadUntimedLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
 {
     const auto originalNodes = lab::loadNodes(disk, folder);
     HALAB_TRY(originalNodes);
-    const auto timed = lab::loadExercise(disk, folder, timing);
+    auto timed = lab::loadExercise(disk, folder, timing);
     HALAB_TRY(timed);
     lab::Site site;
     auto currentNodes = loadNodesFromFiles(files, site);
@@ -178,6 +196,7 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
             if (const auto found = timedNode->files.find(path); found != timedNode->files.end())
                 text = revertTiming(text, timedNode->originalFiles.at(path), found->second);
         revertTimingFlags(node.arguments, *originalNode, *timedNode);
+        node.files = node.originalFiles;
         if (originalNode->name != node.name)
             continue;
         node.sharesDisk = originalNode->sharesDisk;
@@ -186,8 +205,29 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
             if (node.sources.contains(path))
                 node.sources[path] = source;
     }
-    auto deployment = makeLabDeployment(*currentNodes, folder, site);
-    deployment.isLab = hasLabTimings(*timed);
+    timed->nodes = std::move(*currentNodes);
+    timed->site = std::move(site);
+    return timed;
+}
+
+} // namespace
+
+Result<std::map<std::string, std::string>> withoutTiming(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files)
+{
+    const auto exercise = loadUntimedLab(disk, folder, timing, files, {});
+    HALAB_TRY(exercise);
+    return lab::generateLabFiles(
+        {.title = exercise->title, .timingsYaml = {}, .site = exercise->site}, exercise->nodes);
+}
+
+Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
+{
+    const auto exercise = loadUntimedLab(disk, folder, timing, files, pendingEdits);
+    HALAB_TRY(exercise);
+    auto deployment = makeLabDeployment(exercise->nodes, folder, exercise->site);
+    deployment.isLab = hasLabTimings(*exercise);
     return deployment;
 }
 

@@ -22,4 +22,11 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
 /// has edited are kept. `original` is the lab author's file, and `timed` is that file with the preset applied.
 std::string revertTiming(std::string current, const std::string& original, const std::string& timed);
 
+/// Returns the lab folder `files` with the timing preset undone. The arguments are those of readRunningLab().
+Result<std::map<std::string, std::string>> withoutTiming(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files);
+
+/// Applies to `current` the changes by which `timed` differs from `original`. This is the inverse of revertTiming().
+std::string reapplyTiming(std::string current, const std::string& original, const std::string& timed);
+
 } // namespace halab::deploy

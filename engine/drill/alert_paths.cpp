@@ -9,6 +9,7 @@
 #include "promql/engine.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -73,6 +74,20 @@ bool storesMetric(
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
 
+/// Returns true if the rule reads a metric that only exporters on the machine of `target` supply. Metrics about that
+/// machine itself do not count, because their alerts rightly end with it.
+bool dependsOnOneExporter(const AlertSource& source, const ServerInventory::Target& target, const std::string& metric)
+{
+    static constexpr auto localPrefixes =
+        std::to_array<std::string_view>({"up", "scrape", "node", "container", "machine", "process", "go", "windows"});
+    return !target.machine.empty() && target.server.empty() &&
+        !containsValue(localPrefixes, metric.substr(0, metric.find('_'))) && metric.find(':') == std::string::npos &&
+        source.rule->expr.find("absent") == std::string::npos &&
+        std::ranges::all_of(source.server->targets, [&](const ServerInventory::Target& other) {
+            return other.scrapePool != target.scrapePool || other.machine == target.machine;
+        });
+}
+
 /// Groups the scrape targets that match an alerting rule by their `instance` label. `rule` holds the rule's copies on
 /// the Prometheus servers. Each returned group has one AlertSource per Prometheus that scrapes the instance. Skips
 /// targets that `isCandidate` rejects.
@@ -90,6 +105,7 @@ std::vector<Sources> groupSourcesByInstance(
             if (sources.empty() || sources.back().server != source.server) {
                 sources.push_back(source);
                 sources.back().target = &target;
+                sources.back().needsExporter = dependsOnOneExporter(source, target, condition.metric());
             }
         }
     }
@@ -124,7 +140,8 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
             .isSelfMonitoring = true};
     auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
         return target.server.empty() &&
-            (condition.selectsTargets() || target.scrapePool.find(exporter) != std::string::npos);
+            (condition.selectsTargets() || target.scrapePool.find(exporter) != std::string::npos ||
+                (exporter == "probe" && target.isProbe));
     });
     if (!matching.empty())
         return {.instances = std::move(matching)};
@@ -199,6 +216,7 @@ std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
             first.detectionDelayMax() - first.rule->holdDuration;
         out += "\n" + source.server->name + " " + std::to_string(relativeDelay.count());
         out += source.target != nullptr && source.target->scrapeInterval >= lookbackDelta ? " stale" : "";
+        out += source.target != nullptr && source.needsExporter ? " " + source.target->machine : "";
         for (const model::Labels& labels : source.sentLabels) {
             out += !first.sentLabels.empty() && labels == first.sentLabels.front() ? "=" : "!";
             for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
@@ -248,8 +266,9 @@ std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
 
 /// Returns the paths that alerts take from their rule to their receivers, keeping only one of several equivalent paths.
 /// Prefers the path that needs the fewest assumed series labels, then a path with a scrape target, then the shortest
-/// `for`.
-std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers)
+/// `for`. Stops assuming labels from `labelSets` after `triesMax` combinations.
+std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers,
+    const std::vector<model::Labels>& labelSets, std::size_t triesMax = combinationsMax)
 {
     const auto rankOf = [](const AlertPath& path) {
         return std::tuple(path.assumedLabels.size(), path.sources.front().target == nullptr, path.holdDuration());
@@ -257,12 +276,13 @@ std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, 
     std::vector<AlertPath> out;
     std::map<std::string, std::size_t> indexByKey;
     std::size_t tried = 0;
-    for (const model::Labels& extraLabels : routeOnlyLabelSets(servers))
+    for (const model::Labels& extraLabels : labelSets)
         for (const Sources& sources : instances) {
-            if (++tried > combinationsMax && !extraLabels.empty())
+            if (++tried > triesMax && !extraLabels.empty())
                 return out;
             AlertPath path{.alertName = sources.front().rule->alert, .sources = sources, .assumedLabels = extraLabels};
-            const auto [entry, isNew] = indexByKey.try_emplace(resolveAlertPath(path, servers), out.size());
+            path.key = resolveAlertPath(path, servers);
+            const auto [entry, isNew] = indexByKey.try_emplace(path.key, out.size());
             if (isNew) {
                 out.push_back(std::move(path));
                 continue;
@@ -314,12 +334,45 @@ AlertPaths findAlertPaths(const ServerInventory& servers)
             targets.instances, std::back_inserter(targets.isSelfMonitoring ? serverInstances : serviceInstances));
     }
     const auto hasNoReceiver = [](const AlertPath& path) { return path.routes.empty(); };
-    out.paths = findDistinctPaths(serviceInstances, servers);
+    const auto labelSets = routeOnlyLabelSets(servers);
+    out.paths = findDistinctPaths(serviceInstances, servers, labelSets);
     if (std::ranges::all_of(out.paths, hasNoReceiver))
-        std::ranges::move(findDistinctPaths(serverInstances, servers), std::back_inserter(out.paths));
+        std::ranges::move(findDistinctPaths(serverInstances, servers, labelSets), std::back_inserter(out.paths));
     std::ranges::stable_sort(out.paths, {}, [&](const AlertPath& path) {
         return std::tuple(hasNoReceiver(path), !path.assumedLabels.empty(), -std::ssize(path.sources));
     });
+    return out;
+}
+
+bool AlertPath::dropsTestLabels() const
+{
+    return std::ranges::any_of(sources, [](const AlertSource& source) {
+        return std::ranges::any_of(source.sentLabels,
+            [](const model::Labels& labels) { return !labels.has(testLabel) || !labels.has(alertIndexLabel); });
+    });
+}
+
+std::vector<AlertPath> findRulePaths(const ServerInventory& servers)
+{
+    std::vector<AlertPath> out;
+    const auto labelSets = routeOnlyLabelSets(servers);
+    const auto rules = collectAlertingRules(servers);
+    for (const Sources& rule : rules) {
+        const prometheus::RuleConfig& first = *rule.front().rule;
+        const bool isHeartbeat = prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get());
+        const bool hasSeries = AlertCondition(first.expr).selectsSeries();
+        const auto instances = hasSeries ? findRuleTargets(rule, servers).instances : std::vector<Sources>(1, rule);
+        std::set<std::string> receivers;
+        for (AlertPath& path :
+            findDistinctPaths(instances, servers, labelSets, hasSeries ? combinationsMax / rules.size() : 0)) {
+            const std::size_t knownCount = receivers.size();
+            for (const alertmanager::Route* route : path.routes)
+                receivers.insert(route->options().receiver);
+            path.isHeartbeat = isHeartbeat;
+            if (path.assumedLabels.empty() || receivers.size() > knownCount)
+                out.push_back(std::move(path));
+        }
+    }
     return out;
 }
 

@@ -23,6 +23,8 @@ struct AlertSource {
     /// The alert's labels as they are sent, after relabelling. There is one label set for each `alertmanagers` entry in
     /// prometheus.yml, except for entries that drop the alert.
     std::vector<model::Labels> sentLabels = {};
+    /// True if the alert's series ends when the target's machine fails, while the problem that it reports goes on.
+    bool needsExporter = false;
 
     Duration evaluationInterval() const;
     /// Returns the worst-case time until a rule evaluation sees a change at the target.
@@ -44,6 +46,11 @@ struct AlertPath {
     std::vector<std::string> sharedGroupKeys = {};
     /// The names of other alerting rules whose alerts reach the receivers by this same path.
     std::vector<std::string> equivalentRules = {};
+    std::string key = {}; ///< Equal for alerts with the same senders, relative timing and routing.
+    bool isHeartbeat = false;
+
+    /// Returns true if relabelling removes the labels by which the drill recognizes its test alerts.
+    bool dropsTestLabels() const;
 
     /// Returns the shortest `for` duration that the alerting rule has on any Prometheus in `sources`.
     Duration holdDuration() const;
@@ -60,5 +67,9 @@ struct AlertPaths {
 /// Returns the distinct paths that alerts take from their rules to their receivers. Rules that monitor Prometheus or
 /// Alertmanager are used only if no other rule reaches a receiver.
 AlertPaths findAlertPaths(const ServerInventory& servers);
+
+/// Returns the distinct paths of each alerting rule, including heartbeats and rules about the servers. A path that
+/// needs assumed labels is included only if it leads to a further receiver.
+std::vector<AlertPath> findRulePaths(const ServerInventory& servers);
 
 } // namespace halab::lab::drill

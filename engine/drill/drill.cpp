@@ -11,7 +11,6 @@
 #include "host/branches.h"
 
 #include <algorithm>
-#include <bitset>
 #include <numeric>
 #include <ranges>
 
@@ -23,13 +22,11 @@ namespace {
 /// to each shard.
 constexpr std::size_t pairsMax = 20'000;
 
-using PromiseSet = std::bitset<promises.size()>;
-
 /// One planned row of the drill report: the failures to inject together, and the alerting guarantees (promises) to
 /// check.
 struct PlannedRow {
     std::vector<DrillFailure> failures;
-    PromiseSet promisesToCheck;
+    DrillPromiseSet promisesToCheck;
 };
 
 /// Plays the failure-free run, from which the runs with failures branch off.
@@ -71,7 +68,7 @@ bool isApplicable(const DrillCluster& cluster, const DrillFailure& failure)
 
 struct Drill::State {
     enum class Phase { Prepare, Baseline, SingleFailures, FailurePairs, Done };
-    using RequestedPromises = PromiseSet;
+    using RequestedPromises = DrillPromiseSet;
 
     DrillCluster cluster;
     DrillOptions options;
@@ -150,14 +147,18 @@ void Drill::State::prepare()
     }
     scenario = std::make_shared<const Scenario>(std::move(*built));
     rows.push_back({.failures = {}, .promisesToCheck = requestedPromises()});
-    trials.push_back({.run = planBaselineRun(*scenario)});
+    trials.push_back({.run = planBaselineRun(*scenario), .promisesToCheck = requestedPromises()});
     phase = Phase::Baseline;
 }
 
 void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises)
 {
     for (DrillRun& run : planRuns(*scenario, *evaluator, failures, options.isBrief))
-        trials.push_back({.row = rows.size(), .run = std::move(run)});
+        trials.push_back({.row = rows.size(), .run = std::move(run), .promisesToCheck = rowPromises});
+    if (const auto truthful = rowPromises & DrillPromiseSet().set(indexOf(DrillPromise::Truthful));
+        truthful.any() && !options.isBrief)
+        for (DrillRun& run : planLongHoldRuns(*scenario, *evaluator, failures))
+            trials.push_back({.row = rows.size(), .run = std::move(run), .promisesToCheck = truthful});
     rows.push_back({.failures = failures, .promisesToCheck = rowPromises});
 }
 
@@ -238,7 +239,7 @@ RunSimulator::ShouldExtend Drill::State::makeExtendCallback(const PlannedRun& tr
 {
     if (!evaluator)
         return {};
-    return [this, rowPromises = rows[trial.row].promisesToCheck](const DrillRun& run, const RunResult& result) {
+    return [this, rowPromises = trial.promisesToCheck](const DrillRun& run, const RunResult& result) {
         const bool checksDelivery =
             rowPromises[indexOf(DrillPromise::Notified)] || rowPromises[indexOf(DrillPromise::InTime)];
         return (checksDelivery && evaluator->isUndecided(DrillPromise::Notified, run, result)) ||
@@ -254,7 +255,7 @@ void Drill::State::recordResult(PlannedRun& trial, const RunResult& result)
     trial.run.end = result.end;
     trial.results = evaluator->evaluate(trial.run, result);
     for (std::size_t i = 0; i < promises.size(); ++i)
-        if (!rows[trial.row].promisesToCheck[i] || evaluator->expectedNotifications().empty())
+        if (!trial.promisesToCheck[i] || evaluator->expectedNotifications().empty())
             trial.results->at(i) = {};
     ++completedRuns;
 }
@@ -382,6 +383,7 @@ DrillReport Drill::report() const
     const State& state = *m_state;
     DrillReport out{
         .headline = state.error, .assumptions = state.cluster.notes, .runs = runs(), .runsDone = runsDone()};
+    out.caveats = state.cluster.caveats;
     if (!state.error.empty())
         return out;
     for (const PlannedRow& row : state.rows)

@@ -7,6 +7,7 @@
 #include "exercise/lab_command.h"
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,9 @@ struct DrillCluster {
     std::vector<NodeSpec> nodes;
     Site site = {};
     std::vector<std::string> notes = {}; ///< Differences from the real deployment. Copied to DrillReport::assumptions.
+    std::vector<std::string> caveats = {}; ///< Copied to DrillReport::caveats.
+    /// Receiver nodes that are on a machine only because their proxy is. The service itself outlives that machine.
+    std::set<std::string> proxiedReceivers = {};
 };
 
 /// A failure that a drill injects into the cluster.
@@ -41,9 +45,8 @@ struct DrillFailure {
     Kind kind = Kind::Kill;
     std::vector<std::string> names; ///< The affected nodes, machines or zones. For a link, its two ends.
     Duration delay{}; ///< Response time for SlowReceiver, or time between restarts for RollingRestart.
-    /// For display: the receivers in alertmanager.yml that send to the last node in `names`. Omits a receiver that has
-    /// the same name as the node.
-    std::string receiverNames = {};
+    /// How texts call the last node in `names`, if it is a receiver with another name in alertmanager.yml.
+    std::string displayName = {};
 
     bool operator==(const DrillFailure&) const = default;
 };

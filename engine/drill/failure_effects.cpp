@@ -1,5 +1,7 @@
 #include "drill/failure_effects.h"
 
+#include "base/ranges.h"
+
 #include <algorithm>
 
 namespace halab::lab::drill {
@@ -28,6 +30,17 @@ const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name)
 {
     const auto found = std::ranges::find(cluster.nodes, name, &NodeSpec::name);
     return found == cluster.nodes.end() ? nullptr : &*found;
+}
+
+bool restartsEveryPrometheus(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
+{
+    return std::ranges::all_of(nodesOf(cluster, NodeKind::Prometheus), [&](const std::string& node) {
+        return std::ranges::any_of(failures, [&](const DrillFailure& failure) {
+            return (failure.kind == DrillFailure::Kind::Restart ||
+                       failure.kind == DrillFailure::Kind::RollingRestart) &&
+                containsValue(failure.names, node);
+        });
+    });
 }
 
 FailureEffects::FailureEffects(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)

@@ -20,6 +20,9 @@ DrillNodeNames nodesAt(const DrillCluster& cluster, bool isZone, const std::stri
 /// Returns the node with this name, or nullptr.
 const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name);
 
+/// Returns true if `failures` restart every Prometheus, together or in turn.
+bool restartsEveryPrometheus(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);
+
 /// The nodes and links that a set of simultaneous failures affects.
 struct FailureEffects {
     FailureEffects(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);

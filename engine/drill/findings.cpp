@@ -20,6 +20,8 @@ struct CauseSignature {
     AffectedAlerts affectedAlerts;
     std::set<std::pair<std::size_t, std::string>> affectedTestAlerts; ///< Pairs of test alert index and receiver.
     std::set<NodeKind> failedNodeKinds;
+    std::set<NodeKind> lostStages; ///< The stages of the alerts' path for which no node is left.
+    bool isOutage = false; ///< A node is down, and not only a link.
 };
 
 CauseSignature computeCauseSignature(
@@ -42,6 +44,19 @@ CauseSignature computeCauseSignature(
     for (const std::string& name : nodes)
         if (const NodeSpec* node = nodeNamed(scenario.cluster, name))
             out.failedNodeKinds.insert(node->kind);
+    out.isOutage = !effects.down.empty();
+    const auto isInterrupted = [&](const std::string& node) { return effects.interrupted.contains(node); };
+    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager})
+        if (std::ranges::all_of(nodesOf(scenario.cluster, kind), isInterrupted))
+            out.lostStages.insert(kind);
+    if (!out.lostStages.empty())
+        return out;
+    for (const PromiseViolation& violation : result.violations) {
+        if (isInterrupted(violation.offending.receiverNode))
+            out.lostStages.insert(NodeKind::Receiver);
+        if (violation.alertIndex && isInterrupted(scenario.alerts[*violation.alertIndex].exporter))
+            out.lostStages.insert(NodeKind::Target);
+    }
     return out;
 }
 
@@ -59,6 +74,17 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
     if (known.exemption != exemption || known.isUnavoidable())
         return known.exemption == exemption;
     if (known.run.failures.size() != run.failures.size())
+        return false;
+    if (!signature.lostStages.empty() && !setsIntersect(knownSignature.lostStages, signature.lostStages))
+        return false;
+    // A rule that reports a lost server does not report a cut link, and each kind of link needs another rule.
+    if (known.promise == DrillPromise::Noticed && signature.affectedAlerts.empty() && !signature.isOutage &&
+        knownSignature.lostStages.empty() &&
+        (knownSignature.isOutage ||
+            knownSignature.failedNodeKinds.contains(NodeKind::Receiver) !=
+                signature.failedNodeKinds.contains(NodeKind::Receiver) ||
+            knownSignature.failedNodeKinds.contains(NodeKind::Prometheus) !=
+                signature.failedNodeKinds.contains(NodeKind::Prometheus)))
         return false;
     if (known.promise == DrillPromise::Noticed) // the same alerts reach nobody, or none fires
         return setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts) ||

@@ -152,7 +152,12 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
         for (const DrillNotification& notification : evaluator.baseline().notifications)
             if (notification.receiverNode == failure.names.back() && notification.receiver != notification.receiverNode)
                 appendUnique(receiverNames, notification.receiver);
-        failure.receiverNames = formatShortList(receiverNames);
+        if (receiverNames.empty())
+            continue;
+        const NodeSpec& node = *nodeNamed(scenario.cluster, failure.names.back());
+        const bool hasInventedName = !node.plays.empty() && node.name.starts_with("webhook");
+        failure.displayName =
+            hasInventedName ? formatShortList(receiverNames) : node.name + " (" + formatShortList(receiverNames) + ")";
     }
     return out;
 }
@@ -218,6 +223,29 @@ std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator&
             .failureStart = at,
             .failureEnd = until,
             .end = until + (includesRecovery ? recoveryTime : Duration{})});
+    }
+    return out;
+}
+
+std::vector<DrillRun> planLongHoldRuns(
+    const Scenario& scenario, const PromiseEvaluator& evaluator, const std::vector<DrillFailure>& failures)
+{
+    constexpr Duration alertExpiry = std::chrono::seconds{4 * 60 + 5};
+    std::vector<DrillRun> out;
+    if (!restartsEveryPrometheus(scenario.cluster, failures))
+        return out;
+    const auto& notifications = evaluator.baseline().notifications;
+    const Duration untilExpiry = (std::ssize(failures.front().names) - 1) * failures.front().delay + alertExpiry;
+    for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
+        const DrillTestAlert& alert = scenario.alerts[i];
+        const auto first = std::ranges::find(notifications, std::optional(i), &DrillNotification::alertIndex);
+        if (alert.role != DrillTestAlert::Role::LongHold || first == notifications.end())
+            continue;
+        // In the worst case, the group flushes just after the alert of the last server has expired.
+        const Duration interval = std::clamp<Duration>(alert.groupInterval, std::chrono::seconds{1}, deliveryDeadline);
+        const Duration flush = first->at + ((untilExpiry + minutes{1}) / interval + 1) * interval,
+                       end = flush + minutes{2};
+        out.push_back({.failures = failures, .failureStart = flush - untilExpiry, .failureEnd = end, .end = end});
     }
     return out;
 }

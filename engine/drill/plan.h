@@ -31,6 +31,11 @@ DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);
 std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
     const std::vector<DrillFailure>& failures, bool isBrief);
 
+/// Plans the runs in which a restart of all Prometheus servers hits a firing alert with a long `for`. Only
+/// DrillPromise::Truthful applies to them. Returns no runs for other failures.
+std::vector<DrillRun> planLongHoldRuns(
+    const Scenario& scenario, const PromiseEvaluator& evaluator, const std::vector<DrillFailure>& failures);
+
 /// Adds notes to `report` that say what the drill assumes and which cases it does not test.
 void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report);
 

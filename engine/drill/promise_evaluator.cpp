@@ -70,7 +70,7 @@ PromiseEvaluator::PromiseEvaluator(const Scenario& scenario, RunResult baseline,
     , m_delayMax(delayMax)
 {
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
-        if (isSilenced(scenario.alerts[i]))
+        if (isSilenced(scenario.alerts[i]) || scenario.alerts[i].role == AlertRole::LongHold)
             continue;
         for (DrillNotification& notification : deliveriesOf(m_baseline, i)) {
             notification.alertIndex = i;
@@ -169,6 +169,12 @@ PromiseResult PromiseEvaluator::checkNotified(const DrillRun& run, const RunResu
     for (const DrillNotification& expected : m_expectedNotifications)
         if (!findFirstDelivery(expected, run, result))
             out.violations.push_back({.alertIndex = expected.alertIndex, .offending = expected});
+    out.losesAllAlerts =
+        !out.violations.empty() && std::ranges::none_of(result.notifications, [&](const DrillNotification& sent) {
+            const bool isNewTestAlert = sent.alertIndex && *sent.alertIndex < m_scenario.alerts.size() &&
+                m_scenario.alerts[*sent.alertIndex].startsAt > run.failureStart;
+            return sent.at < run.failureEnd && !sent.receiverNode.empty() && (isNewTestAlert || revealsFailure(sent));
+        });
     return out;
 }
 
@@ -186,6 +192,9 @@ PromiseResult PromiseEvaluator::checkInTime(const DrillRun& run, const RunResult
         if (delay > m_delayMax)
             out.violations.push_back({.alertIndex = expected.alertIndex, .offending = *first, .reference = expected});
     }
+    // A restart resets the `for` of a pending alert, so the shortened `for` understates the delay.
+    if (out.violations.empty() && m_scenario.shortensHold && restartsEveryPrometheus(m_scenario.cluster, run.failures))
+        return {};
     return out;
 }
 
@@ -259,7 +268,8 @@ std::optional<Duration> PromiseEvaluator::heartbeatAlarmTime(
     const HeartbeatSchedule& heartbeat, const DrillRun& run, const RunResult& result) const
 {
     // the heartbeat monitor is down too
-    if (FailureEffects(m_scenario.cluster, run.failures).down.contains(heartbeat.first.receiverNode))
+    if (FailureEffects(m_scenario.cluster, run.failures).down.contains(heartbeat.first.receiverNode) &&
+        !m_scenario.cluster.proxiedReceivers.contains(heartbeat.first.receiverNode))
         return std::nullopt;
     Duration alarm = heartbeat.first.at + heartbeat.period + heartbeatGrace;
     for (const DrillNotification& notification : result.notifications)

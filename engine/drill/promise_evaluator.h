@@ -54,6 +54,8 @@ struct PromiseResult {
     Duration delay{};
     /// For DrillPromise::Noticed: alerts that fired because of the failure but reached no receiver.
     std::vector<std::string> undeliveredAlerts = {};
+    bool losesAllAlerts =
+        false; ///< For DrillPromise::Notified: no alert that began during the failure arrived anywhere.
 };
 
 using PromiseResults = std::array<PromiseResult, promises.size()>;

@@ -3,6 +3,7 @@
 // The partial or final result of a drill: a table of failures by promises, and one finding per cause. All types are
 // plain values. Texts are translated, and the names in them come from the user's files.
 
+#include "drill/delivery.h"
 #include "drill/failure.h"
 #include "drill/promise.h"
 #include "exercise/verdict.h"
@@ -102,6 +103,9 @@ struct DrillFinding {
     /// receiver.
     std::vector<std::string> alerts = {}, receivers = {};
     std::vector<std::size_t> rows = {}; ///< Indexes of all DrillReport::rows that show this finding.
+    std::string receiverNode = {}; ///< The node that stands for `receiver`.
+    std::size_t ruleCount = 0; ///< The number of alerting rules that the test alerts in `alerts` represent.
+    bool losesAllAlerts = false; ///< See PromiseResult::losesAllAlerts. False if there is only one rule.
 
     bool isUnavoidable() const { return exemption != Exemption::None; }
 };
@@ -129,6 +133,9 @@ struct DrillReport {
     /// True if no test alert reached a receiver even in the baseline run. The first finding then reports this, and no
     /// failures are tested.
     bool notifiesNobody = false;
+    /// Guesses and stand-ins that decide whether anything arrives, as sentences. They are shown with the headline.
+    std::vector<std::string> caveats = {};
+    std::vector<DeliveryRow> deliveries = {}; ///< See surveyDeliveries(). A Drill itself leaves this empty.
 };
 
 } // namespace halab::lab::drill

@@ -12,18 +12,6 @@ namespace halab::lab::drill {
 
 namespace {
 
-std::optional<std::size_t> testAlertIndexFromGroupKey(std::string_view group)
-{
-    const std::string label = std::string(alertIndexLabel) + "=\"";
-    const auto at = group.rfind(label);
-    if (at == std::string_view::npos)
-        return std::nullopt;
-    group.remove_prefix(at + label.size());
-    std::size_t number = 0;
-    const bool isParsed = std::from_chars(group.data(), group.data() + group.size(), number).ec == std::errc{};
-    return isParsed ? std::optional(number) : std::nullopt;
-}
-
 /// Reads a number of nanoseconds. A double is exact for durations of a few hours.
 Duration durationFromJson(const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; }
 
@@ -45,6 +33,18 @@ std::vector<std::string> readStringArray(const json::Value& list)
 }
 
 } // namespace
+
+std::optional<std::size_t> findTestAlertIndex(std::string_view labels)
+{
+    const std::string label = std::string(alertIndexLabel) + "=\"";
+    const auto at = labels.rfind(label);
+    if (at == std::string_view::npos)
+        return std::nullopt;
+    labels.remove_prefix(at + label.size());
+    std::size_t number = 0;
+    const bool isParsed = std::from_chars(labels.data(), labels.data() + labels.size(), number).ec == std::errc{};
+    return isParsed ? std::optional(number) : std::nullopt;
+}
 
 std::string serializeRunResult(const RunResult& result)
 {
@@ -111,7 +111,7 @@ void RunRecorder::onSend(const Event& event, Duration at)
         return;
     m_indexBySendEvent[event.id] = m_result.notifications.size();
     const std::string group = event.fieldText("group");
-    const auto alert = testAlertIndexFromGroupKey(group);
+    const auto alert = findTestAlertIndex(group);
     m_result.notifications.push_back({.at = at,
         .sender = event.node,
         .receiver = event.fieldText("receiver"),

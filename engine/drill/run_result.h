@@ -46,6 +46,9 @@ struct RunResult {
     Duration failureEnd{}, end{};
 };
 
+/// Returns the value of alertIndexLabel in a formatted label set or group key, or std::nullopt.
+std::optional<std::size_t> findTestAlertIndex(std::string_view labels);
+
 std::string serializeRunResult(const RunResult& result);
 Result<RunResult> parseRunResult(std::string_view bytes);
 

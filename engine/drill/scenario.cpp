@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "cluster/nodes/kinds.h"
+#include "drill/idle_rules.h"
 #include "drill/test_files.h"
 #include "drill/texts.h"
 #include "host/world.h"
@@ -17,9 +18,12 @@ using std::chrono::minutes;
 using Part = DrillTestAlert::Role;
 
 constexpr std::size_t alertPathsMax = 12;
+/// Fewer idle rules than this cost little time, so they stay, and recordings show the rule files as they are.
+constexpr std::size_t idleRulesMin = 20;
 /// The failure drill shortens a test alert's `for` duration to this limit. If the Prometheus servers have different
 /// values, the limit applies to the shortest value. The other values are reduced by the same amount.
 constexpr Duration holdDurationMax = minutes{2};
+constexpr Duration longHoldMax = minutes{15}; ///< The longest `for` that fits into the baseline run.
 /// Limit on the time that an alert may need to cause its first notification. The drill does not test slower alerts.
 constexpr Duration timeToNotifyMax = minutes{30};
 /// The earliest time in a drill run at which a test alert starts. By then, the Alertmanagers have formed a cluster and
@@ -53,14 +57,6 @@ Duration timeToNotify(const AlertPath& path)
     return std::chrono::ceil<std::chrono::seconds>(timeToFire(path) + wait);
 }
 
-bool dropsTestLabels(const AlertPath& path)
-{
-    return std::ranges::any_of(path.sources, [](const AlertSource& source) {
-        return std::ranges::any_of(source.sentLabels,
-            [](const model::Labels& labels) { return !labels.has(testLabel) || !labels.has(alertIndexLabel); });
-    });
-}
-
 /// Removes the alert paths for which `shouldExclude` returns true. Adds `sentence` to Scenario::notTested, with %1
 /// replaced by the alert names of the removed paths. The note omits a path that relies on guessed series labels and
 /// reaches no receiver.
@@ -86,8 +82,8 @@ void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const 
 /// Reports the removed paths in `scenario.notTested`.
 void selectPaths(std::vector<AlertPath>& paths, Scenario& scenario)
 {
-    excludePaths(
-        paths, dropsTestLabels, I18n::tr("Alerts whose relabelling drops the labels of the drill: %1."), scenario);
+    excludePaths(paths, &AlertPath::dropsTestLabels,
+        I18n::tr("Alerts whose relabelling drops the labels of the drill: %1."), scenario);
     excludePaths(
         paths, [](const AlertPath& path) { return timeToNotify(path) > timeToNotifyMax; },
         I18n::tr("Alerts whose intervals add up to more than 30 minutes: %1."), scenario);
@@ -108,17 +104,21 @@ void addTestAlert(const AlertPath& path, Part role, Duration startsAt, Scenario&
         .role = role,
         .startsAt = std::chrono::floor<std::chrono::seconds>(startsAt),
         .equivalentRules = path.equivalentRules};
+    alert.groupInterval = path.routes.empty() ? Duration{} : path.routes.front()->options().groupInterval;
     alert.repeatInterval = Duration::max();
     for (const alertmanager::Route* route : path.routes)
         alert.repeatInterval = std::min(alert.repeatInterval, route->options().repeatInterval);
     for (const AlertSource& source : path.sources) {
         alert.servers.push_back(source.server->name);
+        if (source.needsExporter)
+            alert.exporter = source.target->node;
         if (alert.labels.empty() && !source.sentLabels.empty())
             alert.labels = source.sentLabels.front();
         rules.push_back({.source = &source,
             .alertIndex = role == Part::SharedGroup ? std::nullopt : std::optional(index),
             .startsAt = SimulatedOptions().start + alert.startsAt,
-            .holdDuration = source.rule->holdDuration - holdReduction(path)});
+            .holdDuration = role == Part::LongHold ? std::min(source.rule->holdDuration, longHoldMax)
+                                                   : source.rule->holdDuration - holdReduction(path)});
     }
     alert.labels.set(alertIndexLabel, role == Part::SharedGroup ? std::string() : std::to_string(index));
     if (const ServerInventory::Target* target = path.sources.front().target) {
@@ -157,6 +157,26 @@ std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenari
     addTestAlert(paths.front(), Part::Silenced, at - timeToNotify(paths.front()) - notifiedAlertAge, scenario, out);
     addTestAlert(paths.front(), Part::SilencedLater, at + lateAlertOffset, scenario, out);
     return out;
+}
+
+/// Adds test alerts for the longest `for` that a restart resets, and for the shortest that it can restore.
+void addLongHoldAlerts(const std::vector<AlertPath>& rulePaths, const std::vector<AlertPath>& tested,
+    Scenario& scenario, std::vector<TestRule>& rules)
+{
+    const AlertPath *reset = nullptr, *restored = nullptr;
+    for (const AlertPath& path : rulePaths) {
+        const Duration hold = path.holdDuration();
+        if (hold <= holdDurationMax || path.isHeartbeat || std::ranges::count(tested, path.key, &AlertPath::key) == 0)
+            continue;
+        scenario.shortensHold = true;
+        if (hold < restoredHoldMin && (reset == nullptr || hold > reset->holdDuration()))
+            reset = &path;
+        if (hold >= restoredHoldMin && (restored == nullptr || hold < restored->holdDuration()))
+            restored = &path;
+    }
+    for (const AlertPath* path : {reset, restored})
+        if (path != nullptr)
+            addTestAlert(*path, Part::LongHold, firstAlertStart, scenario, rules);
 }
 
 std::vector<std::string> findJobsWithoutTargets(const ServerInventory& servers)
@@ -198,11 +218,14 @@ void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scena
         I18n::tr("Copies of these rules were made to fire, on each server that has the rule and its target: %1. The "
                  "copies inhibit nothing, and do not wait for each other in a group."));
     addAssumption(equivalent, I18n::tr("These alerts take the same ways, so they were not made to fire: %1."));
-    addAssumption(shortened, I18n::tr("The “for” of these alerts was shortened to 2 minutes: %1."));
+    addAssumption(shortened,
+        I18n::tr("The “for” of these alerts was shortened to 2 minutes: %1. Restarts of Prometheus are also tried with "
+                 "a real “for” of up to 15 minutes."));
     addAssumption(
         targetless, I18n::tr("No target is known for these alerts, so all servers with the rule see their cause: %1."));
     addAssumption(labels, I18n::tr("These alerts got labels that your routes ask for: %1."));
-    scenario.assumptions.push_back(I18n::tr("Each run begins on Thursday, 1 January 2026, at 00:00 UTC."));
+    scenario.assumptions.push_back(I18n::tr("Each run begins on Thursday, 1 January 2026, at 00:00 UTC. Each route "
+                                            "counts as active, unless it is muted all week."));
 }
 
 } // namespace
@@ -244,14 +267,15 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     selectPaths(paths, out);
     if (paths.empty())
         return fail(ErrorKind::Unsupported, I18n::tr("No alert can be tried.") + " " + out.notTested.front());
-    const std::vector<TestRule> rules = addTestAlerts(paths, out);
-    const auto nodeOf = [&](const std::string& name) -> NodeSpec& {
-        return *std::ranges::find(out.cluster.nodes, name, &NodeSpec::name);
-    };
+    std::vector<TestRule> rules = addTestAlerts(paths, out);
+    const auto rulePaths = findRulePaths(*servers);
+    addLongHoldAlerts(rulePaths, paths, out, rules);
     for (const ServerInventory::Prometheus& server : servers->prometheus)
-        HALAB_TRY(addTestRules(nodeOf(server.name), server, rules));
-    for (const ServerInventory::Alertmanager& server : servers->alertmanagers)
-        HALAB_TRY(isolateTestAlerts(nodeOf(server.name), server));
+        if (const auto idle = findIdleRules(server); idle.size() >= idleRulesMin) {
+            removeRules(out.cluster, server, [&](const std::string& name) { return idle.contains(name); });
+            appendUnique(out.assumptions, I18n::tr("Rules whose metrics no stand-in exports are not evaluated."));
+        }
+    HALAB_TRY(installTestRules(out.cluster, *servers, rules));
     addScenarioAssumptions(paths, out);
     return out;
 }

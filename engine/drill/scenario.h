@@ -4,7 +4,7 @@
 //
 // A test alert is a copy of one of the user's rules, with the same name, labels and `for`. Its condition becomes true
 // at the first scrape of the rule's target after a set time. A server without the rule or the target therefore does not
-// fire it, and the user's own relabelling, routes and intervals apply. The original rules are unchanged. One rule is
+// fire it, and the user's own relabelling, routes and intervals apply. The original rules keep running. One rule is
 // copied for each distinct AlertPath.
 
 #include "base/result.h"
@@ -24,6 +24,10 @@ inline constexpr char testLabel[] = "halab_drill";
 /// test alerts get separate groups and do not delay each other.
 inline constexpr char alertIndexLabel[] = "halab_drill_alert";
 
+/// The default of --rules.alert.for-grace-period. After a restart, Prometheus restores only a `for` of at least this
+/// length.
+inline constexpr Duration restoredHoldMin = std::chrono::minutes{10};
+
 struct DrillTestAlert {
     /// The situation that the alert tests.
     enum class Role {
@@ -35,6 +39,7 @@ struct DrillTestAlert {
         SharedGroup,
         Silenced, ///< A test alert that is silenced before the injected failures start.
         SilencedLater, ///< The test alert's silence is created while the injected failures are active.
+        LongHold, ///< Keeps a long `for`, and tests only whether restarts of Prometheus resolve a firing alert.
     };
 
     std::string name;
@@ -51,6 +56,8 @@ struct DrillTestAlert {
     /// the receivers.
     std::vector<std::string> equivalentRules = {};
     Duration repeatInterval{}; ///< The shortest repeat_interval of its routes.
+    Duration groupInterval{}; ///< The group_interval of its first route.
+    std::string exporter = {}; ///< The node without which the alert cannot fire. See AlertSource::needsExporter.
 };
 
 /// The cluster and test alerts shared by all runs of a drill.
@@ -61,6 +68,7 @@ struct Scenario {
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
     Duration failuresAt{}; ///< Approximate start of the failures. The exact times are derived from the baseline run.
     Duration refireTime{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
+    bool shortensHold = false; ///< True if a rule has a longer `for` than the ordinary test alert that represents it.
     /// Scrape jobs for which service discovery finds no target in the simulation. In production, these jobs might
     /// monitor the servers. Empty if every server is already scraped.
     std::vector<std::string> jobsWithoutTargets = {};

@@ -87,9 +87,13 @@ bool readTargets(HeadlessCluster& stage, const std::vector<NodeSpec>& nodes, Ser
         target.scrapeInterval =
             parseDuration(entry["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
         target.isDown = entry["health"].text() == "down";
+        target.isProbe = entry["scrapeUrl"].text().find("target=") != std::string::npos;
         if (const auto url = parseUrl(entry["scrapeUrl"].text()))
-            for (const std::string& name : names.resolve(scraper, Endpoint{url->host, url->portOrDefault()}))
+            for (const std::string& name : names.resolve(scraper, Endpoint{url->host, url->portOrDefault()})) {
                 target.server = isServer(name) ? name : target.server;
+                target.node = name;
+                target.machine = std::ranges::find(nodes, name, &NodeSpec::name)->machine;
+            }
         areScraped = areScraped && entry["health"].text() != "unknown";
     }
     return areScraped;
@@ -129,8 +133,12 @@ Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_
         for (ServerInventory::Prometheus& server : out.prometheus)
             areScraped = readTargets(stage, cluster.nodes, server) && areScraped;
     }
-    for (ServerInventory::Prometheus& server : out.prometheus)
+    for (ServerInventory::Prometheus& server : out.prometheus) {
         server.discoversNoAlertmanager = discoversNoAlertmanager(stage, server);
+        const auto names = json::parse(stage.fetch(server.name, "/api/v1/label/__name__/values").value_or(""));
+        for (std::size_t i = 0; areScraped && names && i < (*names)["data"].size(); ++i)
+            server.metricNames.insert((*names)["data"].at(i).text());
+    }
     return out;
 }
 

@@ -9,6 +9,7 @@
 #include "prometheus/config/rule_file.h"
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,8 +22,10 @@ struct ServerInventory {
         std::string scrapePool; ///< The job_name of its scrape config.
         Duration scrapeInterval{};
         bool isDown = false;
+        bool isProbe = false; ///< The scrape asks an exporter about another target, as with the blackbox exporter.
         /// The node name if the target is a Prometheus or Alertmanager of the cluster, otherwise empty.
         std::string server;
+        std::string node, machine; ///< The node that answers the scrapes, and its machine. Each is empty if unknown.
     };
     struct Prometheus {
         std::string name, configFile;
@@ -32,6 +35,7 @@ struct ServerInventory {
         std::vector<Target> targets = {};
         /// True if this Prometheus uses service discovery for Alertmanagers and finds none.
         bool discoversNoAlertmanager = false;
+        std::set<std::string> metricNames = {}; ///< The stored metrics. Empty if a target has not been scraped yet.
     };
     struct Alertmanager {
         std::string name;

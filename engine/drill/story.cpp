@@ -7,6 +7,7 @@
 #include "drill/texts.h"
 
 #include <algorithm>
+#include <set>
 
 namespace halab::lab::drill {
 
@@ -37,7 +38,8 @@ std::string addViolationToStory(const Scenario& scenario, const DrillFinding& fi
         add(offending.at, I18n::tr("without the failure, %2 is notified now"), false);
         add(std::min(finding.run.failureEnd, offending.at + deliveryDeadline), I18n::tr("%2 has not been notified"),
             true);
-        return format(I18n::tr("The receiver %2 does not get the alert %1."));
+        return format(finding.losesAllAlerts ? I18n::tr("All alerts are lost, such as %1 for the receiver %2.")
+                                             : I18n::tr("The receiver %2 does not get the alert %1."));
     case DrillPromise::InTime:
         add(reference.at, I18n::tr("without the failure, %2 is notified now"), false);
         add(offending.at, I18n::tr("%3 notifies %2, %5 late"), true);
@@ -65,7 +67,7 @@ std::string addViolationToStory(const Scenario& scenario, const DrillFinding& fi
         alert.empty() ? I18n::tr("no alert has reported it, and no heartbeat was missed")
                       : I18n::tr("nobody has been notified, although these alerts fired: %1"),
         true);
-    return formatText(I18n::tr("Nobody is notified when %1."), {describeFailures(finding.run.failures)});
+    return formatText(I18n::tr("Nobody learns that %1."), {describeFailures(finding.run.failures)});
 }
 
 /// Adds the events that lead up to the violation to the finding's timeline: the injected failures, the start of the
@@ -116,6 +118,13 @@ std::string reportHeadline(const DrillFinding& worst)
     const std::size_t count = worst.run.failures.size();
     if (count == 0)
         return I18n::tr("A promise is broken even without a failure.") + " " + worst.headline;
+    if (worst.losesAllAlerts)
+        return count == 1 ? I18n::tr("One failure is enough to lose all alerts.")
+                          : I18n::tr("Two failures are enough to lose all alerts.");
+    if (worst.promise == DrillPromise::Notified && worst.ruleCount > 1)
+        return formatText(count == 1 ? I18n::tr("One failure is enough to lose %2 alerts, such as %1.")
+                                     : I18n::tr("Two failures are enough to lose %2 alerts, such as %1."),
+            {worst.alerts.front(), std::to_string(worst.ruleCount)});
     if (worst.promise == DrillPromise::Notified)
         return formatText(count == 1 ? I18n::tr("One failure is enough to lose the alert %1.")
                                      : I18n::tr("Two failures are enough to lose the alert %1."),
@@ -123,6 +132,25 @@ std::string reportHeadline(const DrillFinding& worst)
     if (worst.promise == DrillPromise::Noticed)
         return worst.headline;
     return formatText(I18n::tr("If %1:"), {describeFailures(worst.run.failures)}) + " " + worst.headline;
+}
+
+/// Returns the headline of a complete drill without an avoidable finding.
+std::string passHeadline(const DrillReport& report)
+{
+    std::size_t arrived = 0, lost = 0;
+    for (const DrillRow& row : report.rows) {
+        const auto verdict = row.cells[indexOf(DrillPromise::Notified)].verdict;
+        if (!row.failures.empty() && verdict > ReportVerdict::NotEvaluated)
+            ++(verdict == ReportVerdict::Kept ? arrived : lost);
+    }
+    std::string out = arrived + lost == 0 ? I18n::tr("The drill found nothing that a configuration can prevent.")
+                                          : formatText(I18n::tr("Your alerts arrived in %1 of %2 failures."),
+                                                {std::to_string(arrived), std::to_string(arrived + lost)});
+    if (lost > 0)
+        out += " " +
+            I18n::tr("No configuration helps in the other one.|No configuration helps in the other %n.", nullptr,
+                static_cast<int>(lost));
+    return report.caveats.empty() ? out : out + " " + I18n::tr("This depends on the following assumptions.");
 }
 
 } // namespace
@@ -163,15 +191,22 @@ DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const D
         .alertIndex = violation.alertIndex,
         .receiver = violation.offending.receiver,
         .sender = promise == DrillPromise::Notified ? std::string() : violation.offending.sender,
-        .alerts = result.undeliveredAlerts};
+        .alerts = result.undeliveredAlerts,
+        .receiverNode = violation.offending.receiverNode};
+    std::set<std::string> rules;
     const auto add = [&](const PromiseViolation& candidate) {
         if (!candidate.alertIndex || candidate.exemption != violation.exemption)
             return;
-        appendUnique(out.alerts, scenario.alerts[*candidate.alertIndex].name);
+        const DrillTestAlert& alert = scenario.alerts[*candidate.alertIndex];
+        appendUnique(out.alerts, alert.name);
+        rules.insert(alert.name);
+        rules.insert(alert.equivalentRules.begin(), alert.equivalentRules.end());
         appendUnique(out.receivers, candidate.offending.receiver);
     };
     add(violation);
     std::ranges::for_each(result.violations, add);
+    out.ruleCount = rules.size();
+    out.losesAllAlerts = result.losesAllAlerts && rules.size() > 1;
     out.id = makeFindingId(out);
     addCausesToStory(scenario, out);
     out.headline = addViolationToStory(scenario, out, violation, out.story);
@@ -197,12 +232,11 @@ void summarizeReport(DrillReport& report)
 {
     const auto avoidable = std::ranges::count(report.findings, Exemption::None, &DrillFinding::exemption);
     std::optional<Duration> delay;
-    bool isEvaluated = false, hasPairs = false;
+    bool isEvaluated = false;
     for (const DrillRow& row : report.rows) {
         const auto hasVerdict = [](const DrillCell& cell) { return cell.verdict > ReportVerdict::NotEvaluated; };
         const bool isRelevant = !row.failures.empty() || (report.rows.size() == 1 && report.isComplete);
         isEvaluated = isEvaluated || (isRelevant && std::ranges::any_of(row.cells, hasVerdict));
-        hasPairs = hasPairs || (row.failures.size() > 1 && row.runsDone > 0);
         const DrillCell& cell = row.cells[indexOf(DrillPromise::InTime)];
         if (!row.failures.empty() && (cell.verdict == ReportVerdict::Kept || cell.verdict == ReportVerdict::Broken))
             delay = std::max(delay.value_or(Duration{}), cell.delay);
@@ -218,12 +252,14 @@ void summarizeReport(DrillReport& report)
     else if (!report.isComplete)
         report.headline = I18n::tr("So far, no failure has broken a promise that a configuration can keep.");
     else
-        report.headline = hasPairs
-            ? I18n::tr("No failure or pair of failures that was tried broke a promise that a configuration can keep.")
-            : I18n::tr("No failure that was tried broke a promise that a configuration can keep.");
+        report.headline = passHeadline(report);
+    const bool losesAlerts = std::ranges::any_of(report.findings, [](const DrillFinding& finding) {
+        return finding.promise == DrillPromise::Notified && !finding.isUnavoidable();
+    });
+    report.summary.clear();
     if (report.notifiesNobody)
         report.summary = I18n::tr("No failure was tried, and no promise counts as kept.");
-    else if (delay)
+    else if (delay && !losesAlerts)
         report.summary = formatText(I18n::tr("The worst delay found is %1."),
             {formatHumanDuration(std::chrono::round<std::chrono::seconds>(*delay))});
 }

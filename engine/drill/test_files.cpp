@@ -8,9 +8,11 @@
 #include "base/yaml.h"
 #include "drill/scenario.h"
 #include "drill/texts.h"
+#include "explain/weekly_schedule.h"
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 namespace halab::lab::drill {
 
@@ -92,7 +94,8 @@ std::string testRuleExpression(const TestRule& rule)
     std::string out = "vector(time())";
     if (source.target != nullptr) {
         const auto matcher = [&](const char* name) { return name + ("=" + goQuote(source.target->labels.get(name))); };
-        out = "max(timestamp(up{" + matcher("job") + ", " + matcher("instance") + "}))";
+        const std::string up = "up{" + matcher("job") + ", " + matcher("instance") + "}";
+        out = "max(timestamp(" + up + ")" + (source.needsExporter ? " and " + up + " == 1)" : ")");
     }
     out = "clamp_max(" + out + " >= " + std::to_string(unixMilliseconds(rule.startsAt) / 1000) + ", 1)";
     for (const auto& [name, value] : source.series) {
@@ -133,7 +136,20 @@ void groupByAlertIndex(yaml::Node& route, const alertmanager::RouteConfig& confi
         groupByAlertIndex(ensureList(route, "routes")[i], config.routes[i], false);
 }
 
-} // namespace
+/// Removes the time intervals of each route that is active at some time, because all runs start at the same time.
+void activateRoutes(yaml::Node& node, const alertmanager::Route& route, const alertmanager::Config& config)
+{
+    if (explain::findActiveMinutes(config, route).minutes.any())
+        std::erase_if(
+            node.members, [](const yaml::Member& member) { return member.key.text().ends_with("_time_intervals"); });
+    for (std::size_t i = 0; i < route.children().size() && i < ensureList(node, "routes").size(); ++i)
+        activateRoutes(ensureList(node, "routes")[i], *route.children()[i], config);
+}
+
+NodeSpec& editableNode(DrillCluster& cluster, const std::string& name)
+{
+    return *std::ranges::find(cluster.nodes, name, &NodeSpec::name);
+}
 
 Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules)
 {
@@ -163,6 +179,52 @@ Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, c
         [](yaml::Node& root) { ensureList(root, "rule_files").push_back(makeQuotedScalar(testRuleFile)); });
 }
 
+Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server)
+{
+    return editYamlFile(node, server.config.file, [&](yaml::Node& root) {
+        for (yaml::Member& member : root.members) {
+            if (member.key.text() == "route") {
+                groupByAlertIndex(member.value, server.config.route, true);
+                activateRoutes(member.value, *server.route, server.config);
+            }
+            if (member.key.text() == "inhibit_rules")
+                for (yaml::Node& rule : member.value.items)
+                    ensureList(rule, "source_matchers").push_back(makeQuotedScalar(std::string(testLabel) + R"(="")"));
+        }
+    });
+}
+
+} // namespace
+
+Status installTestRules(DrillCluster& cluster, const ServerInventory& servers, const std::vector<TestRule>& rules)
+{
+    for (const ServerInventory::Prometheus& server : servers.prometheus)
+        HALAB_TRY(addTestRules(editableNode(cluster, server.name), server, rules));
+    for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
+        HALAB_TRY(isolateTestAlerts(editableNode(cluster, server.name), server));
+    return {};
+}
+
+void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& server,
+    const std::function<bool(const std::string&)>& shouldRemove)
+{
+    const auto isRemoved = [&](const yaml::Node& rule) {
+        const yaml::Node* name = rule.find(rule.find("alert") != nullptr ? "alert" : "record");
+        return name != nullptr && shouldRemove(name->scalar);
+    };
+    std::set<std::string> files;
+    for (const prometheus::RuleGroupConfig& group : server.groups)
+        if (std::ranges::any_of(group.rules, shouldRemove, &prometheus::RuleConfig::name))
+            files.insert(group.file);
+    for (const std::string& file : files) // A file that cannot be edited keeps its rules, which costs only time.
+        (void)editYamlFile(editableNode(cluster, server.name), file, [&](yaml::Node& root) {
+            auto& groups = ensureList(root, "groups");
+            for (yaml::Node& group : groups)
+                std::erase_if(ensureList(group, "rules"), isRemoved);
+            std::erase_if(groups, [](const yaml::Node& group) { return group.find("rules")->items.empty(); });
+        });
+}
+
 void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
 {
     const auto isOtherAlert = [&](const yaml::Node& rule) {
@@ -173,19 +235,6 @@ void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
     (void)editYamlFile(node, testRuleFile, [&](yaml::Node& root) {
         for (yaml::Node& group : ensureList(root, "groups"))
             std::erase_if(ensureList(group, "rules"), isOtherAlert);
-    });
-}
-
-Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server)
-{
-    return editYamlFile(node, server.config.file, [&](yaml::Node& root) {
-        for (yaml::Member& member : root.members) {
-            if (member.key.text() == "route")
-                groupByAlertIndex(member.value, server.config.route, true);
-            if (member.key.text() == "inhibit_rules")
-                for (yaml::Node& rule : member.value.items)
-                    ensureList(rule, "source_matchers").push_back(makeQuotedScalar(std::string(testLabel) + R"(="")"));
-        }
     });
 }
 

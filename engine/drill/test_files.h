@@ -4,6 +4,7 @@
 
 #include "drill/alert_paths.h"
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,14 +21,14 @@ struct TestRule {
     Duration holdDuration{};
 };
 
-/// Adds a rule file to `node` and registers it under `rule_files`. The file contains only the `rules` that belong to
-/// `server`.
-Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules);
+/// Gives each Prometheus a rule file with its `rules`, and isolates the test alerts in each Alertmanager: routes also
+/// group by alertIndexLabel, and a test alert inhibits nothing. A route that is active at some time of the week becomes
+/// always active.
+Status installTestRules(DrillCluster& cluster, const ServerInventory& servers, const std::vector<TestRule>& rules);
 
-/// Edits the Alertmanager configuration to isolate the drill's test alerts. Routes additionally group by
-/// alertIndexLabel, the label that numbers the test alerts. Inhibit rules no longer accept a test alert as their
-/// source. Other alerts are unaffected.
-Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server);
+/// Removes the user's alerting and recording rules whose name satisfies `shouldRemove` from the files of `server`.
+void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& server,
+    const std::function<bool(const std::string&)>& shouldRemove);
 
 /// Removes the rules of all test alerts from `node`, except those whose alertIndexLabel is `indexLabel`. An empty
 /// `indexLabel` keeps the alerts that share a group, and std::nullopt keeps none.

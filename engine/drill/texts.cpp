@@ -22,7 +22,7 @@ struct KeywordEntry {
 // Each table is indexed by its enum.
 
 constexpr auto promiseTexts = std::to_array<KeywordEntry>({
-    {"notified", I18n::trNoop("Each alert reaches each receiver that gets it without the failure.")},
+    {"notified", I18n::trNoop("Each alert reaches each receiver that your routes send it to.")},
     {"in-time", I18n::trNoop("The failure delays no alert by more than the limit.")},
     {"once", I18n::trNoop("Each alert arrives once.")},
     {"truthful", I18n::trNoop("No “resolved” arrives while the alert is true.")},
@@ -125,8 +125,7 @@ std::string describeFailure(const DrillFailure& failure)
 {
     if (failure.names.empty())
         return std::string(keywordOf(failure.kind));
-    const std::string last =
-        failure.names.back() + (failure.receiverNames.empty() ? "" : " (" + failure.receiverNames + ")");
+    const std::string last = failure.displayName.empty() ? failure.names.back() : failure.displayName;
     const char* text = failureTexts.at(static_cast<std::size_t>(failure.kind)).description;
     if (failure.kind == DrillFailure::Kind::MachineOff && last.starts_with("machine")) // avoid "the machine machine-1"
         text = I18n::trNoop("%1 goes down");

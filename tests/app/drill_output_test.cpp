@@ -45,7 +45,9 @@ class DrillOutputTest : public QObject {
             .findings = {finding(DrillPromise::Notified, Exemption::None),
                 finding(DrillPromise::Truthful, Exemption::None), finding(DrillPromise::Once, Exemption::SenderLost)},
             .assumptions = {name},
-            .notTested = {name}};
+            .notTested = {name},
+            .caveats = {name},
+            .deliveries = {{.title = name, .rules = {name}, .outcomes = {{.receiver = name, .detail = name}}}}};
         out.result.causes = {{.keyword = "rule-on-one-server",
             .explanation = "Because " + name,
             .advice = name,
@@ -67,7 +69,8 @@ class DrillOutputTest : public QObject {
 private Q_SLOTS:
     void reportsSharedCauseOnce()
     {
-        const auto output = makeSampleOutput("a");
+        auto output = makeSampleOutput("a");
+        output.isVerbose = true;
         for (const char* format : {"text", "sarif", "github"}) {
             const auto text = render(output, format);
             QVERIFY2(text.count("Because a") == 1 && text.contains("[truthful:kill:a]"), text.constData());
@@ -77,6 +80,24 @@ private Q_SLOTS:
         QVERIFY(render(output, "github").startsWith("::error file=a.yml,line=8,title=notified::If a is killed"));
         QCOMPARE(render(output, "junit").count("<failure"), 1);
         QCOMPARE(renderAsJson(output, "json")["findings"].toArray().size(), 3);
+    }
+
+    void keepsShortReportWithinItsLimits()
+    {
+        auto output = makeSampleOutput("a");
+        auto& cause = output.result.causes.front();
+        cause.explanation = cause.advice = cause.locations.front().lineText =
+            QByteArray("word ").repeated(200).toStdString();
+        cause.repair->changedLines.resize(9, cause.repair->changedLines.front());
+        output.result.report.assumptions.resize(40, "Assumed.");
+        output.result.report.deliveries.resize(40, output.result.report.deliveries.front());
+        const QString text = QString::fromUtf8(render(output, "text")), finding = text.section("\n\n", 2, 2);
+        QVERIFY2(finding.contains("Helps:") && finding.contains("[truthful:kill:a]") && finding.count('\n') < 12,
+            qPrintable(text));
+        for (const QString& line : text.split('\n'))
+            QVERIFY2(line.size() <= 100, qPrintable(line));
+        output.result.report.findings.clear();
+        QVERIFY(render(output, "text").count('\n') <= 25);
     }
 
     void escapesUserText()

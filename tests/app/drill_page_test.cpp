@@ -3,6 +3,8 @@
 #include "app/clipped.h"
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"
+#include "drill/failure_effects.h"
+#include "gui/kit/widgets/elided_label.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/drill/drill_details_view.h"
 #include "gui/operate/drill/drill_page.h"
@@ -101,6 +103,18 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("drill-finding"));
         QCOMPARE(test::findClippedWidgets(page()), QStringList());
 
+        QVERIFY(find("drillDeliveries"));
+        page().findChild<TabStrip*>()->setCurrent(drill_part::alerts);
+        QVERIFY2(storyText().contains(QStringLiteral("pager after")), qPrintable(storyText()));
+        captureAndCheckLayout(QStringLiteral("alerts"));
+        page().findChild<TabStrip*>()->setCurrent(drill_part::finding);
+
+        // A look at the cluster keeps the result.
+        const auto scenario = page().lastUpdate().scenario;
+        m_student->key(Qt::Key_Escape);
+        m_student->click(find("drill"));
+        QVERIFY(waitForDrillEnd() && page().lastUpdate().scenario == scenario);
+
         m_student->click(find("drillWatch"));
         QVERIFY(m_student->waitFor([&] { return !isDrillPageShown(); }));
         const auto& playhead = m_lab->window().runFiles().page()->panes()->rewind()->playhead();
@@ -165,7 +179,11 @@ private Q_SLOTS:
         page().setOptions({});
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         m_student->key(Qt::Key_D, Qt::ControlModifier);
-        QVERIFY(m_student->waitFor([&] { return isDrillPageShown() && report().runsDone > 0; }));
+        QVERIFY(m_student->waitFor([&] { return isDrillPageShown() && report().runsDone > 1; }));
+        QVERIFY(page().findChild<ElidedLabel*>(QStringLiteral("drillRuns"))->text().endsWith(QStringLiteral(" left")));
+        const auto* prometheus = nodeNamed(page().lastUpdate().scenario->cluster, "prometheus-1");
+        QVERIFY(
+            prometheus->files.at("/etc/prometheus/prometheus.yml").find("scrape_interval: 30s") != std::string::npos);
         m_lab->picture(QStringLiteral("drill-running"));
         m_student->click(find("drillStop"));
         QVERIFY(waitForDrillEnd() && !report().isComplete && !find("drillPairs"));

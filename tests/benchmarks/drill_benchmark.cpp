@@ -1,7 +1,9 @@
 // Measures drill performance: one simulated run, and complete drills of a small and a large HA pair on two cores.
 //
-//     benchmark_drill [run] [small] [large] [pairs]     default: all
+//     benchmark_drill [run] [small] [large] [builder] [pairs]     default: all
 
+#include "analysis/causes/deployment_drill.h"
+#include "analysis/cluster/cluster.h"
 #include "analysis/cluster/cluster_nodes.h"
 #include "benchmarks/usage.h"
 #include "cluster/nodes/headless_cluster.h"
@@ -12,6 +14,7 @@
 #include <cstdio>
 #include <map>
 #include <string>
+#include <thread>
 #include <vector>
 
 using namespace halab;
@@ -167,6 +170,20 @@ Status measureDrill(const char* label, const DeploymentSize& size, int failures)
     return {};
 }
 
+/// Drills the builder's default pair as the window does: on a worker thread, so that no run can fork, and with causes.
+Status measureBuilderDrill()
+{
+    auto input = deploy::loadLabDrillInput(deploy::buildCluster({.machines = 2}).files);
+    HALAB_TRY(input);
+    const auto before = benchmark::usageNow();
+    deploy::DeploymentDrill drill(std::move(*input), {.cores = cores});
+    std::thread([&] { drill.finish(); }).join();
+    const auto after = benchmark::usageNow();
+    std::printf("the builder's pair, as in the window: %zu runs in %.1f s, %.1f s of processor time\n",
+        drill.completedRunCount(), after.wall - before.wall, after.cpu - before.cpu);
+    return {};
+}
+
 /// Prints an upper bound of the peak memory use: shared pages are counted once per process.
 void printMemory()
 {
@@ -185,9 +202,11 @@ Status runBenchmark(const std::string& part)
         return measureDrill("all single failures, small pair", smallPair, 1);
     if (part == "large")
         return measureDrill("the same with 150 rules and 30 targets", largePair, 1);
+    if (part == "builder")
+        return measureBuilderDrill();
     if (part == "pairs")
         return measureDrill("pairs of failures, small pair", smallPair, 2);
-    return fail(ErrorKind::InvalidInput, "there is no part " + part + "; use run, small, large or pairs");
+    return fail(ErrorKind::InvalidInput, "there is no part " + part + "; use run, small, large, builder or pairs");
 }
 
 } // namespace
@@ -196,7 +215,7 @@ int main(int count, char** arguments)
 {
     std::vector<std::string> parts(arguments + 1, arguments + count);
     if (parts.empty())
-        parts = {"run", "small", "large", "pairs"};
+        parts = {"run", "small", "large", "builder", "pairs"};
     for (const auto& part : parts) {
         if (const Status measured = runBenchmark(part); !measured) {
             std::fprintf(stderr, "benchmark_drill: %s\n", measured.error().toString().c_str());

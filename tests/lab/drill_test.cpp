@@ -133,6 +133,17 @@ private Q_SLOTS:
         QCOMPARE(report.rows[2].cells[1].verdict, halab::lab::drill::DrillCell::Verdict::NotEvaluated);
     }
 
+    void separatesMachineThatHoldsBothPrometheusServers()
+    {
+        const DrillReport report = runDrill(
+            "prom | ['am-1:9093', 'am-2:9093'] | ['am-1:9093']\nlab | prometheus, machine: b | prometheus, machine: a",
+            {.promises = {halab::lab::drill::DrillPromise::Notified},
+                .kinds = {FailureKind::Kill, FailureKind::MachineOff},
+                .targetNames = {"am-1", "a"},
+                .isBrief = true});
+        QCOMPARE(avoidableFindingIds(report), "notified:kill:am-1 notified:machine-off:a");
+    }
+
     void exemptsViolationsAtFailureStartAndEnd()
     {
         const DrillReport report =

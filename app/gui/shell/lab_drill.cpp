@@ -1,6 +1,8 @@
 #include "gui/shell/lab_drill.h"
 
 #include "analysis/causes/deployment_drill.h"
+#include "analysis/running_lab.h"
+#include "drill/failure_effects.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
@@ -97,14 +99,22 @@ void LabDrill::show()
     const auto& start = tools->panel()->start();
     const bool isCluster = tools->isCluster();
     const auto title = isCluster ? start.title : m_pages.lab()->header()->title()->text();
+    m_timed = m_untimed = {};
     // so that findings refer to lines in the user's files
     if (isCluster && start.files && !start.files->isLab() && !tools->isChanged())
         return open(title, deploy::makeDrillInput(start.files->input()), true);
     const auto notes = isCluster ? start.lab.notes : std::vector<std::string>();
     m_controller.fetchLabFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
-        auto input = deploy::loadLabDrillInput(files);
-        if (input)
+        // Like the export, the drill ignores the short intervals of a classroom timing.
+        const auto& options = m_controller.options();
+        const auto untimed =
+            deploy::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files);
+        auto input = deploy::loadLabDrillInput(untimed.value_or(files));
+        if (const auto timed = deploy::loadLabDrillInput(files); input && timed) {
             input->cluster.notes = notes;
+            m_timed = timed->cluster;
+            m_untimed = input->cluster;
+        }
         if (m_pages.isInLab())
             open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
     });
@@ -139,9 +149,14 @@ bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill
     };
     if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, hasSameStructure))
         return false;
-    for (const auto& nodeChange : changesBetween(before.nodes, after.nodes))
+    for (auto& nodeChange : changesBetween(before.nodes, after.nodes)) {
+        const auto *timed = nodeNamed(m_timed, nodeChange.node), *untimed = nodeNamed(m_untimed, nodeChange.node);
+        if (timed && untimed && timed->files.contains(nodeChange.file))
+            nodeChange.after = deploy::reapplyTiming(
+                nodeChange.after, untimed->files.at(nodeChange.file), timed->files.at(nodeChange.file));
         for (const auto& command : commandsFor(nodeChange))
             m_controller.perform(command);
+    }
     return true;
 }
 

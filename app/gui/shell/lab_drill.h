@@ -49,6 +49,8 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     RunFiles& m_runs;
+    /// The lab's nodes when the drill began, with and without the timing preset. A fix must not change the lab's pace.
+    lab::drill::DrillCluster m_timed, m_untimed;
     DrillPage* m_page = nullptr;
     AsyncDrillRunner* m_trialRecorder = nullptr;
     /// The temporary folder with the recording of the drill run that the user is viewing.

@@ -8,6 +8,7 @@
 #include "base/ranges.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
+#include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -21,6 +22,10 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
     for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
         if (context.survivors(kind).empty())
             return detectNoSurvivor(context, kind);
+    if (auto out = detectLostExporter(context))
+        return out;
+    if (auto out = detectLostRelay(context))
+        return out;
     if (auto out = detectBlockedSending(context))
         return out;
     NodeNameList firing = context.survivors(ServerKind::Prometheus);
@@ -85,6 +90,22 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerK
     return out;
 }
 
+std::optional<RootCause> detectLostExporter(const FindingContext& context)
+{
+    const auto* alert = context.testAlert();
+    if (alert == nullptr || alert->exporter.empty() ||
+        std::ranges::none_of(context.trace.eventsOfKind(kind::targetDown, context.finding.run.failureStart),
+            [&](const Event* event) { return event->fieldText("job") == alert->job; }))
+        return std::nullopt;
+    RootCause out{.keyword = "exporter-fails-too",
+        .explanation = formatText(I18n::tr("%1 needs the metrics of the job %2, whose only exporter runs on %3."),
+            {alert->name, alert->job, lab::drill::nodeNamed(context.scenario.cluster, alert->exporter)->machine}),
+        .advice = I18n::tr("Run the exporter on each machine, and let each Prometheus scrape its own.")};
+    if (const ScrapeJob* job = findScrapeJob(context.server(alert->servers.front()), alert->job))
+        addLocation(context, out, job->location);
+    return out;
+}
+
 std::optional<RootCause> detectNotFiring(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
@@ -114,6 +135,19 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
             return detectMissingRuleOrTarget(context, node, *alert);
     if (context.nodes(ServerKind::Prometheus).size() == 1)
         return detectNoSurvivor(context, ServerKind::Prometheus);
+    const AlertRule* rule = context.rule(survivors.front(), alert->name);
+    if (alert->role == lab::drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
+        *rule->forDuration < lab::drill::restoredHoldMin) {
+        RootCause out{.keyword = "for-not-restored",
+            .explanation = formatText(I18n::tr("After a restart, %1 is pending for its whole “for” of %2. The next "
+                                               "server restarts before that, so the alert expires."),
+                {alert->name, formatDuration(*rule->forDuration)}),
+            .advice = formatText(I18n::tr("Wait %1 between the restarts. Or keep the data on a volume and lower "
+                                          "--rules.alert.for-grace-period to %1 or less."),
+                {formatDuration(*rule->forDuration)})};
+        addLocation(context, out, rule->forLocation);
+        return out;
+    }
     if (auto lost = detectDataLoss(context, ServerKind::Prometheus))
         return lost;
     RootCause out{.keyword = "starts-again",
@@ -122,7 +156,6 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
                                 "the alert meanwhile."),
                 {survivors.front(), alert->name}),
         .advice = I18n::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
-    const AlertRule* rule = context.rule(survivors.front(), alert->name);
     addLocation(context, out,
         rule == nullptr         ? SourceLocation{}
             : rule->forDuration ? rule->forLocation
@@ -139,6 +172,16 @@ std::optional<RootCause> detectMissingRuleOrTarget(
         return std::nullopt;
     const PrometheusSetup& setup = *server.prometheus;
     const std::string owners = lint::joinWithAnd(alert.servers);
+    const DeployedServer& owner = context.server(alert.servers.front());
+    const auto isSharedJob = [&](const ScrapeJob& job) { return findScrapeJob(owner, job.name.value) != nullptr; };
+    if (!containsValue(context.view.groupOf(owner).servers, &server) && !std::ranges::all_of(setup.jobs, isSharedJob)) {
+        RootCause out{.keyword = "single",
+            .explanation = formatText(
+                I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."), {owners, alert.name, node}),
+            .advice = formatText(I18n::tr("Run a replica of %1 on another machine."), {alert.servers.front()})};
+        addLocation(context, out, owner.location);
+        return out;
+    }
     const auto isSameRule = [&](const AlertRule& rule) {
         return rule.name.value == alert.name && rule.labels == referenceRule->labels;
     };
@@ -251,6 +294,12 @@ std::optional<RootCause> detectUndeliveredAlert(
         return nullptr;
     };
     const std::string &node = firing.front(), unreached = lint::joinWithAnd(alertmanagers);
+    for (const lint::CheckFinding& finding : context.checkFindings)
+        if (finding.rule == "alerts-not-accepted") {
+            RootCause refused{.keyword = "alerts-not-taken", .explanation = finding.message};
+            addCheckFinding(context, refused, {finding.rule});
+            return refused;
+        }
     const auto isFromNode = [&](const Event* event) { return event->fieldText("from") == node; };
     const bool wasReceived = std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived), isFromNode);
     NodeNameList balancers;

@@ -8,6 +8,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "check/server_facts.h"
+#include "drill/failure_effects.h"
 #include "explain/cause_catalog.h"
 #include "host/vocabulary.h"
 
@@ -31,6 +32,34 @@ RootCause makeRoutesDifferCause(std::string explanation)
 
 } // namespace
 
+std::optional<RootCause> detectLostRelay(const FindingContext& context)
+{
+    const auto failed = context.receiverEvents(kind::notificationFailed, context.windowStart);
+    if (failed.empty())
+        return std::nullopt;
+    const Event& failure = *failed.front();
+    const auto* node = lab::drill::nodeNamed(context.scenario.cluster,
+        context.finding.receiverNode.empty() ? failure.fieldText("to") : context.finding.receiverNode);
+    if (node == nullptr || !context.trace.isUnavailable(node->name, context.windowEnd))
+        return std::nullopt;
+    const bool isProxy = context.scenario.cluster.proxiedReceivers.contains(node->name);
+    RootCause out{.keyword = isProxy ? "proxy-fails-too" : "receiver-fails-too",
+        .explanation = formatText(isProxy
+                ? I18n::tr(
+                      "The proxy for the receiver %1 runs on %3. %2 tries to notify through it, and gets no answer.")
+                : I18n::tr("The receiver %1 runs on %3. %2 tries to notify it, and gets no answer."),
+            {failure.fieldText("receiver"), failure.node, node->machine}),
+        .advice = I18n::tr("Run this service on each machine, and let each Alertmanager use its own. Or run it away "
+                           "from the monitoring.")};
+    if (const auto proxy = context.locationOfKey(failure.node, {"global", "http_config", "proxy_url"});
+        isProxy && proxy.line > 0)
+        addLocation(context, out, proxy);
+    if (const DeployedIntegration* integration = context.integration(failure))
+        addLocation(
+            context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
+    return out;
+}
+
 std::optional<RootCause> detectMissingNotification(const FindingContext& context)
 {
     if (auto out = detectReceiverTimeout(context))
@@ -38,17 +67,12 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
     if (const auto failed = context.receiverEvents(kind::notificationFailed, context.windowStart); !failed.empty()) {
         const Event& failure = *failed.front();
         const std::string receiver = failure.fieldText("receiver");
-        RootCause out = context.trace.isUnavailable(failure.fieldText("to"), context.windowEnd)
-            ? RootCause{.keyword = "receiver-fails-too",
-                  .explanation =
-                      formatText(I18n::tr("The receiver %1 runs on a machine that fails. %2 tries to notify it, and "
-                                          "gets no answer."),
-                          {receiver, failure.node}),
-                  .advice = I18n::tr("Run this service on each machine, and let each Alertmanager use its own. Or run "
-                                     "it away from the monitoring.")}
-            : RootCause{.keyword = "receiver-not-reached",
-                  .explanation = formatText(I18n::tr("%1 cannot notify the receiver %2: %3."),
-                      {failure.node, receiver, failure.fieldText("error")})};
+        RootCause out{.keyword = "receiver-not-reached",
+            .explanation = formatText(I18n::tr("%1 cannot notify the receiver %2: %3."),
+                {failure.node, receiver, failure.fieldText("error")})};
+        if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty())
+            out.advice =
+                I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
         if (const DeployedIntegration* integration = context.integration(failure))
             addLocation(
                 context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
@@ -280,6 +304,9 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
                 {node}),
         .advice = I18n::tr(
             "Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.")};
+    if (context.server(node).flag("cluster.peer") != nullptr)
+        out.advice = I18n::tr("The peers are listed. Publish or open the gossip port for TCP and UDP, and advertise an "
+                              "address that the peers can reach.");
     const auto* checkFinding = addCheckFinding(context, out,
         {"cluster-switched-off", "gossip-half-open", "advertise-address-missing", "advertised-address-unreachable",
             "peer-not-resolvable", "cluster-labels-differ", "peer-names-equal", "cluster-peer-once",

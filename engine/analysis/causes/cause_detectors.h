@@ -16,6 +16,8 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context);
 /// Explains why an injected failure leaves no server of `kind` running: either the deployment has only one such server,
 /// or all of them fail together.
 std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerKind kind);
+/// Detects that the failure takes the only exporter of the alert's metric, or the way to it.
+std::optional<RootCause> detectLostExporter(const FindingContext& context);
 /// Explains why no surviving Prometheus fires the alert.
 std::optional<RootCause> detectNotFiring(const FindingContext& context);
 /// Explains why `node` never fires `alert` although other servers do: it lacks the rule or the target.
@@ -37,6 +39,8 @@ std::optional<RootCause> detectUndeliveredAlert(
 std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const std::string& node);
 
 // Causes in the Alertmanagers (alert_sending.cpp).
+/// Detects that the bridge, mail relay or proxy on the way to the receiver fails with its machine.
+std::optional<RootCause> detectLostRelay(const FindingContext& context);
 /// Explains why an alert that was received led to no notification.
 std::optional<RootCause> detectMissingNotification(const FindingContext& context);
 /// Detects a notification that was delayed by the peer wait, group_interval or group_wait.

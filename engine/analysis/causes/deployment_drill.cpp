@@ -1,12 +1,16 @@
 #include "analysis/causes/deployment_drill.h"
 
+#include "analysis/causes/baseline_findings.h"
 #include "analysis/causes/root_cause.h"
 #include "base/durations.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "check/linter.h"
+#include "check/server_facts.h"
 #include "deploy/secrets.h"
+#include "drill/delivery_survey.h"
 #include "host/world.h"
 #include "redact/messages.h"
 
@@ -21,13 +25,16 @@ namespace drill = lab::drill;
 
 constexpr std::size_t analyzedFindingsMax = 60, testedRepairsMax = 10;
 
-/// Returns true if all alerting rules were read. This matters because an unread rule, such as a chart's default rule,
-/// might alert on the injected failure.
-bool wereAllRulesRead(const Deployment& deployment)
+/// Returns true if all alerting rules and all monitors of the servers are known. An unread rule, such as a chart's
+/// default rule, might alert on the injected failure.
+bool isSelfMonitoringKnown(const Deployment& deployment)
 {
-    return std::ranges::none_of(gapsOf(deployment), [](const GapWithServers& listed) {
-        return listed.gap.aspect == ServerAspect::Rules || listed.gap.key == "defaultRules";
-    });
+    return lint::wereAllRulesRead(deployment) &&
+        std::ranges::none_of(deployment.servers, [](const DeployedServer& server) {
+            return server.prometheus && std::ranges::any_of(server.prometheus->jobs, [](const ScrapeJob& job) {
+                return !job.monitorEndpoints;
+            });
+        });
 }
 
 /// Returns `options` adjusted for the drill's simulation runs. The runs get four fifths of the time budget. If some
@@ -36,7 +43,7 @@ bool wereAllRulesRead(const Deployment& deployment)
 drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
 {
     options.timeBudget -= options.timeBudget / 5;
-    if (options.promises.empty() && !wereAllRulesRead(deployment))
+    if (options.promises.empty() && !isSelfMonitoringKnown(deployment))
         std::ranges::remove_copy(drill::promises, std::back_inserter(options.promises), drill::DrillPromise::Noticed);
     return options;
 }
@@ -63,6 +70,10 @@ void redactResult(DeploymentDrillResult& result, const redact::SecretSet& secret
     const auto redactMessage = [&](std::string& text) { text = redact::redactMessage(text, secrets); };
     const auto redactLine = [&](std::string& line) { line = redact::redactExcerpt(line, secrets); };
     redactMessage(result.report.headline);
+    std::ranges::for_each(result.report.caveats, redactMessage);
+    for (auto& row : result.report.deliveries)
+        for (auto& outcome : row.outcomes)
+            redactMessage(outcome.detail);
     std::ranges::for_each(result.report.assumptions, redactMessage);
     std::ranges::for_each(result.report.notTested, redactMessage);
     for (auto& finding : result.report.findings) {
@@ -99,6 +110,8 @@ public:
     /// Performs one step of the analysis: either analyzes one finding, or calls `runDrill` to continue testing a
     /// proposed repair. Returns true when no work is left.
     bool advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill);
+    /// Finds out who gets which alert without a failure. Does nothing on later calls.
+    void surveyBaseline();
     DeploymentDrillResult result() const;
 
     DrillInput input;
@@ -117,6 +130,7 @@ private:
     Duration m_startTime;
     redact::SecretSet m_secrets = findSecrets(input.source.deployment);
     std::vector<lint::CheckFinding> m_checkFindings;
+    std::optional<BaselineReview> m_baseline;
     std::vector<RootCause> m_causes;
     /// `m_analyzedCount` counts the findings that have been analyzed. `m_testedCount` counts the root causes whose
     /// repair has been tested.
@@ -125,10 +139,21 @@ private:
     lab::drill::DrillOptions m_repairDrillOptions;
 };
 
+void DeploymentDrill::State::surveyBaseline()
+{
+    if (m_baseline)
+        return;
+    m_checkFindings = lint::checkDeployment(input.source);
+    m_baseline.emplace();
+    if (!m_options.promises.empty() && !containsValue(m_options.promises, lab::drill::DrillPromise::Notified))
+        return;
+    // If the servers do not start, the drill reports that.
+    if (auto deliveries = lab::drill::surveyDeliveries(input.cluster, m_options.seed))
+        m_baseline = reviewBaseline(input, m_checkFindings, std::move(*deliveries));
+}
+
 void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
 {
-    if (findingIndex == 0)
-        m_checkFindings = lint::checkDeployment(input.source);
     const auto scenario = drill.scenario();
     const auto trace = TraceQuery::replay(*scenario, report->findings[findingIndex]);
     if (!trace)
@@ -219,9 +244,15 @@ DeploymentDrillResult DeploymentDrill::State::result() const
     DeploymentDrillResult out{.report = report ? *report : drill.report(), .causes = m_causes};
     for (std::size_t i = m_testedCount; i < out.causes.size(); ++i)
         out.causes[i].repair.reset(); // An untested repair is not offered.
+    if (m_baseline) {
+        out.report.deliveries = m_baseline->deliveries;
+        if (out.report.runsDone > 0 && !out.report.rows.empty())
+            addBaselineLosses(m_baseline->losses, *drill.scenario(), out);
+    }
     auto& notTried = out.report.notTested;
-    if (m_options.promises.empty() && !wereAllRulesRead(input.source.deployment))
-        notTried.push_back(I18n::tr("Whether somebody learns of a failure, because not all rules were read."));
+    if (m_options.promises.empty() && !isSelfMonitoringKnown(input.source.deployment))
+        notTried.push_back(I18n::tr(
+            "Whether somebody learns of a failure, because not all rules were read, or not all monitors understood."));
     notTried.insert(notTried.end(), input.untestedNotes.begin(), input.untestedNotes.end());
     for (std::size_t i = 0; isFinished && i < out.report.findings.size(); ++i)
         if (!out.report.findings[i].isUnavoidable() && out.causeOf(i) == nullptr)
@@ -247,6 +278,7 @@ DeploymentDrill::~DeploymentDrill() = default;
 
 bool DeploymentDrill::advance()
 {
+    m_state->surveyBaseline();
     if (!m_state->report && !m_state->drill.advance())
         return false;
     return m_state->advanceAnalysis(&lab::drill::Drill::advance);
@@ -254,6 +286,7 @@ bool DeploymentDrill::advance()
 
 void DeploymentDrill::finish(const std::function<void()>& progress, const std::function<bool()>& isCancelled)
 {
+    m_state->surveyBaseline();
     if (!m_state->report)
         m_state->drill.finish(progress, isCancelled);
     const auto runDrill = [&](lab::drill::Drill& repairDrill) {

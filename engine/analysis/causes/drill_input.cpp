@@ -8,6 +8,7 @@
 #include "deploy/sources/lab.h"
 #include "deploy/sources/variants.h"
 #include "deploy/yaml_values.h"
+#include "drill/texts.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 
@@ -124,6 +125,9 @@ Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
     for (const std::string& note : cluster.notes)
         if (seenNotes.insert(note).second) // Several nodes can produce the same note.
             (unread.contains(note) ? out.untestedNotes : out.cluster.notes).push_back(note);
+    for (const std::string& guess : cluster.guesses)
+        lab::drill::appendUnique(out.cluster.caveats, guess);
+    out.cluster.proxiedReceivers = std::move(cluster.proxiedReceivers);
     out.cluster.nodes = std::move(cluster.nodes);
     out.cluster.site = std::move(cluster.site);
     out.serverNameByNode = std::move(cluster.serverNameByNode);

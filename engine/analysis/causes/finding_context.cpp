@@ -123,16 +123,20 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     return out;
 }
 
-/// Returns the configured integration that `event` refers to, or nullptr. Events name an integration by type and index,
-/// such as "webhook[1]".
 const DeployedIntegration* FindingContext::integration(const Event& event) const
 {
-    const auto& setup = server(event.node).alertmanager;
-    const DeployedReceiver* receiver = setup ? setup->receiver(event.fieldText("receiver")) : nullptr;
+    return integration(event.node, event.fieldText("receiver"), event.fieldText("integration"));
+}
+
+const DeployedIntegration* FindingContext::integration(
+    const std::string& node, const std::string& receiverName, const std::string& label) const
+{
+    const auto& setup = server(node).alertmanager;
+    const DeployedReceiver* receiver = setup ? setup->receiver(receiverName) : nullptr;
     std::map<std::string, int> counts;
     for (std::size_t i = 0; receiver != nullptr && i < receiver->integrations.size(); ++i) {
         const DeployedIntegration& candidate = receiver->integrations[i];
-        if (candidate.type + "[" + std::to_string(counts[candidate.type]++) + "]" == event.fieldText("integration"))
+        if (candidate.type + "[" + std::to_string(counts[candidate.type]++) + "]" == label)
             return &candidate;
     }
     return nullptr;

@@ -45,6 +45,9 @@ struct FindingContext {
     const AlertRule* rule(const std::string& node, const std::string& name) const;
     /// Returns the configured integration that a notification event refers to, or nullptr.
     const DeployedIntegration* integration(const Event& event) const;
+    /// Returns the integration of a receiver that has a `label` such as "webhook[1]", or nullptr.
+    const DeployedIntegration* integration(
+        const std::string& node, const std::string& receiverName, const std::string& label) const;
     /// Returns the routes of the Alertmanager `node` that match the finding's alert. Returns an empty list if `node`
     /// never received the alert.
     std::vector<const DeployedRoute*> matchingRoutes(const std::string& node) const;

@@ -49,9 +49,13 @@ RootCause findRootCause(const FindingContext& context)
         out = detectUnreplicatedSilence(context, context.finding.sender);
     if (!out && context.finding.promise == Noticed)
         out = detectLateFailureAlert(context);
+    // An alert that expires while no server of a kind runs is notified again afterwards.
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        if (context.finding.promise == Once && (!out || out->keyword == "ran-out") && context.survivors(kind).empty())
+            out = detectNoSurvivor(context, kind);
     if (!out)
         return unknownCause(context);
-    if (context.finding.promise == Noticed &&
+    if (context.finding.promise == Noticed && out->keyword != "heartbeat-goes-on" &&
         context.trace.lastHeartbeat() > (context.windowStart + context.windowEnd) / 2)
         out->explanation += " " + I18n::tr("The heartbeat goes on meanwhile, so it hides the failure.");
     return *out;

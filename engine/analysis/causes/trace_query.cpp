@@ -88,7 +88,7 @@ Result<TraceQuery> TraceQuery::replay(const lab::drill::Scenario& scenario, cons
         const auto scope = scopeByEventKind().find(event.kind);
         if (scope == scopeByEventKind().end())
             return;
-        if (event.kind == kind::notificationSent)
+        if (event.kind == kind::notificationSent && timeOf(event) < finding.run.failureEnd)
             for (const std::string& name : splitAt(event.fieldText("firing_names"), ','))
                 out.m_lastHeartbeat = containsValue(scenario.heartbeats, name) ? timeOf(event) : out.m_lastHeartbeat;
         if (out.m_events.size() >= retainedEventsMax || !isRetained(event, scope->second))

@@ -32,7 +32,7 @@ public:
     const Event* lastEvent(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
     /// Returns true if `node` is stopped, killed or paused at that time.
     bool isUnavailable(const std::string& node, Duration at) const;
-    /// Returns when a receiver last accepted a heartbeat, or zero if none did.
+    /// Returns when a receiver last accepted a heartbeat before the failures ended, or zero if none did.
     Duration lastHeartbeat() const { return m_lastHeartbeat; }
     /// Returns the cause that the “Why?” page would give, if the finding is about a duplicate notification.
     const std::optional<explain::NotificationCause>& duplicateCause() const { return m_duplicateCause; }

@@ -11,9 +11,78 @@
 
 namespace halab::deploy {
 
+namespace {
+
+/// Detects a heartbeat that arrives, but is repeated too rarely to be missed within the drill's deadline.
+std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
+{
+    const auto& setup = context.server(context.nodes(ServerKind::Alertmanager).front()).alertmanager;
+    if (!setup || context.trace.lastHeartbeat() == Duration{})
+        return std::nullopt;
+    for (const std::string& name : context.scenario.heartbeats) {
+        const AlertRule* rule = context.rule(context.nodes(ServerKind::Prometheus).front(), name);
+        if (rule == nullptr)
+            continue;
+        auto labels = rule->labels;
+        labels["alertname"] = name;
+        for (const DeployedRoute* route : setup->matchingRoutes(labels)) {
+            const Duration period = std::max(route->repeatInterval, route->groupInterval);
+            if (period < std::chrono::minutes{10})
+                continue;
+            RootCause out{.keyword = "heartbeat-rare",
+                .explanation = formatText(I18n::tr("No server is left that could report the failure. The heartbeat %1 "
+                                                   "is sent only every %2, so nobody misses it in time."),
+                    {name, formatHumanDuration(period)}),
+                .advice = I18n::tr("Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.")};
+            addLocation(context, out, route->repeatIntervalLocation);
+            return out;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Detects that an Alertmanager loses a peer, and no rule reports it.
+std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
+{
+    const auto size = std::ssize(context.nodes(ServerKind::Alertmanager));
+    for (const Event* event :
+        context.trace.eventsOfKind(kind::clusterPosition, context.windowStart, context.windowEnd)) {
+        if (event->fieldInteger("members") >= size)
+            continue;
+        const std::string expression = "alertmanager_cluster_members < " + std::to_string(size);
+        RootCause out{.keyword = "no-rule-for-peers",
+            .explanation = formatText(I18n::tr("%1 loses a peer, but no rule fires for that."), {event->node}),
+            .advice =
+                formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
+        addAlertRule(context, out, "AlertmanagerPeerMissing", expression);
+        return out;
+    }
+    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) { // the cluster may never have formed
+        const Event* position = context.trace.lastEvent(node, {kind::clusterPosition}, context.windowStart);
+        if ((position == nullptr ? 1 : position->fieldInteger("members")) < size)
+            return makeGossipCause(context, node, true);
+    }
+    return std::nullopt;
+}
+
+/// Returns the finding of `halab check` about a rule that reads `metric` of a job that does not exist, or nullptr.
+const lint::CheckFinding* findNearlyMatchingRule(const FindingContext& context, const std::string& metric)
+{
+    const auto found = std::ranges::find_if(context.checkFindings, [&](const lint::CheckFinding& finding) {
+        return finding.rule == "series-not-scraped" &&
+            context.view.files().lineAt(finding.location).find(metric) != std::string_view::npos;
+    });
+    return found == context.checkFindings.end() ? nullptr : &*found;
+}
+
+} // namespace
+
 std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
 {
     const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    if (survivors.empty() || context.survivors(ServerKind::Alertmanager).empty())
+        if (auto out = detectRareHeartbeat(context))
+            return out;
     if (survivors.empty() && context.trace.lastHeartbeat() > context.windowStart) {
         RootCause out{.keyword = "heartbeat-goes-on",
             .explanation = I18n::tr(
@@ -57,7 +126,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
                 (lost.empty() || affected.contains(event->fieldText("to"))))
                 return makeMissingRuleCause(context, *event);
     if (lost.empty())
-        return std::nullopt;
+        return detectUnreportedSplit(context);
     RootCause out{.keyword = "not-scraped",
         .explanation = formatText(
             I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."), {lost.front()}),
@@ -101,6 +170,13 @@ RootCause makeMissingRuleCause(const FindingContext& context, const Event& sympt
         .explanation = formatText(
             I18n::tr("%1 sees that its requests to %2 fail, but no rule fires for that."), {symptom.node, to}),
         .advice = formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
+    if (const auto* near = findNearlyMatchingRule(context,
+            isDown       ? "up{"
+                : isPost ? "prometheus_notifications"
+                         : "alertmanager_notification")) {
+        out.explanation += " " + near->message;
+        addLocation(context, out, near->location);
+    }
     addAlertRule(context, out,
         isDown       ? "MonitoringTargetDown"
             : isPost ? "AlertsNotDelivered"

@@ -1,6 +1,7 @@
 #include "gui/operate/drill/drill_details_view.h"
 
 #include "base/text.h"
+#include "drill/texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/finding_card.h"
@@ -13,6 +14,7 @@
 #include <QTime>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::app {
@@ -89,6 +91,18 @@ void DrillDetailsView::showRow(const lab::drill::DrillRow* row)
         blocks << Block{row != nullptr ? tr("%1: %2").arg(name, drillCellText(row->cells.at(indexOf(promise)))) : name,
                       sectionRole}
                << Block{sanitizeText(describePromise(promise))};
+    }
+    showBlocks(std::move(blocks));
+}
+
+void DrillDetailsView::showDeliveries(const lab::drill::DrillReport& report)
+{
+    QList<Block> blocks{{tr("Who gets what when nothing fails"), titleRole}};
+    for (const auto& row : report.deliveries) {
+        const bool isLost = std::ranges::any_of(row.outcomes, &lab::drill::DeliveryOutcome::isLost);
+        blocks << Block{sanitizeLine(row.title + " (" + describeRuleCount(row) + ")"), sectionRole}
+               << Block{sanitizeText(describeOutcomes(row)), isLost ? QStringLiteral("error") : QString()}
+               << Block{sanitizeText(lab::drill::formatShortList(row.rules)), mutedRole};
     }
     showBlocks(std::move(blocks));
 }

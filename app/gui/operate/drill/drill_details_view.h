@@ -23,6 +23,8 @@ public:
     /// the promises.
     void showRow(const lab::drill::DrillRow* row);
     void showLimits(const lab::drill::DrillReport& report);
+    /// Shows who gets which alerts when nothing fails.
+    void showDeliveries(const lab::drill::DrillReport& report);
 
 private:
     /// One paragraph of the pane.

@@ -1,5 +1,6 @@
 #include "gui/operate/drill/drill_page.h"
 
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
@@ -22,11 +23,15 @@ namespace halab::app {
 void DrillPage::begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster)
 {
     m_header->title()->setText(tr("Drill: %1").arg(sanitizeLine(title)));
+    const bool isCurrent = m_lastUpdate.isFinished && !m_isStopped && m_lastUpdate.result.report.isComplete &&
+        !input.source.files.empty() && input.source.files == m_input.source.files;
     m_input = std::move(input);
     m_updateCluster = std::move(updateCluster);
     m_repairs.clear();
     showNote({});
-    start(1);
+    resetRecordingState();
+    if (!isCurrent)
+        start(1);
 }
 
 void DrillPage::cancel() { m_runner->cancel(); }
@@ -38,6 +43,7 @@ void DrillPage::start(int simultaneousFailures)
     m_options.simultaneousFailures = simultaneousFailures;
     m_shownFindingId.clear();
     m_hasUserSelection = m_isStopped = false;
+    m_sinceStart.start();
     m_runner->start(m_input, m_options);
     m_tabs->setCurrent(m_tabs->button(drill_part::table) != nullptr ? drill_part::table : drill_part::finding);
     focusFirst(); // the clicked button is about to be hidden
@@ -62,6 +68,7 @@ void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
     m_assumptionsLabel->setText(tr("Assumed: %1").arg(sanitizeLine(joined(report.assumptions, " "))));
     m_notTriedLabel->setVisible(!report.notTested.empty());
     m_assumptionsLabel->setVisible(!report.assumptions.empty());
+    showDeliveries();
     m_table->showRows(report.rows);
     if (!m_hasUserSelection && isBroken &&
         std::exchange(m_shownFindingId, report.findings.front().id) != report.findings.front().id)
@@ -73,11 +80,30 @@ void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
         m_announcer->announce(m_runCountLabel->text() + QStringLiteral(". ") + m_headline->text());
 }
 
+void DrillPage::showDeliveries()
+{
+    constexpr qsizetype linesMax = 4;
+    const auto& report = m_lastUpdate.result.report;
+    QStringList lines;
+    for (const auto& row : report.deliveries)
+        lines << sanitizeLine(row.title + " (" + describeRuleCount(row) + "): " + describeOutcomes(row));
+    if (lines.size() > linesMax)
+        lines = lines.first(linesMax - 1) << tr("The tab Alerts lists the others.");
+    m_deliveries->setText(lines.join(u'\n'));
+    m_caveats->setText(sanitizeText(joined(report.caveats, " ")));
+}
+
 void DrillPage::showProgress()
 {
     const auto& report = m_lastUpdate.result.report;
     const bool isFinished = m_lastUpdate.isFinished;
-    const auto runs = tr("%1 of %2 runs").arg(report.runsDone).arg(report.runs);
+    auto runs = tr("%1 of %2 runs").arg(report.runsDone).arg(report.runs);
+    if (!isFinished && report.runsDone > 1 && report.runsDone < report.runs) {
+        const std::chrono::milliseconds left{
+            m_sinceStart.elapsed() * qint64(report.runs - report.runsDone) / qint64(report.runsDone)};
+        const auto rounded = std::chrono::ceil<std::chrono::duration<qint64, std::ratio<5>>>(left);
+        runs = tr("%1, about %2 left").arg(runs, sanitizeLine(formatHumanDuration(rounded)));
+    }
     m_runCountLabel->setText(isFinished && m_isStopped
             ? tr("Stopped after %1 of %2 runs").arg(report.runsDone).arg(report.runs)
             : !isFinished && m_lastUpdate.isExplaining ? tr("Looking for the causes…")
@@ -107,16 +133,19 @@ void DrillPage::showSelection()
     const auto& drilled = m_lastUpdate.result;
     const auto finding = selectedFinding();
     const bool isLimits = m_tabs->current() == drill_part::limits;
-    m_details->setAccessibleName(isLimits ? tr("Limits") : tr("Finding"));
+    const bool isAlerts = m_tabs->current() == drill_part::alerts;
+    m_details->setAccessibleName(isLimits ? tr("Limits") : isAlerts ? tr("Alerts") : tr("Finding"));
     if (isLimits)
         m_details->showLimits(drilled.report);
+    else if (isAlerts)
+        m_details->showDeliveries(drilled.report);
     else if (finding)
         m_details->showFinding(drilled, *finding, m_lastUpdate.isFinished);
     else
         m_details->showRow(m_table->currentRow());
     const auto* cause = finding ? drilled.causeOf(*finding) : nullptr;
     const auto count = drilled.report.findings.size();
-    m_buttons->setVisible(!isLimits && count > 0);
+    m_buttons->setVisible(!isLimits && !isAlerts && count > 0);
     for (auto* button : {m_watchButton, m_copyLinkButton})
         button->setVisible(finding && m_lastUpdate.scenario);
     m_fixButton->setVisible(cause != nullptr && cause->repair && cause->repair->isEffective);

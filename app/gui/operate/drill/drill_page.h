@@ -6,6 +6,7 @@
 
 #include "gui/operate/drill/async_drill_runner.h"
 
+#include <QElapsedTimer>
 #include <QWidget>
 
 #include <functional>
@@ -37,7 +38,8 @@ public:
     explicit DrillPage(QWidget* parent = nullptr);
 
     /// Starts a drill that simulates each possible failure, one at a time. `updateCluster` applies repairs to the
-    /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster.
+    /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster. A complete result is kept
+    /// if the files are the same as in the previous call.
     void begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster = {});
     /// Cancels all background work.
     void cancel();
@@ -79,6 +81,7 @@ private:
 
     void start(int simultaneousFailures);
     void onDrillUpdate(const DrillUpdate& drillUpdate);
+    void showDeliveries();
     void showProgress();
     void showSelection();
     void goToFinding(int direction);
@@ -100,6 +103,7 @@ private:
     /// True once the user has made a selection. Until then, the first finding is shown.
     bool m_hasUserSelection = false;
     bool m_isStopped = false;
+    QElapsedTimer m_sinceStart;
     std::optional<lab::drill::DrillFinding> m_findingBeingRecorded;
 
     RunHeaderBar* m_header;
@@ -110,6 +114,8 @@ private:
     QLabel* m_simulatedBadge = nullptr;
     QFrame* m_verdictCard = nullptr;
     WrapLabel* m_headline = nullptr;
+    WrapLabel* m_caveats = nullptr;
+    WrapLabel* m_deliveries = nullptr;
     WrapLabel* m_summary = nullptr;
     QWidget* m_noteBox = nullptr;
     WrapLabel* m_note = nullptr;
@@ -133,7 +139,7 @@ private:
 
 /// The ids of the page's tabs.
 namespace drill_part {
-inline constexpr QLatin1String table("table"), finding("finding"), limits("limits");
+inline constexpr QLatin1String table("table"), finding("finding"), alerts("alerts"), limits("limits");
 } // namespace drill_part
 
 } // namespace halab::app

@@ -110,6 +110,8 @@ QWidget* DrillPage::makeVerdict()
     auto* column = makeCardLayout(this, 10);
     m_verdictCard = static_cast<QFrame*>(column->parentWidget());
     m_headline = withObjectName(new WrapLabel(m_verdictCard), "drillHeadline");
+    m_caveats = withObjectName(new WrapLabel(m_verdictCard), "drillCaveats");
+    m_deliveries = withObjectName(new WrapLabel(m_verdictCard), "drillDeliveries");
     m_summary = new WrapLabel(m_verdictCard);
     m_noteBox = new QWidget(m_verdictCard);
     m_note = withObjectName(new WrapLabel(m_noteBox), "drillNote");
@@ -118,7 +120,7 @@ QWidget* DrillPage::makeVerdict()
     row->setContentsMargins(0, 2, 0, 0);
     row->addWidget(m_note, 1);
     row->addWidget(m_undoButton);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_summary, m_noteBox})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_caveats, m_deliveries, m_summary, m_noteBox})
         column->addWidget(widget);
     return m_verdictCard;
 }
@@ -197,7 +199,7 @@ void DrillPage::connectSignals()
     connect(m_table, &DrillTable::cellSelectedByUser, this, [this] {
         m_hasUserSelection = true;
         m_shownFindingId.clear();
-        if (m_tabs->current() == drill_part::limits)
+        if (m_tabs->current() != drill_part::table)
             m_tabs->setCurrent(drill_part::finding);
         showSelection();
     });
@@ -254,6 +256,7 @@ void DrillPage::updateLayout()
     const int fontSize = Theme::letter();
     const bool isWide = width() >= drillWideWidthMin * fontSize, isTall = height() >= drillTallHeightMin * fontSize;
     QList<TabStrip::Tab> tabs{{.id = drill_part::finding, .title = tr("Finding")},
+        {.id = drill_part::alerts, .title = tr("Alerts"), .about = tr("Who gets what when nothing fails")},
         {.id = drill_part::limits, .title = tr("Limits"), .about = tr("What was not tried, and what was assumed")}};
     if (!isWide)
         tabs.prepend({.id = drill_part::table, .title = tr("Table")});
@@ -268,6 +271,8 @@ void DrillPage::updateLayout()
     m_tableBox->setVisible(isWide || isTable);
     m_detailsPane->setVisible(!isTable);
     m_summary->setVisible(isWide && isTall && !m_summary->text().isEmpty());
+    m_deliveries->setVisible(isWide && isTall && !m_deliveries->text().isEmpty());
+    m_caveats->setVisible(!m_caveats->text().isEmpty());
     m_legend->setVisible(isTall);
     m_limitsBox->setVisible(isWide);
     m_simulatedBadge->setVisible(isWide);
