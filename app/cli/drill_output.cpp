@@ -223,9 +223,8 @@ std::string formatPromiseSummary(const DrillReport& report)
         else
             open.push_back(name);
     }
-    return "Promises, with their number of cases out of " + std::to_string(report.rows.size()) + ":\n" +
-        wrapSanitizedParagraph("  Broken:     ", joined(broken)) +
-        wrapSanitizedParagraph("  Kept:       ", joined(kept)) + wrapSanitizedParagraph("  Not judged: ", joined(open));
+    return "Promises, and in how many cases they were:\n" + wrapSanitizedParagraph("  broken:     ", joined(broken)) +
+        wrapSanitizedParagraph("  kept:       ", joined(kept)) + wrapSanitizedParagraph("  not judged: ", joined(open));
 }
 
 std::string formatVerdictCell(const DrillCell& cell)

@@ -113,14 +113,17 @@ Duration boundaryNotificationTime(const Scenario& scenario, const PromiseEvaluat
 }
 
 /// Returns true if the failure can make requests from Prometheus hang. Its effect then depends on the phase of the
-/// alert resend cycle.
-bool makesRequestsHang(const DrillCluster& cluster, const DrillFailure& failure)
+/// alert resend cycle. A single Alertmanager that hangs matters only with more than the default timeout.
+bool makesRequestsHang(const Scenario& scenario, const DrillFailure& failure)
 {
-    const auto affects = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
+    const bool waitsLong = scenario.sendTimeout > std::chrono::seconds{10};
+    const auto affects = [&](NodeKind kind) {
+        return containsValue(nodesOf(scenario.cluster, kind), failure.names.front());
+    };
     return sectionOf({failure}) == DrillRow::Section::Machines || failure.kind == FailureKind::MachinePartition ||
         failure.kind == FailureKind::ZonePartition ||
-        (failure.kind == FailureKind::Pause && affects(NodeKind::Alertmanager)) ||
-        (failure.kind == FailureKind::Cut && affects(NodeKind::Prometheus));
+        (failure.kind == FailureKind::Pause && waitsLong && affects(NodeKind::Alertmanager)) ||
+        (failure.kind == FailureKind::Cut && waitsLong && affects(NodeKind::Prometheus));
 }
 
 } // namespace
@@ -206,9 +209,9 @@ std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator&
     const auto isKilled = [&](const std::string& node) { return effects.killed.contains(node); };
     if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, NodeKind::Alertmanager), isKilled))
         startTimes.push_back(boundary + milliseconds{10}); // before the notification log entry is gossiped
-    if (isThorough && (makesRequestsHang(scenario.cluster, failure) || failure.kind == FailureKind::Restart))
+    if (isThorough && (makesRequestsHang(scenario, failure) || failure.kind == FailureKind::Restart))
         startTimes.push_back(before + std::chrono::seconds{30});
-    if (isThorough && makesRequestsHang(scenario.cluster, failure))
+    if (isThorough && makesRequestsHang(scenario, failure))
         startTimes.push_back(before + std::chrono::seconds{60});
     const bool isRestart = failure.kind == FailureKind::Restart || failure.kind == FailureKind::RollingRestart;
     const Duration rolloutDuration =

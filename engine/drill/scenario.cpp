@@ -260,6 +260,9 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
                 formatText(I18n::tr("%1 looks for Alertmanagers by service discovery, which finds none here."),
                     {server.name}));
     Scenario out{.cluster = std::move(cluster), .seed = seed, .jobsWithoutTargets = findJobsWithoutTargets(*servers)};
+    for (const ServerInventory::Prometheus& server : servers->prometheus)
+        for (const prometheus::AlertmanagerConfig& entry : server.config.alertmanagers)
+            out.sendTimeout = std::max(out.sendTimeout, entry.timeout);
     auto [paths, heartbeats] = findAlertPaths(*servers);
     out.heartbeats = std::move(heartbeats);
     if (paths.empty())

@@ -5,6 +5,7 @@
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -30,9 +31,9 @@ std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
             if (period < std::chrono::minutes{10})
                 continue;
             RootCause out{.keyword = "heartbeat-rare",
-                .explanation = formatText(I18n::tr("No server is left that could report the failure. The heartbeat %1 "
-                                                   "is sent only every %2, so nobody misses it in time."),
-                    {name, formatHumanDuration(period)}),
+                .explanation =
+                    formatText(I18n::tr("The heartbeat %1 is sent only every %2, so nobody misses it in time."),
+                        {name, formatHumanDuration(period)}),
                 .advice = I18n::tr("Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.")};
             addLocation(context, out, route->repeatIntervalLocation);
             return out;
@@ -125,8 +126,11 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
                 !context.trace.isUnavailable(event->node, context.windowEnd) &&
                 (lost.empty() || affected.contains(event->fieldText("to"))))
                 return makeMissingRuleCause(context, *event);
-    if (lost.empty())
-        return detectUnreportedSplit(context);
+    if (lost.empty()) // A refusing receiver without a failed request gets nothing but the heartbeat.
+        return !lab::drill::FailureEffects(context.scenario.cluster, context.finding.run.failures)
+                    .failingReceivers.empty()
+            ? detectRareHeartbeat(context)
+            : detectUnreportedSplit(context);
     RootCause out{.keyword = "not-scraped",
         .explanation = formatText(
             I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."), {lost.front()}),

@@ -142,7 +142,7 @@ std::string formatAlertingSection(
 /// Returns a static scrape config for the servers that one endpoint of a ServiceMonitor or PodMonitor finds.
 std::string formatMonitorJob(const Deployment& deployment, const std::string& name, const MonitorEndpoint& endpoint)
 {
-    // The server answers in place of its sidecar, which contributes only `up`.
+    // The server answers in place of its sidecar, which contributes only `up`. An empty page is the cheapest answer.
     const bool isSidecar = endpoint.targets.front().isSidecar;
     std::string path = endpoint.path, groups;
     for (const MonitorTarget& target : endpoint.targets) {
@@ -150,7 +150,8 @@ std::string formatMonitorJob(const Deployment& deployment, const std::string& na
         if (server == nullptr)
             continue;
         if (endpoint.path.empty() || isSidecar)
-            path = lint::webPathOf(*server) + "/metrics";
+            path = lint::webPathOf(*server) +
+                (isSidecar && server->kind == ServerKind::Prometheus ? "/federate" : "/metrics");
         groups += "  - targets: [" + quoteYaml(webHostAndPort(*server)) + "]\n    labels:\n";
         for (const auto& [label, value] : target.labels)
             groups += "      " + quoteYaml(std::string(label)) + ": " + quoteYaml(std::string(value)) + "\n";
