@@ -1,13 +1,11 @@
 // Lint rules for notifications that reach nobody.
 
-#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/url.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::deploy::lint {
 
