@@ -86,7 +86,7 @@ Result<std::string> runRenderTool(const deploy::RenderCommand& command)
 
 std::string withRelativeComposePaths(const std::string& text, const std::string& folder)
 {
-    static const Regex hostPath = *Regex::compile("^ +(source|file|context): /");
+    static const Regex hostPath = *Regex::compile("^ +((source|file|context): /|- /.*:/.*:r[ow]$)");
     if (text.find("\nservices:\n") == std::string::npos)
         return text;
     const QDir base(QDir(QString::fromStdString(folder)).absolutePath());

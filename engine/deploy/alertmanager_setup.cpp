@@ -2,11 +2,9 @@
 
 #include "alertmanager/config/readers.h"
 #include "alertmanager/dispatch/route.h"
-#include "base/ascii.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 namespace halab::deploy {
@@ -158,14 +156,6 @@ bool hasIntegrations(const AlertmanagerSetup& setup)
 {
     return std::ranges::any_of(
         setup.receivers, [](const DeployedReceiver& receiver) { return !receiver.integrations.empty(); });
-}
-
-bool isDiscardReceiverName(std::string_view name)
-{
-    constexpr std::array<std::string_view, 9> words{
-        "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
-    const std::string lower = lowerAscii(std::string(name));
-    return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
 }
 
 } // namespace halab::deploy

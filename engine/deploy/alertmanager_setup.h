@@ -64,7 +64,5 @@ AlertmanagerSetup readAlertmanagerSetup(
 
 /// Returns true if any receiver has an integration.
 bool hasIntegrations(const AlertmanagerSetup& setup);
-/// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
-bool isDiscardReceiverName(std::string_view name);
 
 } // namespace halab::deploy

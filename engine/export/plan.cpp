@@ -3,6 +3,7 @@
 #include "base/url.h"
 #include "check/releases.h"
 #include "check/server_facts.h"
+#include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/versions.h"
@@ -150,7 +151,8 @@ std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, c
     std::vector<const ServerFile*> out;
     for (const ServerFile& file : server.files) {
         const auto matchesFile = [&](const std::string& text) {
-            return ::fnmatch(relativeTo(main.path, text).c_str(), file.path.c_str(), FNM_PATHNAME) == 0;
+            return ::fnmatch(normalizePath(relativeTo(main.path, text)).c_str(), normalizePath(file.path).c_str(),
+                       FNM_PATHNAME) == 0;
         };
         if (&file != &main && file.document.known && std::ranges::any_of(texts, matchesFile))
             out.push_back(&file);

@@ -31,7 +31,7 @@ private Q_SLOTS:
         QTest::newRow("packages") << "";
         QTest::newRow("two-scripts") << "";
         QTest::newRow("docker-units") << "";
-        QTest::newRow("prometheus-chart") << "";
+        QTest::newRow("prometheus-chart") << "same-external-labels";
         QTest::newRow("stack-zones") << "";
         QTest::newRow("kubernetes-one-file") << "";
         QTest::newRow("operator-many-files") << "";

@@ -45,7 +45,8 @@ private Q_SLOTS:
         writeTexts(files, m_folder.filePath("pair"));
         writeTexts({{"alertmanager.yml", files["alertmanager.yml"]}}, m_folder.filePath("half"));
         writeTexts({{"prometheus.yml", "scrape_configs: [\n"}}, m_folder.filePath("broken"));
-        files["alertmanager.yml"] = "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n";
+        files["alertmanager.yml"] = "route: {receiver: nobody}\nreceivers: [{name: nobody}, {name: unused, "
+                                    "webhook_configs: [{url: 'http://a.example/'}]}]\n";
         writeTexts(files, m_folder.filePath("mute"));
     }
     void cleanup() { QFile::remove(m_folder.filePath(".halab.yaml")); }

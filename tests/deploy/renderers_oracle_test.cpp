@@ -91,8 +91,8 @@ private Q_SLOTS:
     }
     static void agreesWithCompose()
     {
-        if (QStandardPaths::findExecutable("docker-compose").isEmpty())
-            QSKIP("docker-compose is not installed");
+        if (!run("docker-compose", {"version"}).out.startsWith("Docker Compose version")) // release 1 has no tags
+            QSKIP("no helm, kustomize and current docker-compose");
         compareWithTool(
             {{"compose.yaml",
                  "volumes: {one: {}, two: {}}\nservices:\n  east: {image: prom/alertmanager, volumes: "
@@ -128,7 +128,7 @@ private Q_SLOTS:
             {"off.yaml", "alertmanager: {enabled: no}\n"}, {"up.sh", "helm install " + arguments + "\n"}};
         if (arguments.find("three") != std::string::npos)
             files["three.yaml"] = "alertmanager: {alertmanagerSpec: {replicas: 3}}\n";
-        compareWithTool(files, "<helm template>");
+        compareWithTool(files, "up.sh \\u003chelm template");
 
         // --render passes the values as we have merged them, so let Helm merge them, too.
         const QTemporaryDir folder;

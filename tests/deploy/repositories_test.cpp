@@ -70,6 +70,14 @@ private Q_SLOTS:
                                    << "harbour/compose.yaml: 2; ";
         QTest::newRow("stray file") << changed(stack, {{"harbour/cloud/prometheus.yml", "scrape_configs: 1\n"}})
                                     << "harbour/compose.yaml: 2; ";
+        const std::string head = "---\napiVersion: monitoring.coreos.com/v1\nkind: ";
+        QTest::newRow("unused Alertmanager")
+            << Files{{"spare.yaml", head + "Alertmanager\nmetadata: {name: spare, namespace: b}\nspec: {}\n"},
+                   {"main.yaml",
+                       head + "Alertmanager\nmetadata: {name: main, namespace: a}\nspec: {}\n" + head +
+                           "Prometheus\nmetadata: {name: main, namespace: a}\nspec: {alerting: {alertmanagers: [{name: "
+                           "alertmanager-operated, port: web}]}}\n"}}
+            << "main.yaml: 2; spare.yaml";
         QTest::newRow("machines") << changed(stackIn("host-1/"), stackIn("host-2/")) << "host-1/compose.yaml: 4; ";
         QTest::newRow("lessons") << changed(stackIn("part-1/"), stackIn("part-2/"))
                                  << "part-1/compose.yaml: 2; part-2/compose.yaml";
@@ -120,7 +128,16 @@ private Q_SLOTS:
         QTest::newRow("prometheus values")
             << Files{{"values.yaml", "serverFiles:\n  alerting_rules.yml:\n    " + stack.at("eye/rules.yml")}}
             << "Fog; No receiver";
-        // MORE
+        QTest::newRow("path with a dot")
+            << changed(stack, {{"eye/prometheus.yml", "rule_files: [./" + stack.at("eye/prometheus.yml").substr(13)}})
+            << "Fog; <end>";
+        QTest::newRow("installed rules") << changed(stack,
+                                                {{"compose.yaml", ""}, {"eye/rules.yml", ""},
+                                                    {"alerts/rules.yml", stack.at("eye/rules.yml")}})
+                                         << "assumes: alerts/rules.yml.";
+        QTest::newRow("omitted secret") << changed(withRoutes("slack_configs: [{channel: a}]"), {{"compose.yaml", ""}})
+                                        << "filled in: slack_api_url.";
+        QTest::newRow("forgotten secret") << withRoutes("slack_configs: [{channel: a}]") << "refused: ";
     }
     static void suppliesMissingParts()
     {
@@ -210,12 +227,12 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expected");
         QTest::newRow("halab drill a/eye") << "Try: halab drill http://";
-        QTest::newRow("halab drill . --deployment=c") << "a/compose.yaml, b/compose.yaml.\nTry: halab drill .\n";
-        QTest::newRow("halab drill a --render") << "not installed\nTry: halab drill a\n";
+        QTest::newRow("halab drill . --deployment=c") << "a/compose.yaml, b/compose.yaml.\n    Try: halab drill .\n";
+        QTest::newRow("halab drill a --render") << "not installed\n    Try: halab drill a\n";
         QTest::newRow("halab drill - </dev/null") << "standard input is empty";
         QTest::newRow("halab draw . --to=x.svg") << "halab draw --to=x.svg . --deployment=b/compose.yaml";
         QTest::newRow("cd a; halab check - <compose.yaml") << "eye/rules.yml:1";
-        QTest::newRow("halab check a") << "newest one.\n<end>";
+        QTest::newRow("halab check a/eye b/horn") << "more. --verbose lists all";
         QTest::newRow("halab check a --verbose") << "Rules that could not be applied";
     }
     static void commandsSayHowToGoOn()

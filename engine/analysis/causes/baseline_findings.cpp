@@ -169,9 +169,7 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
 
 bool hasAnyIntegration(const DeployedServer& server)
 {
-    return server.alertmanager &&
-        std::ranges::any_of(server.alertmanager->receivers,
-            [](const DeployedReceiver& receiver) { return !receiver.integrations.empty(); });
+    return server.alertmanager && hasIntegrations(*server.alertmanager);
 }
 
 } // namespace

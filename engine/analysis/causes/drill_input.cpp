@@ -4,18 +4,15 @@
 #include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "check/server_facts.h"
 #include "cluster/design/lab_text.h"
 #include "deploy/paths.h"
-#include "deploy/secrets.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 #include "drill/texts.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "redact/messages.h"
 
 #include <algorithm>
 #include <set>
@@ -166,7 +163,7 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     Deployment& deployment = selected->deployment;
     auto caveats = describeSelection(*selected, source.options);
     supplyConfigurations(source, deployment, caveats);
-    const auto secrets = findSecrets(deployment);
+    supplyReferencedFiles(source, deployment, caveats);
     std::set<std::string> carriedOver; // Servers whose data survives every restart.
     for (DeployedServer& server : deployment.servers)
         if (server.kind != ServerKind::Other && server.storage.isAnonymousVolume) {
@@ -184,8 +181,7 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     auto out = makeDrillInput(std::move(deployment), std::move(*cluster));
     HALAB_TRY(out);
     for (const std::string& caveat : caveats)
-        if (auto text = redact::redactMessage(caveat, secrets); !containsValue(out->cluster.caveats, text))
-            out->cluster.caveats.push_back(std::move(text));
+        lab::drill::appendUnique(out->cluster.caveats, caveat);
     if (!carriedOver.empty())
         out->untestedNotes.push_back(
             formatText(I18n::tr("“docker compose down”, after which the data of %1 are gone."), {joined(carriedOver)}));

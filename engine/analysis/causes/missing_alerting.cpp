@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "check/deployment_view.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -15,6 +16,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace halab::deploy {
 
@@ -31,7 +33,7 @@ void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
 {
     using kubernetes::ensureMember, kubernetes::memberText, kubernetes::parseSnippetAt;
     const auto discards = [](const yaml::Node& receiver) {
-        return isDiscardReceiverName(memberText(&receiver, "name"));
+        return lint::isDiscardReceiverName(memberText(&receiver, "name"));
     };
     if (std::ranges::all_of(itemsOf(memberOf(&root, "receivers")), discards)) {
         kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
@@ -109,6 +111,30 @@ bool hasOrdinaryAlert(const DeployedServer& server)
     });
 }
 
+/// Returns the names of the largest group of Prometheus replicas. The same rule on unrelated servers would look like
+/// redundancy, or like a duplicate.
+std::set<std::string> findRuleEvaluators(const Deployment& deployment)
+{
+    DeploymentInput input;
+    input.deployment = deployment;
+    const lint::DeploymentView view(input);
+    std::pair<bool, std::size_t> bestRank;
+    std::set<std::string> out;
+    for (const lint::ReplicaGroup& group : view.groups()) {
+        const DeployedServer& first = *group.servers.front();
+        if (!first.prometheus || lint::isAgent(first))
+            continue;
+        const std::pair rank(!first.prometheus->alertmanagers.empty(), group.servers.size());
+        if (rank <= bestRank)
+            continue;
+        bestRank = rank;
+        out.clear();
+        for (const DeployedServer* server : group.servers)
+            out.insert(server->name);
+    }
+    return out;
+}
+
 } // namespace
 
 void supplyReceivers(Deployment& deployment, std::vector<std::string>& caveats)
@@ -133,10 +159,11 @@ bool supplyRules(Deployment& deployment, std::vector<std::string>& caveats)
 {
     if (std::ranges::any_of(deployment.servers, hasOrdinaryAlert))
         return false;
+    const auto evaluators = findRuleEvaluators(deployment);
     const SourceDocument rules =
         makeDocument(formatStandInRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
     for (DeployedServer& server : deployment.servers) {
-        if (!server.prometheus || lint::isAgent(server) || !rules.root)
+        if (!server.prometheus || !evaluators.contains(server.name) || !rules.root)
             continue;
         if (server.isOperatorManaged) {
             addRules(*rules.root, rules.location.file, *server.prometheus);

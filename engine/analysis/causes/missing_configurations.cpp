@@ -11,11 +11,14 @@
 #include "deploy/setups.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <fnmatch.h>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -81,6 +84,22 @@ std::optional<SourceDocument> findLikelyConfiguration(const DeploymentInput& inp
     return best;
 }
 
+/// Returns the input files that contain `keyword` and have the file name in `pattern`, from the one folder closest to
+/// `origin`.
+std::vector<std::string> findFilesNamedLike(
+    const DeploymentInput& input, const std::string& pattern, const char* keyword, const std::string& origin)
+{
+    const std::string namePattern(fileNameOf(pattern));
+    std::map<std::string, std::vector<std::string>> byFolder;
+    for (const auto& [name, text] : input.files)
+        if (::fnmatch(namePattern.c_str(), std::string(fileNameOf(name)).c_str(), 0) == 0 &&
+            ("\n" + text).find(keyword) != std::string::npos && !isSamplePath(input.files, name))
+            byFolder[folderOf(name)].push_back(name);
+    const auto best = std::ranges::max_element(
+        byFolder, {}, [&](const auto& entry) { return commonFolder(entry.second.front(), origin).size(); });
+    return best == byFolder.end() ? std::vector<std::string>() : best->second;
+}
+
 bool canStart(const DeployedServer& server)
 {
     std::set<std::string> names;
@@ -130,6 +149,24 @@ void fillPlaceholders(yaml::Node& node, std::set<std::string>& keys)
         }
         fillPlaceholders(value, keys);
         ++it;
+    }
+}
+
+/// Sets one global secret of an Alertmanager and adds it to `keys`, if that is all that its configuration lacks.
+void addMissingGlobalSecret(DeployedServer& server, std::set<std::string>& keys)
+{
+    for (const std::string key : {"slack_api_url", "smtp_smarthost", "opsgenie_api_key"}) {
+        if (server.kind != ServerKind::Alertmanager || canStart(server))
+            return;
+        DeployedServer completed = server;
+        editConfiguration(completed, [&](yaml::Node& root) {
+            kubernetes::setScalar(
+                kubernetes::ensureMember(kubernetes::ensureMember(root, "global"), key), *standInValueFor(key, {}));
+        });
+        if (canStart(completed)) {
+            server = std::move(completed);
+            keys.insert(key);
+        }
     }
 }
 
@@ -183,6 +220,41 @@ void supplyConfigurations(const DeploymentInput& input, Deployment& deployment, 
     readSetups(deployment);
 }
 
+void supplyReferencedFiles(const DeploymentInput& input, Deployment& deployment, std::vector<std::string>& caveats)
+{
+    for (DeployedServer& server : deployment.servers) {
+        const ServerFile* found = configurationFile(server);
+        const bool mayLackFiles =
+            server.prometheus ? !server.prometheus->areRulesKnown : server.alertmanager && !server.areFilesKnown;
+        if (found == nullptr || !mayLackFiles)
+            continue;
+        const ServerFile configuration = *found;
+        const char* key = server.prometheus ? "rule_files" : "templates";
+        if (std::ranges::any_of(referencedDocuments(server, configuration, key), &SourceDocument::known))
+            continue;
+        std::set<std::string> names;
+        for (const yaml::Node& pattern : itemsOf(memberOf(configuration.document.root.get(), key)))
+            for (const std::string& name : findFilesNamedLike(input, pattern.scalar,
+                     server.prometheus ? "\ngroups:" : "define \"", configuration.document.location.file)) {
+                if (!names.insert(name).second)
+                    continue;
+                const auto path =
+                    resolvePath(folderOf(resolvePath(folderOf(configuration.path), pattern.scalar)), fileNameOf(name));
+                std::erase_if(server.files, [&](const ServerFile& file) { return file.path == path; });
+                server.files.push_back({.path = path,
+                    .document = makeDocument(input.files.at(name), {.file = name, .line = 1, .column = 1}),
+                    .isMountedAlone = true,
+                    .mountLocation = server.location});
+            }
+        if (names.empty())
+            continue;
+        server.prometheus.reset();
+        caveats.push_back(formatText(
+            I18n::tr("No file says what is installed for %1. The drill assumes: %2."), {key, joinAbbreviated(names)}));
+    }
+    readSetups(deployment);
+}
+
 void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& caveats)
 {
     for (DeployedServer& server : deployment.servers) {
@@ -191,6 +263,10 @@ void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& c
         DeployedServer filled = server;
         std::set<std::string> keys;
         editConfiguration(filled, [&](yaml::Node& root) { fillPlaceholders(root, keys); });
+        // A wrapper script or further Helm values can add a secret that the file leaves out.
+        if (!server.areFlagsKnown || server.syntax == ServerSyntax::StackChart ||
+            server.syntax == ServerSyntax::AlertmanagerChart)
+            addMissingGlobalSecret(filled, keys);
         if (keys.empty())
             continue;
         server = std::move(filled);

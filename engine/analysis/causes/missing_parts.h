@@ -14,6 +14,8 @@ namespace halab::deploy {
 /// Gives each server whose configuration was not read a file of `input` that looks like its source, such as
 /// alertmanager.yml.example. An Alertmanager without such a file gets a single route.
 void supplyConfigurations(const DeploymentInput& input, Deployment& deployment, std::vector<std::string>& caveats);
+/// Finds the rule files and templates that an image build or an installer copies into place, by their names.
+void supplyReferencedFiles(const DeploymentInput& input, Deployment& deployment, std::vector<std::string>& caveats);
 /// Fills in the placeholders and blanked secrets that keep a configuration from loading. Real mistakes remain.
 void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& caveats);
 /// Adds webhooks if no receiver of any Alertmanager has an integration.

@@ -72,7 +72,7 @@ std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vect
 
 /// Replaces platform service discovery of Alertmanagers with a static list, because a lab has no platform to query.
 /// Applies only if `server` has a single `alertmanagers` entry that relies on such discovery alone. The list has the
-/// Alertmanagers of the same site, such as the same Compose project or Kubernetes cluster.
+/// Alertmanagers of the same site, such as the same Compose project or Kubernetes cluster, or else all.
 void replaceAlertmanagerDiscovery(
     const Deployment& deployment, DeployedServer& server, std::vector<std::string>& guesses)
 {
@@ -85,8 +85,10 @@ void replaceAlertmanagerDiscovery(
             std::ranges::all_of(entry.targets.discoveryKeys, isPlatformDiscovery);
     };
     std::vector<std::string> targets;
-    for (const DeployedServer* alertmanager : deployment.serversOfKind(ServerKind::Alertmanager))
-        if (alertmanager->site == server.site)
+    const auto alertmanagers = deployment.serversOfKind(ServerKind::Alertmanager);
+    for (const DeployedServer* alertmanager : alertmanagers)
+        if (alertmanager->site == server.site ||
+            std::ranges::count(alertmanagers, server.site, &DeployedServer::site) == 0)
             targets.push_back(webHostAndPort(*alertmanager));
     if (targets.empty() || entries.size() != 1 || !usesOnlyPlatform(entries.front()))
         return;
@@ -276,6 +278,10 @@ Deployment withOperatorFiles(
     const Deployment& deployment, std::vector<std::string>& notes, std::vector<std::string>& guesses)
 {
     Deployment out = deployment;
+    // The pods of a Kubernetes Deployment have no DNS names, but the lists that replace service discovery need some.
+    for (DeployedServer& server : out.servers)
+        if (server.kind == ServerKind::Alertmanager && server.areNamesKnown && server.names.empty())
+            server.names = {server.name};
     for (DeployedServer& server : out.servers) {
         if (server.prometheus && mainConfigFile(server) == nullptr)
             generatePrometheusFiles(deployment, server, notes, guesses);

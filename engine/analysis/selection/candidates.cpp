@@ -127,11 +127,41 @@ const DeploymentCandidate* findPartnerAlertmanagers(
         return std::tuple(isSamplePath(input.files, file) == isSamplePath(input.files, other),
             commonFolder(file, other).size(), group.front()->site != standaloneSite, -std::ssize(other));
     };
+    // Such a file is often meant for another program, such as vmagent.
+    const bool onlyScrapes = prometheus.site == standaloneSite && prometheus.prometheus &&
+        prometheus.prometheus->alertmanagers.empty() && prometheus.prometheus->ruleFiles.empty();
     const DeploymentCandidate* best = nullptr;
     for (const DeploymentCandidate& group : groups)
-        if (!hasServerOfKind(group, ServerKind::Prometheus) && (best == nullptr || fitOf(group) > fitOf(*best)))
+        if (!hasServerOfKind(group, ServerKind::Prometheus) &&
+            (!onlyScrapes || group.front()->site == standaloneSite) && (best == nullptr || fitOf(group) > fitOf(*best)))
             best = &group;
     return best;
+}
+
+/// Removes and returns the operator's Alertmanager clusters that get no alerts, if another cluster gets all of them.
+DeploymentCandidate takeUnusedAlertmanagers(const lint::DeploymentView& view, DeploymentCandidate& servers)
+{
+    std::set<const lint::ReplicaGroup*> used;
+    for (const DeployedServer* server : servers) {
+        if (!server->prometheus)
+            continue;
+        for (const AlertmanagerTargets& entry : server->prometheus->alertmanagers) {
+            if (!entry.targets.discoveryKeys.empty())
+                return {};
+            for (const SourceValue& target : entry.targets.staticTargets)
+                for (const DeployedServer* member :
+                    view.resolveAddress(*server, target, ServerKind::Alertmanager).servers)
+                    if (member->kind == ServerKind::Alertmanager)
+                        used.insert(&view.groupOf(*member));
+        }
+    }
+    const auto unused = std::ranges::stable_partition(servers, [&](const DeployedServer* server) {
+        return used.empty() || server->kind != ServerKind::Alertmanager || !server->isOperatorManaged ||
+            used.contains(&view.groupOf(*server));
+    }).begin();
+    DeploymentCandidate out(unused, servers.end());
+    servers.erase(unused, servers.end());
+    return out;
 }
 
 } // namespace
@@ -150,18 +180,15 @@ std::vector<DeploymentCandidate> findDeploymentCandidates(
                 partners.insert(partner);
                 servers.insert(servers.end(), partner->begin(), partner->end());
             }
+        auto unused = takeUnusedAlertmanagers(view, servers);
         out.push_back(std::move(servers));
+        if (!unused.empty())
+            out.push_back(std::move(unused));
     }
     for (const DeploymentCandidate& group : groups)
         if (!hasServerOfKind(group, ServerKind::Prometheus) && !partners.contains(&group))
             out.push_back(group);
     return out;
-}
-
-const std::string& entryFileOf(const DeploymentInput& input, const DeployedServer& server)
-{
-    const auto variant = input.variants.find(server.site);
-    return variant == input.variants.end() ? server.location.file : variant->second.file;
 }
 
 bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind)

@@ -16,9 +16,6 @@ using DeploymentCandidate = std::vector<const DeployedServer*>;
 std::vector<DeploymentCandidate> findDeploymentCandidates(
     const DeploymentInput& input, const lint::DeploymentView& view);
 
-/// Returns the file that the user starts or applies to get `server`, such as its kustomization.
-const std::string& entryFileOf(const DeploymentInput& input, const DeployedServer& server);
-
 bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind);
 
 } // namespace halab::deploy

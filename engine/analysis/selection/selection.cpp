@@ -95,6 +95,8 @@ Deployment withOnlyServers(const DeploymentInput& input, const DeploymentCandida
     std::erase_if(out.resources, isDropped);
     std::erase_if(out.frontends, isDropped);
     std::erase_if(out.knownDomains, isDropped);
+    for (ServiceFrontend& frontend : out.frontends)
+        std::erase_if(frontend.servers, [&](const std::string& name) { return out.server(name) == nullptr; });
     std::erase_if(out.gaps, [&](const Gap& gap) { return droppedFiles.contains(gap.location.file); });
     std::erase_if(out.ignoredSettings,
         [&](const IgnoredSetting& setting) { return droppedFiles.contains(setting.key.location.file); });

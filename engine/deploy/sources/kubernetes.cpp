@@ -74,8 +74,7 @@ void addClusterGaps(DeploymentInput& input, const ManifestCluster& cluster, std:
             input.deployment.gaps.push_back(gap);
     }
     if (!servers.empty())
-        input.variants[cluster.site] = {
-            .family = "kubernetes", .file = cluster.file.empty() ? servers.front()->location.file : cluster.file};
+        input.variants[cluster.site] = {.family = "kubernetes", .file = cluster.file};
 }
 
 void readCluster(DeploymentInput& input, const ManifestCluster& cluster)

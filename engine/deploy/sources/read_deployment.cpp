@@ -137,9 +137,7 @@ void disambiguateServerNames(DeploymentInput& input)
     const std::array<std::function<std::string(const DeployedServer&)>, 4> qualifiers{
         [](const DeployedServer& server) { return machineLabel(server, false); },
         [](const DeployedServer& server) { return machineLabel(server, true); },
-        [&](const DeployedServer& server) {
-            return input.variants.contains(server.site) ? input.variants.at(server.site).file : server.location.file;
-        },
+        [&](const DeployedServer& server) { return entryFileOf(input, server); },
         [](const DeployedServer& server) { return server.site; }};
     for (const auto& entry : byName) {
         const auto& servers = entry.second;
@@ -161,6 +159,13 @@ void disambiguateServerNames(DeploymentInput& input)
 }
 
 } // namespace
+
+const std::string& entryFileOf(const DeploymentInput& input, const DeployedServer& server)
+{
+    const auto variant = input.variants.find(server.site);
+    return variant == input.variants.end() || variant->second.file.empty() ? server.location.file
+                                                                           : variant->second.file;
+}
 
 DeploymentInput readDeployment(InputFiles files)
 {

@@ -56,7 +56,7 @@ struct DeploymentVariant {
     /// A key shared by deployments that may be alternatives to each other. The compose files of one folder share a key,
     /// and so do all Kubernetes deployments.
     std::string family;
-    std::string file; ///< The file by which user-facing messages refer to this variant of the deployment.
+    std::string file; ///< The file that the user starts or applies. Empty for loose manifests.
 };
 
 /// The state shared by the readers of all deployment formats. It holds the input files and the deployment that has been
@@ -113,6 +113,9 @@ DeploymentInput readDeployment(InputFiles files);
 DeploymentInput readDeployment(std::map<std::string, std::string> texts);
 /// Reads `input` again, with `texts` in place of its files.
 DeploymentInput rereadDeployment(const DeploymentInput& input, std::map<std::string, std::string> texts);
+
+/// Returns the file that the user starts or applies to get `server`, such as its kustomization.
+const std::string& entryFileOf(const DeploymentInput& input, const DeployedServer& server);
 
 /// Fills in DeployedServer::prometheus and DeployedServer::alertmanager for servers whose configuration is available.
 void readSetups(Deployment& deployment);

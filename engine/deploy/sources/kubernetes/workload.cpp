@@ -143,9 +143,9 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     out.name = uniqueServerName(site, identity.name, manifest.nameSpace);
     out.location = nameLocation(manifest);
     out.site = site.cluster.site;
+    out.flags = readFlags(command.words);
     if (out.kind == ServerKind::Other)
         return out;
-    out.flags = readFlags(command.words);
     out.receivesFlagsDirectly = command.isKnown && startsServerDirectly(command.words);
     // The entrypoint of a custom image may add flags.
     const bool runsProgramDirectly =
