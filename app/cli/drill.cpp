@@ -9,6 +9,7 @@
 #include "cli/lab_play.h"
 #include "cli/server_query.h"
 #include "common/data_folder.h"
+#include "common/deployment_files.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
@@ -43,7 +44,9 @@ struct DrillArguments {
     std::vector<std::string> inputs;
     std::string format = "text", timing, recordingFolder;
     ServerQueryOptions queryOptions;
+    DeploymentFileOptions fileOptions{.command = "halab drill"};
     lab::drill::DrillOptions options;
+    bool isVerbose = false;
 };
 
 int reportDrillError(const std::string& message)
@@ -94,14 +97,14 @@ Result<deploy::DrillInput> readDrillInput(const Disk& disk, const DrillArguments
         return fail(ErrorKind::InvalidInput, "--timing is for labs, and " + names.front() + " is no lab");
     if (std::ranges::any_of(names, looksLikeAddress))
         return readDrillInputFromServers(request);
-    auto files = deploy::collectFiles(disk, names);
-    HALAB_TRY(files);
-    deploy::addReferencedFiles(disk, std::nullopt, *files);
-    const auto deploymentInput = deploy::readDeployment(std::move(*files));
-    auto input = deploy::makeDrillInput(deploymentInput);
-    for (const Error& error : deploymentInput.errors)
+    const auto source = readDeploymentFiles(disk, names, request.fileOptions);
+    HALAB_TRY(source);
+    auto input = deploy::makeDrillInput(*source);
+    for (const Error& error : source->errors)
         if (input || error.toString() != input.error().toString())
             reportDrillError(error.toString());
+    if (!input)
+        input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
     return input;
 }
 
@@ -221,7 +224,8 @@ int runDrill(const DrillArguments& request)
     DrillOutput output{.result = drill.result(),
         .options = request.options,
         .defaultLocation = defaultLocation,
-        .isInterrupted = wasInterrupted()};
+        .isInterrupted = wasInterrupted(),
+        .isVerbose = request.isVerbose};
     markAcceptedFindings(disk, *accepted, request, output);
     const auto scenario = drill.scenario();
     const auto saved = request.recordingFolder.empty() || !scenario
@@ -231,6 +235,8 @@ int runDrill(const DrillArguments& request)
     const int code = output.exitCode();
     if (code != exitPass)
         reportDrillError(code == exitUnknown && output.isInterrupted ? "interrupted" : output.result.report.headline);
+    if (!scenario && !output.isInterrupted && !drill.input().lab && !drill.input().source.deployment.isRunning)
+        terminal::errorPage("Try: " + suggestNextCommand(drill.input().source, {}) + "\n");
     if (!saved)
         reportDrillError(saved.error().toString());
     return saved || code != exitPass ? code : exitUnknown;
@@ -255,6 +261,8 @@ int drillDeployment(const Arguments& arguments)
         "within", options.allowedDelay, "How much later than without a failure a notification may arrive.");
     flags.choice("format", request.format, formats,
         "Output format: for people, for scripts, for code scanning, for GitHub, or as a test report.");
+    flags.boolean("verbose", request.isVerbose,
+        "Also print each finding's timeline, the table of all failures, and what was assumed and not tried.");
     flags.string("save", request.recordingFolder,
         "Write a recording of each finding into this folder. The window and the web page open them.");
     flags.integer("seed", seed, 0, std::numeric_limits<int>::max(), "The same input and seed give the same report.");
@@ -264,9 +272,10 @@ int drillDeployment(const Arguments& arguments)
     flags.integer("cores", cores, 0, maxConcurrentBranches, "How many runs at once. 0: one for each core.");
     flags.string("timing", request.timing, "For a lab: its timing, such as workshop or classroom. Default: its first.");
     request.queryOptions.registerFlags(flags);
+    request.fileOptions.registerFlags(flags);
     flags.arguments("PATH", request.inputs,
-        "Folders and files of one deployment, a lab, or the addresses of running servers. Without a path: the current "
-        "folder.");
+        "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
+        "Without a path: the current folder.");
     if (const auto status = flags.parse(arguments); !status)
         return reportDrillError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {

@@ -2,8 +2,8 @@
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/running_lab.h"
+#include "analysis/selection/selection.h"
 #include "base/text.h"
-#include "deploy/sources/variants.h"
 #include "export/plan.h"
 
 #include <algorithm>
@@ -90,17 +90,24 @@ Result<Deployment> restoreImportedSettings(const Disk& disk, const std::string& 
         return cluster;
     const auto list = disk.read(listPath);
     HALAB_TRY(list);
-    auto files = collectFiles(disk, splitLines(*list));
-    if (files)
+    auto paths = splitLines(*list);
+    ReadOptions options;
+    if (!paths.empty() && paths.back().starts_with(importedDeploymentPrefix)) {
+        options.deploymentName = paths.back().substr(importedDeploymentPrefix.size());
+        paths.pop_back();
+    }
+    auto files = collectFiles(disk, paths);
+    if (files) {
         addReferencedFiles(disk, std::nullopt, *files);
-    const auto source =
-        files ? selectDeploymentVariant(readDeployment(std::move(*files))) : tl::unexpected(files.error());
+        files->options = options;
+    }
+    const auto source = files ? selectDeployment(readDeployment(std::move(*files))) : tl::unexpected(files.error());
     if (!source)
         return fail(ErrorKind::NotFound,
             "the export needs the files from which this cluster was opened: " + source.error().toString() +
                 "; correct the paths in " + listPath +
                 ", or delete it to export without their TLS, resources and other settings");
-    return applyClusterEdits(*source, cluster);
+    return applyClusterEdits(source->deployment, cluster);
 }
 
 std::map<std::string, std::string> labFilesToSave(const Disk& disk, const std::string& folder,

@@ -9,12 +9,15 @@
 
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace halab::deploy {
 
 /// The file in a cluster's folder that lists the absolute paths from which it was opened, one on each line.
 inline constexpr char importedFromFileName[] = "imported-from.txt";
+/// Starts the last line of that file if the user has chosen one of several deployments.
+inline constexpr std::string_view importedDeploymentPrefix = "--deployment=";
 
 /// Returns `source` with the changes that the user has made to its cluster: to files, flags, machines and the set of
 /// servers. `cluster` is the cluster as it is now.

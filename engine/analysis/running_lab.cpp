@@ -47,6 +47,16 @@ void collectTimingChanges(
             collectTimingChanges(member.value, original->find(member.key.scalar), childPath(member.key.scalar), out);
 }
 
+std::vector<TimingChange> findTimingChanges(const std::string& original, const std::string& timed)
+{
+    const auto originalRoot = yaml::load(original, {}, yaml::Dialect::GoV2);
+    const auto timedRoot = yaml::load(timed, {}, yaml::Dialect::GoV2);
+    std::vector<TimingChange> changes;
+    if (originalRoot && timedRoot)
+        collectTimingChanges(*timedRoot, &*originalRoot, {}, changes);
+    return changes;
+}
+
 /// Returns the value at the dotted `path` and the last map key on that path. Either can be nullptr.
 std::pair<const Node*, const Node*> findAtPath(const Node& root, std::string_view path)
 {
@@ -150,6 +160,7 @@ void revertNodeTimings(
             if (const auto found = timedNode->files.find(path); found != timedNode->files.end())
                 text = revertTiming(text, timedNode->originalFiles.at(path), found->second);
         revertTimingFlags(node.arguments, *originalNode, *timedNode);
+        node.files = node.originalFiles;
         if (originalNode->name != node.name)
             continue;
         node.sharesDisk = originalNode->sharesDisk;
@@ -188,13 +199,8 @@ std::string formatTimingPreset(
     PresetSection files, arguments;
     for (std::size_t i = 0; i < running.size(); ++i) {
         for (const auto& [path, text] : running[i].originalFiles) {
-            const auto timed = yaml::load(text, {}, yaml::Dialect::GoV2),
-                       original = yaml::load(reverted[i].originalFiles.at(path), {}, yaml::Dialect::GoV2);
-            std::vector<TimingChange> changes;
-            if (timed && original)
-                collectTimingChanges(*timed, &*original, {}, changes);
             std::set<std::string> entries;
-            for (const TimingChange& change : changes)
+            for (const TimingChange& change : findTimingChanges(reverted[i].originalFiles.at(path), text))
                 entries.insert(yaml::quoteScalar(change.path) + ": " + yaml::quoteScalar(change.timed));
             files.intersect(path, entries);
         }
@@ -215,12 +221,7 @@ std::string revertTiming(std::string current, const std::string& original, const
 {
     if (current == timed || original == timed)
         return current == timed ? original : current;
-    const auto originalRoot = yaml::load(original, {}, yaml::Dialect::GoV2);
-    const auto timedRoot = yaml::load(timed, {}, yaml::Dialect::GoV2);
-    std::vector<TimingChange> changes;
-    if (originalRoot && timedRoot)
-        collectTimingChanges(*timedRoot, &*originalRoot, {}, changes);
-    for (const TimingChange& change : changes) {
+    for (const TimingChange& change : findTimingChanges(original, timed)) {
         const auto root = yaml::load(current, {}, yaml::Dialect::GoV2);
         const auto [value, key] = root ? findAtPath(*root, change.path) : std::pair<const Node*, const Node*>();
         if (value == nullptr || value->scalar != change.timed)
@@ -233,20 +234,53 @@ std::string revertTiming(std::string current, const std::string& original, const
     return current;
 }
 
-Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+std::string reapplyTiming(std::string current, const std::string& original, const std::string& timed)
+{
+    if (current == original)
+        return timed;
+    for (const TimingChange& change : findTimingChanges(original, timed))
+        current = lab::substituteScalar(current, change.path, change.timed).value_or(current);
+    return current;
+}
+
+namespace {
+
+/// Returns the lab with its current nodes and site, and with the timing preset undone.
+Result<lab::Exercise> loadUntimedLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
 {
     const auto originalNodes = lab::loadNodes(disk, folder);
     HALAB_TRY(originalNodes);
-    const auto timed = lab::loadExercise(disk, folder, timing);
+    auto timed = lab::loadExercise(disk, folder, timing);
     HALAB_TRY(timed);
     lab::Site site;
     auto currentNodes = loadNodesFromFiles(files, site);
     HALAB_TRY(currentNodes);
     applyPendingEdits(*currentNodes, pendingEdits);
     revertNodeTimings(*currentNodes, *originalNodes, timed->nodes);
-    auto deployment = makeLabDeployment(*currentNodes, folder, site);
-    deployment.isLab = hasLabTimings(*timed);
+    timed->nodes = std::move(*currentNodes);
+    timed->site = std::move(site);
+    return timed;
+}
+
+} // namespace
+
+Result<std::map<std::string, std::string>> withoutTiming(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files)
+{
+    const auto exercise = loadUntimedLab(disk, folder, timing, files, {});
+    HALAB_TRY(exercise);
+    return lab::generateLabFiles(
+        {.title = exercise->title, .timingsYaml = {}, .site = exercise->site}, exercise->nodes);
+}
+
+Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
+{
+    const auto exercise = loadUntimedLab(disk, folder, timing, files, pendingEdits);
+    HALAB_TRY(exercise);
+    auto deployment = makeLabDeployment(exercise->nodes, folder, exercise->site);
+    deployment.isLab = hasLabTimings(*exercise);
     return deployment;
 }
 
@@ -255,12 +289,10 @@ std::map<std::string, std::string> separateTiming(const Disk& disk, const std::s
 {
     lab::Site site;
     const auto running = loadNodesFromFiles(files, site);
-    const auto originalNodes = lab::loadNodes(disk, folder);
-    const auto timed = lab::loadExercise(disk, folder, timing);
-    if (!running || !originalNodes || !timed)
+    const auto timed = loadUntimedLab(disk, folder, timing, files, {});
+    if (!running || !timed)
         return files;
-    auto nodes = *running;
-    revertNodeTimings(nodes, *originalNodes, timed->nodes);
+    auto nodes = timed->nodes;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         nodes[i].files = nodes[i].originalFiles;
         nodes[i].sources = (*running)[i].sources;

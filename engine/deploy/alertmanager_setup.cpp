@@ -152,4 +152,10 @@ AlertmanagerSetup readAlertmanagerSetup(const SourceDocument& document, const al
     return setup;
 }
 
+bool hasIntegrations(const AlertmanagerSetup& setup)
+{
+    return std::ranges::any_of(
+        setup.receivers, [](const DeployedReceiver& receiver) { return !receiver.integrations.empty(); });
+}
+
 } // namespace halab::deploy

@@ -62,4 +62,7 @@ struct AlertmanagerSetup {
 AlertmanagerSetup readAlertmanagerSetup(
     const SourceDocument& document, const alertmanager::Traits& release = alertmanager::newestRelease());
 
+/// Returns true if any receiver has an integration.
+bool hasIntegrations(const AlertmanagerSetup& setup);
+
 } // namespace halab::deploy

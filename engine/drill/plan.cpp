@@ -113,14 +113,17 @@ Duration boundaryNotificationTime(const Scenario& scenario, const PromiseEvaluat
 }
 
 /// Returns true if the failure can make requests from Prometheus hang. Its effect then depends on the phase of the
-/// alert resend cycle.
-bool makesRequestsHang(const DrillCluster& cluster, const DrillFailure& failure)
+/// alert resend cycle. A single Alertmanager that hangs matters only with more than the default timeout.
+bool makesRequestsHang(const Scenario& scenario, const DrillFailure& failure)
 {
-    const auto affects = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
+    const bool waitsLong = scenario.sendTimeout > std::chrono::seconds{10};
+    const auto affects = [&](NodeKind kind) {
+        return containsValue(nodesOf(scenario.cluster, kind), failure.names.front());
+    };
     return sectionOf({failure}) == DrillRow::Section::Machines || failure.kind == FailureKind::MachinePartition ||
         failure.kind == FailureKind::ZonePartition ||
-        (failure.kind == FailureKind::Pause && affects(NodeKind::Alertmanager)) ||
-        (failure.kind == FailureKind::Cut && affects(NodeKind::Prometheus));
+        (failure.kind == FailureKind::Pause && waitsLong && affects(NodeKind::Alertmanager)) ||
+        (failure.kind == FailureKind::Cut && waitsLong && affects(NodeKind::Prometheus));
 }
 
 } // namespace
@@ -152,7 +155,12 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
         for (const DrillNotification& notification : evaluator.baseline().notifications)
             if (notification.receiverNode == failure.names.back() && notification.receiver != notification.receiverNode)
                 appendUnique(receiverNames, notification.receiver);
-        failure.receiverNames = formatShortList(receiverNames);
+        if (receiverNames.empty())
+            continue;
+        const NodeSpec& node = *nodeNamed(scenario.cluster, failure.names.back());
+        const bool hasInventedName = !node.plays.empty() && node.name.starts_with("webhook");
+        failure.displayName =
+            hasInventedName ? formatShortList(receiverNames) : node.name + " (" + formatShortList(receiverNames) + ")";
     }
     return out;
 }
@@ -201,9 +209,9 @@ std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator&
     const auto isKilled = [&](const std::string& node) { return effects.killed.contains(node); };
     if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, NodeKind::Alertmanager), isKilled))
         startTimes.push_back(boundary + milliseconds{10}); // before the notification log entry is gossiped
-    if (isThorough && (makesRequestsHang(scenario.cluster, failure) || failure.kind == FailureKind::Restart))
+    if (isThorough && (makesRequestsHang(scenario, failure) || failure.kind == FailureKind::Restart))
         startTimes.push_back(before + std::chrono::seconds{30});
-    if (isThorough && makesRequestsHang(scenario.cluster, failure))
+    if (isThorough && makesRequestsHang(scenario, failure))
         startTimes.push_back(before + std::chrono::seconds{60});
     const bool isRestart = failure.kind == FailureKind::Restart || failure.kind == FailureKind::RollingRestart;
     const Duration rolloutDuration =
@@ -218,6 +226,29 @@ std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator&
             .failureStart = at,
             .failureEnd = until,
             .end = until + (includesRecovery ? recoveryTime : Duration{})});
+    }
+    return out;
+}
+
+std::vector<DrillRun> planLongHoldRuns(
+    const Scenario& scenario, const PromiseEvaluator& evaluator, const std::vector<DrillFailure>& failures)
+{
+    constexpr Duration alertExpiry = std::chrono::seconds{4 * 60 + 5};
+    std::vector<DrillRun> out;
+    if (!restartsEveryPrometheus(scenario.cluster, failures))
+        return out;
+    const auto& notifications = evaluator.baseline().notifications;
+    const Duration untilExpiry = (std::ssize(failures.front().names) - 1) * failures.front().delay + alertExpiry;
+    for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
+        const DrillTestAlert& alert = scenario.alerts[i];
+        const auto first = std::ranges::find(notifications, std::optional(i), &DrillNotification::alertIndex);
+        if (alert.role != DrillTestAlert::Role::LongHold || first == notifications.end())
+            continue;
+        // In the worst case, the group flushes just after the alert of the last server has expired.
+        const Duration interval = std::clamp<Duration>(alert.groupInterval, std::chrono::seconds{1}, deliveryDeadline);
+        const Duration flush = first->at + ((untilExpiry + minutes{1}) / interval + 1) * interval,
+                       end = flush + minutes{2};
+        out.push_back({.failures = failures, .failureStart = flush - untilExpiry, .failureEnd = end, .end = end});
     }
     return out;
 }

@@ -43,7 +43,7 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"sources"},
                 {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}}},
         {"engine/analysis/", "analysis/",
-            {{"lab_folder"}, {"running_lab", "cluster"}, {"causes", "imported_cluster"}, {"trial"}}},
+            {{"lab_folder", "selection"}, {"running_lab", "cluster"}, {"causes", "imported_cluster"}, {"trial"}}},
         {"engine/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},

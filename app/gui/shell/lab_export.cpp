@@ -2,7 +2,7 @@
 
 #include "analysis/imported_cluster.h"
 #include "analysis/running_lab.h"
-#include "deploy/sources/variants.h"
+#include "analysis/selection/selection.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/learn/course/lab_info.h"
@@ -37,9 +37,9 @@ Result<deploy::Deployment> withImportedSettings(
     const auto& files = tools.panel()->start().files;
     if (!tools.isCluster() || !files || files->isLab())
         return deploy::restoreImportedSettings(disk, folder, lab);
-    const auto source = deploy::selectDeploymentVariant(files->input());
+    const auto source = deploy::selectDeployment(files->input());
     HALAB_TRY(source);
-    return deploy::applyClusterEdits(*source, lab);
+    return deploy::applyClusterEdits(source->deployment, lab);
 }
 
 } // namespace

@@ -2,12 +2,13 @@
 
 #include "analysis/imported_cluster.h"
 #include "analysis/lab_folder.h"
+#include "analysis/selection/selection.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
 #include "check/linter.h"
+#include "check/tried_repairs.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
-#include "deploy/sources/variants.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
@@ -114,9 +115,9 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
         return deploy::ClusterFiles{.files = m_texts, .notes = {}};
-    const auto selected = deploy::selectDeploymentVariant(m_input);
+    const auto selected = deploy::selectDeployment(m_input);
     HALAB_TRY(selected);
-    auto out = deploy::makeClusterFiles(*selected, m_title.toStdString());
+    auto out = deploy::makeClusterFiles(selected->deployment, m_title.toStdString());
     if (out && !m_openedPaths.empty() && hasCapability(Capability::Folders))
         out->files[deploy::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
     return out;
@@ -135,7 +136,7 @@ Status OwnFiles::analyzeLab()
     auto deployment = deploy::readLabFolder(disk, folder);
     HALAB_TRY(deployment);
     m_input.deployment = std::move(*deployment);
-    m_findings = deploy::lint::checkDeployment(m_input);
+    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
     const auto makeRelative = [&](SourceLocation& location) {
         if (location.file.starts_with(prefix))
             location.file.erase(0, prefix.size());
@@ -154,7 +155,7 @@ Status OwnFiles::analyze()
         return analyzeLab();
     m_input =
         deploy::readDeployment(deploy::InputFiles{.texts = m_texts, .unread = m_unread, .individualFiles = m_alone});
-    m_findings = deploy::lint::checkDeployment(m_input);
+    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
     return {};
 }
 

@@ -143,9 +143,9 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     out.name = uniqueServerName(site, identity.name, manifest.nameSpace);
     out.location = nameLocation(manifest);
     out.site = site.cluster.site;
+    out.flags = readFlags(command.words);
     if (out.kind == ServerKind::Other)
         return out;
-    out.flags = readFlags(command.words);
     out.platform.readKubernetesResources(container);
     out.platform.readOthers(pod, "containers volumes");
     for (const auto& sidecar : itemsOf(memberOf(&pod, "containers")))
@@ -217,6 +217,7 @@ void addPods(ClusterContext& site, const Manifest& manifest, const yaml::Node& p
         DeployedServer server = makePodServer(site, manifest, pod, container, identity, volumes);
         server.gaps.insert(server.gaps.end(), count.gaps.begin(), count.gaps.end());
         server.names = podDnsNames(site, manifest, &pod, identity);
+        server.syntax = syntaxOf(manifest);
         if (isTrue(memberOf(&pod, "hostNetwork")))
             server.names.emplace_back("localhost"); // it shares the network of its machine
         if (out.hasResource)
