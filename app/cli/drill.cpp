@@ -1,5 +1,6 @@
 // halab drill PATH…: tries each failure on a simulated copy of a deployment, and reports which promises break.
 
+#include "analysis/selection/selection.h"
 #include "base/flags.h"
 #include "base/text.h"
 #include "check/formats.h"
@@ -103,8 +104,12 @@ Result<deploy::DrillInput> readDrillInput(const Disk& disk, const DrillArguments
     for (const Error& error : source->errors)
         if (input || error.toString() != input.error().toString())
             reportDrillError(error.toString());
-    if (!input)
-        input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
+    if (input)
+        return input;
+    if (const auto selected = deploy::selectDeployment(*source); selected && !selected->otherNames.empty())
+        input.error().message += "\nThis concerns " + selected->name +
+            ". For another deployment: " + deploy::commandForDeployment(source->options, selected->otherNames.front());
+    input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
     return input;
 }
 

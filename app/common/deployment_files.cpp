@@ -68,7 +68,7 @@ bool isReadablePath(const std::string& path) { return path == "-" || QFileInfo::
 std::string suggestNextCommand(const deploy::DeploymentInput& input, const Error& error)
 {
     const deploy::ReadOptions& options = input.options;
-    if (!error.file.empty())
+    if (!error.file.empty() || !input.errors.empty())
         return "halab check " + options.arguments;
     if (!options.deploymentName.empty() && error.kind == ErrorKind::NotFound)
         return options.command + " " + options.arguments;

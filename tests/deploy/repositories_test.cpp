@@ -131,6 +131,11 @@ private Q_SLOTS:
         QTest::newRow("path with a dot")
             << changed(stack, {{"eye/prometheus.yml", "rule_files: [./" + stack.at("eye/prometheus.yml").substr(13)}})
             << "Fog; <end>";
+        QTest::newRow("write loop") << changed(stack,
+                                           {{"eye/prometheus.yml",
+                                               stack.at("eye/prometheus.yml") +
+                                                   "remote_write: [{url: 'http://localhost:9090/api/v1/write'}]\n"}})
+                                    << "leads back to itself";
         QTest::newRow("installed rules") << changed(stack,
                                                 {{"compose.yaml", ""}, {"eye/rules.yml", ""},
                                                     {"alerts/rules.yml", stack.at("eye/rules.yml")}})

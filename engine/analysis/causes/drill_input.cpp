@@ -1,6 +1,7 @@
 #include "analysis/causes/drill_input.h"
 
 #include "analysis/causes/missing_parts.h"
+#include "analysis/causes/write_loops.h"
 #include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
@@ -173,6 +174,7 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
     Deployment copy = deployment;
     supplyPlaceholderValues(copy, caveats);
+    removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
     if (supplyRules(copy, caveats))
         deployment.gaps.push_back({.aspect = ServerAspect::Rules, .text = caveats.back()});

@@ -253,7 +253,10 @@ void copySupportedFlags(const DeployedServer& server, NodeSpec& node, std::vecto
             continue;
         const bool isSwitch = flag.value.value.empty() && kind.validateArguments({like, "--" + flag.name});
         const std::string value = isSwitch ? "true" : flag.value.value;
-        if (kind.validateArguments({like, lab::formatFlagArgument(flag.name, value)}))
+        // Old charts and manifests pass a bare path, which the oldest Alertmanager that we emulate refuses.
+        const bool isOutdated = flag.name == "web.external-url" && value == "/" &&
+            server.kind == ServerKind::Alertmanager && server.version && *server.version < Version{.minor = 25};
+        if (!isOutdated && kind.validateArguments({like, lab::formatFlagArgument(flag.name, value)}))
             flags[flag.name].push_back(value);
         else
             notes.push_back(formatText(I18n::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
