@@ -150,6 +150,27 @@ std::string clipLines(const std::string& text, std::size_t count)
     });
 }
 
+/// Drops leading folders from a long path, so that the file's name and line stay within the width of the report.
+void shortenPath(std::string& path)
+{
+    constexpr std::size_t lengthMax = 72;
+    if (const auto slash = path.size() > lengthMax ? path.find('/', path.size() - lengthMax / 2) : std::string::npos;
+        slash != std::string::npos)
+        path.replace(0, slash, "…");
+}
+
+std::optional<deploy::RootCause> withShortPaths(const deploy::RootCause* cause)
+{
+    if (cause == nullptr)
+        return std::nullopt;
+    deploy::RootCause out = *cause;
+    for (auto& quoted : out.locations)
+        shortenPath(quoted.location.file);
+    for (std::size_t i = 0; out.repair && i < out.repair->changedLines.size(); ++i)
+        shortenPath(out.repair->changedLines[i].location.file);
+    return out;
+}
+
 /// Formats findings that share a cause in at most 12 lines. A repair is shown only if it worked.
 std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
 {
@@ -162,9 +183,9 @@ std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector
     };
     const auto& findings = output.result.report.findings;
     const DrillFinding& first = findings[group.front()];
-    const auto* cause = output.result.causeOf(group.front());
+    const auto cause = withShortPaths(output.result.causeOf(group.front()));
     std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
-    if (cause != nullptr) {
+    if (cause) {
         out += paragraph("  Why:   ", cause->explanation);
         out += cause->locations.empty() ? "" : formatQuotedLocation(cause->locations.front());
         out += paragraph("  Helps: ", cause->advice);
@@ -173,7 +194,7 @@ std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector
         joined(std::span(group).subspan(1), " ", [&](std::size_t i) { return "[" + findings[i].id + "]"; });
     const std::string also = clipLines(wrapSanitizedParagraph("  Also:  ", others), 2),
                       watch = formatRecordingLine(output, group.front());
-    if (cause != nullptr && cause->repair && cause->repair->isEffective) {
+    if (cause && cause->repair && cause->repair->isEffective) {
         const std::string change =
             "  Tried: With this change, it no longer happens.\n" + formatChangedLines(*cause->repair);
         out += countLines(out + change + also + watch) <= linesMax
@@ -448,8 +469,8 @@ void writeRow(json::Writer& out, const DrillReport& report, const DrillRow& row)
 
 void writeDelivery(json::Writer& out, const lab::drill::DeliveryRow& row)
 {
-    static constexpr std::array states{
-        "arrives", "discarded", "not-judged", "not-sent", "not-received", "muted", "inhibited", "send-fails"};
+    static constexpr std::array states{"arrives", "discarded", "not-judged", "not-sent", "not-received", "muted",
+        "inhibited", "send-fails", "cannot-fire"};
     writeStringArray(out.beginObject().field("title", row.title), "rules", row.rules);
     out.key("receivers").beginArray();
     for (const auto& outcome : row.outcomes) {

@@ -13,6 +13,7 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <tuple>
 
 namespace halab::deploy::lint {
 
@@ -117,26 +118,32 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
 {
     if (!wereAllRulesRead(view.deployment()))
         return;
+    std::set<std::string> reached; // by name, because one Alertmanager of a cluster is enough
+    std::vector<std::tuple<std::string, SourceLocation, std::string>> candidates;
     forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
         if (std::ranges::all_of(subject.alerts, &PredictedAlert::isHeartbeat))
             return;
         std::vector<const Route*> routes{&subject.root}; // the default receiver is a fallback
         for (const PredictedAlert& alert : subject.alerts)
             collectPossibleRoutes(subject.root, alert, routes);
+        for (const Route* route : routes)
+            reached.insert(route->options().receiver);
         for (const DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
-            const std::string& name = receiver.name.value;
-            if (receiver.integrations.empty() ||
-                std::ranges::any_of(routes, [&](const Route* route) { return route->options().receiver == name; }))
+            if (receiver.integrations.empty())
                 continue;
+            const std::string& name = receiver.name.value;
             const auto route = std::ranges::find(
                 subject.routes, name, [](const DeployedRoute* candidate) { return candidate->receiver.value; });
             if (route == subject.routes.end())
-                report.add(receiver.name.location, formatText(I18n::tr("No route leads to the receiver %1."), {name}));
+                candidates.emplace_back(name, receiver.name.location, I18n::tr("No route leads to the receiver %1."));
             else
-                report.add((*route)->location,
-                    formatText(I18n::tr("No alerting rule in these files reaches the receiver %1."), {name}));
+                candidates.emplace_back(
+                    name, (*route)->location, I18n::tr("No alerting rule in these files reaches the receiver %1."));
         }
     });
+    for (const auto& [name, location, message] : candidates)
+        if (!reached.contains(name))
+            report.add(location, formatText(message, {name}));
 }
 
 bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const PredictedAlert& source,

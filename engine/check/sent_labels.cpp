@@ -11,6 +11,16 @@ namespace {
 
 constexpr char unknownLabelValue[] = "\x01";
 
+/// Returns true if the words are equal but for one added, missing or wrong letter, or two swapped ones.
+bool differsByOneTypo(std::string_view a, std::string_view b)
+{
+    for (; !a.empty() && b.starts_with(a.front()); b.remove_prefix(1))
+        a.remove_prefix(1);
+    for (; !a.empty() && b.ends_with(a.back()); b.remove_suffix(1))
+        a.remove_suffix(1);
+    return (a.size() < 2 && b.size() < 2) || (a.size() == 2 && std::ranges::is_permutation(a, b));
+}
+
 void applyAlertRelabelling(PredictedAlert& alert, const prometheus::RelabelConfigs& rules)
 {
     using enum prometheus::RelabelAction;
@@ -62,7 +72,7 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const Depl
         for (const auto& [name, label] : setup.externalLabels)
             set(name, label.value);
         for (const std::string& name : names) // a label of the series overrides an external label
-            if (!alert.isHeartbeat && name != "severity")
+            if (!alert.isHeartbeat && !differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
                 set(name, unknownLabelValue);
         for (const auto& [name, value] : rule.labels)
             set(name, value);

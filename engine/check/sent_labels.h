@@ -24,7 +24,7 @@ struct PredictedAlert {
 };
 
 /// Returns the alerts of `prometheus` as it sends them to `entry`. Only the labels in `names` may be queried
-/// afterwards. `severity` is assumed never to come from a series.
+/// afterwards. `severity`, even if mistyped, is assumed never to come from a series.
 std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const DeployedServer& prometheus,
     const AlertmanagerTargets& entry, std::set<std::string> names);
 

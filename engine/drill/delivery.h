@@ -20,6 +20,7 @@ struct DeliveryOutcome {
         Muted,
         Inhibited,
         SendFails,
+        CannotFire,
     };
 
     State state = State::Arrives;

@@ -109,7 +109,7 @@ DeliveryOutcome judgeRoute(
     const std::string& name = route.options().receiver;
     const auto& integrations = server.config.receiver(name)->integrations;
     if (integrations.empty())
-        return {DeliveryState::Discarded, name};
+        return {DeliveryState::Discarded, name, {}, server.name};
     const auto schedule = explain::findActiveMinutes(server.config, route);
     if (schedule.minutes.none())
         return {DeliveryState::Muted, name, I18n::tr("muted all week")};

@@ -22,6 +22,7 @@ struct CauseSignature {
     std::set<NodeKind> failedNodeKinds;
     std::set<NodeKind> lostStages; ///< The stages of the alerts' path for which no node is left.
     bool isOutage = false; ///< A node is down, and not only a link.
+    bool isPartition = false; ///< Several links are cut.
 };
 
 CauseSignature computeCauseSignature(
@@ -45,6 +46,7 @@ CauseSignature computeCauseSignature(
         if (const NodeSpec* node = nodeNamed(scenario.cluster, name))
             out.failedNodeKinds.insert(node->kind);
     out.isOutage = !effects.down.empty();
+    out.isPartition = effects.cutLinks.size() > 1;
     const auto isInterrupted = [&](const std::string& node) { return effects.interrupted.contains(node); };
     for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager})
         if (std::ranges::all_of(nodesOf(scenario.cluster, kind), isInterrupted))
@@ -80,7 +82,7 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
     // A rule that reports a lost server does not report a cut link, and each kind of link needs another rule.
     if (known.promise == DrillPromise::Noticed && signature.affectedAlerts.empty() && !signature.isOutage &&
         knownSignature.lostStages.empty() &&
-        (knownSignature.isOutage ||
+        (knownSignature.isOutage || knownSignature.isPartition != signature.isPartition ||
             knownSignature.failedNodeKinds.contains(NodeKind::Receiver) !=
                 signature.failedNodeKinds.contains(NodeKind::Receiver) ||
             knownSignature.failedNodeKinds.contains(NodeKind::Prometheus) !=

@@ -344,8 +344,8 @@ inline const std::vector<RuleCase>& ruleCases()
                 "- name: pager\n  pagerduty_configs: [{routing_key: a, description: '{{ template \"__subject\" . "
                 "}}'}]"}},
             {}, ""},
-        {"a webhook in the container", {{"alertmanager.yml", "pager.example.com", "localhost:5001"}}, {},
-            "receiver-on-localhost"},
+        {"a webhook in the container", {{"alertmanager.yml", "pager.example.com", "localhost:5001"}},
+            [](Deployment& d) { serverNamed(d, "am-1").detectsOwnAddress = Tristate::Yes; }, "receiver-on-localhost"},
         {"a rule for no job",
             {{"rules.yml", "  - alert: Watchdog",
                 "  - {alert: Full, expr: 'free{job=\"al\"} < 1', for: 5m}\n  - alert: Watchdog"}},
@@ -502,7 +502,10 @@ inline const std::vector<RuleCase>& ruleCases()
             "prometheus-servers-differ"},
         {"nobody watches", {{"prometheus.yml", "am-1:9093, am-2:9093, node", "am-1:9093, node"}}, {}, "nobody-watches"},
 
-        {"nobody is alerted", {{"rules.yml", "expr: up == 0", "expr: up{job=\"web\"} == 0"}}, {}, "down-without-alert"},
+        {"nobody is alerted", {{"rules.yml", "expr: up == 0", "expr: up{job=\"web\"} == 0"}}, {},
+            "down-without-alert series-not-scraped"},
+        {"only another target is alerted", {{"rules.yml", "expr: up == 0", "expr: node_load1 > 9"}}, {},
+            "down-without-alert"},
         {"alerted by a count",
             {{"rules.yml", "expr: up == 0",
                 "expr: count(prometheus_build_info) < 2 or count(alertmanager_build_info) < 2"}},

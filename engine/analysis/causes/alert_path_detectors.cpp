@@ -83,10 +83,8 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerK
               .advice = I18n::tr("Run them on different machines, and in different zones if you have some.")};
     for (const std::string& node : nodes)
         addLocation(context, out, context.server(node).location);
-    for (const lint::CheckFinding& finding : context.checkFindings)
-        if (nodes.size() > 1 && finding.rule == "same-node" && !finding.servers.empty() &&
-            finding.servers.front() == context.server(nodes.front()).name)
-            out.advice = finding.fix;
+    if (nodes.size() == 1 || context.server(nodes.front()).placement.mayShareMachine)
+        useAdviceOfRule(context, out, nodes.size() == 1 ? "single" : "same-node", nodes.front());
     return out;
 }
 
@@ -180,6 +178,7 @@ std::optional<RootCause> detectMissingRuleOrTarget(
                 I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."), {owners, alert.name, node}),
             .advice = formatText(I18n::tr("Run a replica of %1 on another machine."), {alert.servers.front()})};
         addLocation(context, out, owner.location);
+        useAdviceOfRule(context, out, "single", alert.servers.front());
         return out;
     }
     const auto isSameRule = [&](const AlertRule& rule) {

@@ -70,9 +70,11 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         RootCause out{.keyword = "receiver-not-reached",
             .explanation = formatText(I18n::tr("%1 cannot notify the receiver %2: %3."),
                 {failure.node, receiver, failure.fieldText("error")})};
-        if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty())
+        if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
             out.advice =
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
+            useAdviceOfRule(context, out, "single", failure.node);
+        }
         if (const DeployedIntegration* integration = context.integration(failure))
             addLocation(
                 context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
@@ -344,6 +346,7 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKin
             {lint::joinWithAnd(lost)}),
         .advice = I18n::tr(
             "Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.")};
+    useAdviceOfRule(context, out, "forgetful", lost.front());
     addVolumes(context, out, lost);
     return out;
 }

@@ -12,6 +12,8 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
+#include <set>
 #include <utility>
 
 namespace halab::deploy {
@@ -47,6 +49,7 @@ public:
     std::vector<BaselineLoss> losses;
 
 private:
+    void reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome);
     void reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome);
     bool isOnLocalhost(const std::string& receiverName) const;
     /// Adds a loss, or adds `alerts` to the known loss with this cause and receiver.
@@ -131,6 +134,22 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
     addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
 }
 
+void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome)
+{
+    const auto& setup = m_context.server(outcome.sender).alertmanager;
+    const DeployedReceiver* receiver = setup ? setup->receiver(outcome.receiver) : nullptr;
+    // With the labels of its real series, the alert may take another route than the default one.
+    if (receiver == nullptr || outcome.receiver == setup->route.receiver.value)
+        return addCheckLoss("nobody-is-told", I18n::tr("Urgent alerts end at a receiver without an integration."));
+    RootCause cause{.keyword = "routed-to-nobody",
+        .explanation =
+            formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
+                {outcome.receiver}),
+        .advice = I18n::tr("Add an integration. If the receiver is meant to discard alerts, call it null.")};
+    addLocation(m_context, cause, receiver->name.location);
+    addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
+}
+
 bool BaselineReviewer::isOnLocalhost(const std::string& receiverName) const
 {
     return std::ranges::any_of(m_context.checkFindings, [&](const lint::CheckFinding& finding) {
@@ -156,7 +175,7 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
         outcome = {NotJudged, outcome.receiver, I18n::tr("an alert that always fires may inhibit it")};
     } else if (outcome.state == Discarded && lint::isPagingSeverity(row.title) &&
         !lint::isDiscardReceiverName(outcome.receiver)) {
-        addCheckLoss("nobody-is-told", I18n::tr("Urgent alerts end at a receiver without an integration."));
+        reviewEmptyReceiver(row, outcome);
     } else if (outcome.state == NotReceived) {
         RootCause cause{.keyword = "alerts-not-taken",
             .explanation = I18n::tr("The alert fired, and no Alertmanager received it.")};
@@ -174,11 +193,41 @@ bool hasAnyIntegration(const DeployedServer& server)
             [](const DeployedReceiver& receiver) { return !receiver.integrations.empty(); });
 }
 
+/// Moves the rules that cannot fire into rows of their own. The survey has fired copies of them.
+void separateDeadRules(
+    const Deployment& deployment, const std::vector<lint::CheckFinding>& checkFindings, std::vector<DeliveryRow>& rows)
+{
+    std::set<SourceLocation> locations;
+    for (const lint::CheckFinding& finding : checkFindings)
+        if (finding.rule == "series-not-scraped" || finding.rule == "alert-never-fires")
+            locations.insert(finding.location);
+    std::set<std::string> dead, live;
+    for (const DeployedServer& server : deployment.servers)
+        for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
+            const AlertRule& rule = server.prometheus->alerts[i];
+            (locations.contains(rule.expression.location) || locations.contains(rule.forLocation) ? dead : live)
+                .insert(rule.name.value);
+        }
+    const auto isDead = [&](const std::string& name) { return dead.contains(name) && !live.contains(name); };
+    std::vector<DeliveryRow> separated;
+    for (DeliveryRow& row : rows) {
+        std::vector<std::string> names;
+        std::ranges::copy_if(row.rules, std::back_inserter(names), isDead);
+        std::erase_if(row.rules, isDead);
+        separated.push_back({row.title, names,
+            {{DeliveryOutcome::State::CannotFire, {},
+                formatText(I18n::tr("%1 cannot fire"), {lab::drill::formatShortList(names)})}}});
+    }
+    rows.insert(rows.begin(), separated.begin(), separated.end());
+    std::erase_if(rows, [](const DeliveryRow& row) { return row.rules.empty(); });
+}
+
 } // namespace
 
 BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings,
     std::vector<lab::drill::DeliveryRow> deliveries)
 {
+    separateDeadRules(input.source.deployment, checkFindings, deliveries);
     BaselineReviewer reviewer(input, checkFindings);
     for (DeliveryRow& row : deliveries)
         for (DeliveryOutcome& outcome : row.outcomes)
@@ -194,8 +243,12 @@ void addBaselineLosses(
     const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result)
 {
     auto& report = result.report;
-    if (losses.empty() || report.notifiesNobody) // then one finding says it all
+    if (report.notifiesNobody) // then one finding says it all
         return;
+    if (std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
+            return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
+        }))
+        report.caveats.push_back(I18n::tr("The results leave out the deliveries that are marked “not judged”."));
     for (RootCause& cause : result.causes)
         for (std::size_t& index : cause.findingIndices)
             index += losses.size();
@@ -214,8 +267,9 @@ void addBaselineLosses(
         if (alert != scenario.alerts.end())
             finding.alertIndex = static_cast<std::size_t>(alert - scenario.alerts.begin());
     }
-    report.rows.front().cells.front() = {
-        .verdict = lab::drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
+    if (!losses.empty())
+        report.rows.front().cells.front() = {
+            .verdict = lab::drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
     lab::drill::summarizeReport(report);
 }
 

@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "check/advice.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
 #include "deploy/yaml_values.h"
@@ -87,6 +88,12 @@ const lint::CheckFinding* addCheckFinding(
         return &*first;
     }
     return nullptr;
+}
+
+void useAdviceOfRule(const FindingContext& context, RootCause& cause, std::string_view rule, const std::string& node)
+{
+    if (auto advice = lint::adviceFor(rule, context.view.deployment(), context.server(node)); !advice.empty())
+        cause.advice = std::move(advice);
 }
 
 void addPeers(const FindingContext& context, RootCause& cause)

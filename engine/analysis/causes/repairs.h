@@ -19,6 +19,10 @@ void addLocation(const FindingContext& context, RootCause& cause, const SourceLo
 const lint::CheckFinding* addCheckFinding(
     const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules);
 
+/// Replaces the advice with that for the lint rule `rule`, if there is one in the syntax of the file that defines
+/// `node`.
+void useAdviceOfRule(const FindingContext& context, RootCause& cause, std::string_view rule, const std::string& node);
+
 /// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
 void setFlag(
     const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);

@@ -33,6 +33,19 @@ RootCause unknownCause(const FindingContext& context)
     return {.keyword = "unknown", .explanation = I18n::tr("The cause is not known.") + " " + observation};
 }
 
+/// Explains a duplicate. If the alert expired during the failure and fired again afterwards, the cause is why it
+/// expired.
+std::optional<RootCause> explainDuplicate(const FindingContext& context)
+{
+    if (context.finding.isAfterRecovery) {
+        if (context.survivors(ServerKind::Prometheus).empty())
+            return detectNoSurvivor(context, ServerKind::Prometheus);
+        if (auto out = detectLostExporter(context))
+            return out;
+    }
+    return detectDuplicateNotification(context);
+}
+
 } // namespace
 
 RootCause findRootCause(const FindingContext& context)
@@ -42,17 +55,13 @@ RootCause findRootCause(const FindingContext& context)
     if (context.finding.promise == Noticed)
         out = context.finding.alerts.empty() ? detectUnnoticedFailure(context) : detectAlertPathCause(context);
     else if (context.finding.promise == Once)
-        out = detectDuplicateNotification(context);
+        out = explainDuplicate(context);
     else if (context.finding.promise != Silenced)
         out = detectAlertPathCause(context);
     else if (out = detectDataLoss(context, ServerKind::Alertmanager); !out)
         out = detectUnreplicatedSilence(context, context.finding.sender);
     if (!out && context.finding.promise == Noticed)
         out = detectLateFailureAlert(context);
-    // An alert that expires while no server of a kind runs is notified again afterwards.
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
-        if (context.finding.promise == Once && (!out || out->keyword == "ran-out") && context.survivors(kind).empty())
-            out = detectNoSurvivor(context, kind);
     if (!out)
         return unknownCause(context);
     if (context.finding.promise == Noticed && out->keyword != "heartbeat-goes-on" &&

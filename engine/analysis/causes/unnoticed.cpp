@@ -119,12 +119,18 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
         std::ranges::copy_if(context.nodes(kind), std::back_inserter(lost),
             [&](const std::string& node) { return context.trace.isUnavailable(node, context.windowEnd); });
     affected.insert(lost.begin(), lost.end());
+    const auto isNew = [&](const Event& symptom) {
+        return std::ranges::none_of(
+            context.trace.eventsOfKind(symptom.kind, {}, context.finding.run.failureStart), [&](const Event* earlier) {
+                return earlier->id != symptom.id && earlier->fieldText("to") == symptom.fieldText("to");
+            });
+    };
     for (const char* symptomKind : {kind::targetDown, kind::alertPostFailed, kind::notificationFailed})
         for (const Event* event :
             context.trace.eventsOfKind(symptomKind, context.finding.run.failureStart, context.windowEnd))
             if ((lost.empty() || event->kind == kind::targetDown) &&
                 !context.trace.isUnavailable(event->node, context.windowEnd) &&
-                (lost.empty() || affected.contains(event->fieldText("to"))))
+                (lost.empty() ? isNew(*event) : affected.contains(event->fieldText("to"))))
                 return makeMissingRuleCause(context, *event);
     if (lost.empty()) // A refusing receiver without a failed request gets nothing but the heartbeat.
         return !lab::drill::FailureEffects(context.scenario.cluster, context.finding.run.failures)
@@ -163,7 +169,7 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
 
 RootCause makeMissingRuleCause(const FindingContext& context, const Event& symptom)
 {
-    const std::string to = symptom.fieldText("to");
+    const std::string to = symptom.fieldText(symptom.kind == kind::notificationFailed ? "receiver" : "to");
     const bool isDown = symptom.kind == kind::targetDown, isPost = symptom.kind == kind::alertPostFailed;
     const std::string expression = isDown ? "up{job=" + goQuote(symptom.fieldText("job")) + "} == 0"
         : isPost                          ? "rate(prometheus_notifications_errors_total[5m]) > 0"
