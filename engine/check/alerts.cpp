@@ -90,9 +90,11 @@ Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSele
     return out.value_or(setup.jobs.empty() && setup.areJobsKnown ? setup.scrapeInterval : Duration{});
 }
 
+constexpr Duration defaultLookback = std::chrono::minutes{5};
+
 std::optional<Duration> lookbackOf(const DeployedServer& server)
 {
-    return durationOfFlag(server, "query.lookback-delta", std::chrono::minutes{5});
+    return durationOfFlag(server, "query.lookback-delta", defaultLookback);
 }
 
 /// Returns true if `expression` only compares and combines the latest samples, so that its result ends when they do.
@@ -163,7 +165,7 @@ void checkForDuration(
         : I18n::tr("A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.");
     CheckFinding& finding = report.add(hasForKey ? alert.forLocation : alert.expression.location,
         formatText(text, {alert.name.value, formatDuration(forDuration), formatDuration(interval)}));
-    if (interval >= lookbackOf(server)) // a longer `for` would never be reached
+    if (interval >= lookbackOf(server).value_or(defaultLookback)) // a longer `for` would never be reached
         finding.fix = I18n::tr(alertNeverFires.fix.data());
     else if (hasForKey)
         finding.repair =

@@ -136,6 +136,9 @@ private Q_SLOTS:
                                                stack.at("eye/prometheus.yml") +
                                                    "remote_write: [{url: 'http://localhost:9090/api/v1/write'}]\n"}})
                                     << "leads back to itself";
+        QTest::newRow("Prometheus 1")
+            << Files{{"compose.yaml", "services: {a: {image: prom/prometheus, command: [-alertmanager.url=x]}}\n"}}
+            << "Only Prometheus 1";
         QTest::newRow("installed rules") << changed(stack,
                                                 {{"compose.yaml", ""}, {"eye/rules.yml", ""},
                                                     {"alerts/rules.yml", stack.at("eye/rules.yml")}})
@@ -164,6 +167,9 @@ private Q_SLOTS:
         const std::string service = "services:\n  horn:\n    image: prom/alertmanager\n    ";
         const std::string head = "---\napiVersion: monitoring.coreos.com/v1\nmetadata: {name: main}\nkind: ";
         const std::string server = head + "Prometheus\nspec: {ruleSelector: {matchLabels: {a: b}}}\n";
+        auto slow = stackIn("");
+        slow["eye/prometheus.yml"] += "global: {scrape_interval: 9m}\n";
+        QTest::newRow("slow scrapes") << slow << "Scrape at least every 2 minutes";
         QTest::newRow("compose key") << Files{{"compose.yaml", service + "dns: 192.0.2.1\n"}} << "not apply dns";
         QTest::newRow("compose tag") << Files{{"compose.yaml", service + "deploy: {replicas: !reset 2}\n"}}
                                      << "not apply !reset";
@@ -237,7 +243,8 @@ private Q_SLOTS:
         QTest::newRow("halab drill - </dev/null") << "standard input is empty";
         QTest::newRow("halab draw . --to=x.svg") << "halab draw --to=x.svg . --deployment=b/compose.yaml";
         QTest::newRow("cd a; halab check - <compose.yaml") << "eye/rules.yml:1";
-        QTest::newRow("halab check a/eye b/horn") << "more. --verbose lists all";
+        QTest::newRow("halab check a/eye b/eye b/horn") << "more. --verbose lists all";
+        QTest::newRow("halab check a/eye") << "Set `for` to at least two";
         QTest::newRow("halab check a --verbose") << "Rules that could not be applied";
     }
     static void commandsSayHowToGoOn()

@@ -162,6 +162,12 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     auto selected = selectDeployment(source);
     HALAB_TRY(selected);
     Deployment& deployment = selected->deployment;
+    for (const DeployedServer* server : deployment.serversOfKind(ServerKind::Prometheus))
+        if (const SourceValue* flag = server->flag("alertmanager.url"))
+            return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
+                .message = I18n::tr("Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later."),
+                .file = flag->location.file,
+                .line = flag->location.line});
     auto caveats = describeSelection(*selected, source.options);
     supplyConfigurations(source, deployment, caveats);
     supplyReferencedFiles(source, deployment, caveats);

@@ -1,5 +1,6 @@
 #include "analysis/selection/candidates.h"
 
+#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "check/disjoint_sets.h"
@@ -95,8 +96,10 @@ std::vector<DeploymentCandidate> joinConnectedParts(const DeploymentInput& input
     const auto areConnected = [&](const DeploymentPart& a, const DeploymentPart& b) {
         if (input.individualFiles.contains(a.file) && input.individualFiles.contains(b.file))
             return true;
+        // An annotated or unfinished copy of a configuration resembles a replica, but does not load.
         const bool isSameGroup = a.first().site == standaloneSite
-            ? &view.groupOf(a.first()) == &view.groupOf(b.first())
+            ? &view.groupOf(a.first()) == &view.groupOf(b.first()) &&
+                hasRejectedFile(view, a.servers) == hasRejectedFile(view, b.servers)
             : addresses.siteGroupOf(a.first()) == addresses.siteGroupOf(b.first());
         return a.isSample == b.isSample &&
             (isSameGroup || (a.hasRemotePartner && b.hasRemotePartner) ||
@@ -189,6 +192,14 @@ std::vector<DeploymentCandidate> findDeploymentCandidates(
         if (!hasServerOfKind(group, ServerKind::Prometheus) && !partners.contains(&group))
             out.push_back(group);
     return out;
+}
+
+bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate& servers)
+{
+    return std::ranges::any_of(view.fileRejections(), [&](const lint::FileRejection& rejection) {
+        return rejection.uncertainty == lint::FileRejection::Uncertainty::None && !rejection.isInRuleResource &&
+            containsValue(servers, rejection.server);
+    });
 }
 
 bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind)

@@ -16,6 +16,8 @@ using DeploymentCandidate = std::vector<const DeployedServer*>;
 std::vector<DeploymentCandidate> findDeploymentCandidates(
     const DeploymentInput& input, const lint::DeploymentView& view);
 
+/// Returns true if one of `servers` certainly cannot start with its files.
+bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate& servers);
 bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind);
 
 } // namespace halab::deploy

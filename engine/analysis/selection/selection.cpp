@@ -37,10 +37,6 @@ RankedDeployment rankDeployment(
     };
     const auto isStarted = [](const DeployedServer* server) { return server->site != standaloneSite; };
     const auto isConfigured = [](const DeployedServer* server) { return server->prometheus || server->alertmanager; };
-    const auto preventsStart = [&](const lint::FileRejection& rejection) {
-        return rejection.uncertainty == lint::FileRejection::Uncertainty::None && !rejection.isInRuleResource &&
-            containsValue(servers, rejection.server);
-    };
     const auto hasRulesOrReceivers = [](const DeployedServer* server) {
         return (server->prometheus && !server->prometheus->alerts.empty()) ||
             (server->alertmanager && hasIntegrations(*server->alertmanager));
@@ -50,7 +46,7 @@ RankedDeployment rankDeployment(
         .completeness = {hasServerOfKind(servers, ServerKind::Prometheus) &&
                 hasServerOfKind(servers, ServerKind::Alertmanager),
             !isSamplePath(input.files, file), std::ranges::any_of(servers, mayAlert),
-            std::ranges::all_of(servers, isStarted), std::ranges::none_of(view.fileRejections(), preventsStart),
+            std::ranges::all_of(servers, isStarted), !hasRejectedFile(view, servers),
             std::ranges::all_of(servers, isConfigured)},
         .preference = {std::ssize(servers), std::ranges::count_if(servers, hasRulesOrReceivers),
             file.find("prod", rootFolderOf(input.files).size()) != std::string::npos ? 1 : 0, -std::ssize(file)}};
