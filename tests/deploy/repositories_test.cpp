@@ -139,6 +139,12 @@ private Q_SLOTS:
         QTest::newRow("Prometheus 1")
             << Files{{"compose.yaml", "services: {a: {image: prom/prometheus, command: [-alertmanager.url=x]}}\n"}}
             << "Only Prometheus 1";
+        QTest::newRow("mail placeholder")
+            << withRoutes("email_configs: [{to: $TO, from: a@b.example, smarthost: 'b.example:25'}]")
+            << "filled in: to.";
+        QTest::newRow("edited chart") << Files{{"notes", "a"}, {"a/Chart.yaml", "name: kube-prometheus-stack\n"},
+                                             {"a/values.yaml", "prometheus: {prometheusSpec: {replicas: 2}}\n"}}
+                                      << "StandIn; No receiver";
         QTest::newRow("installed rules") << changed(stack,
                                                 {{"compose.yaml", ""}, {"eye/rules.yml", ""},
                                                     {"alerts/rules.yml", stack.at("eye/rules.yml")}})

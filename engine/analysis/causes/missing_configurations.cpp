@@ -73,7 +73,7 @@ std::optional<SourceDocument> findLikelyConfiguration(const DeploymentInput& inp
     };
     std::optional<SourceDocument> best;
     for (const auto& [name, text] : input.files) {
-        if (text.find(server.kind == ServerKind::Prometheus ? "alertmanagers" : "receivers") == std::string::npos ||
+        if (text.find(server.kind == ServerKind::Prometheus ? "_configs" : "receivers") == std::string::npos ||
             mountedElsewhere.contains(name) || isSamplePath(input.files, folderOf(name) + "/") ||
             (best && closeness(name) <= closeness(best->location.file)))
             continue;
@@ -107,6 +107,22 @@ bool canStart(const DeployedServer& server)
     return makeServerNode(server, names, notes).has_value();
 }
 
+/// Returns true for a placeholder in place of an e-mail address. It loads, but fails when a notification is sent.
+bool isMailPlaceholder(std::string_view key, const yaml::Node& value)
+{
+    return (key == "to" || key == "from" || key == "smtp_from") && value.scalar.find('@') == std::string::npos &&
+        (hasPlaceholder(value.scalar) ||
+            (value.scalar.find("{{") == std::string::npos && mayBePlaceholder(value.scalar)));
+}
+
+bool hasMailPlaceholder(const yaml::Node& node)
+{
+    return std::ranges::any_of(node.items, hasMailPlaceholder) ||
+        std::ranges::any_of(node.members, [](const yaml::Member& member) {
+            return isMailPlaceholder(member.key.text(), member.value) || hasMailPlaceholder(member.value);
+        });
+}
+
 /// Returns a valid value for `key` if `value` is a placeholder, or a secret that was blanked or overwritten.
 std::optional<std::string> standInValueFor(const std::string& key, const yaml::Node& value)
 {
@@ -118,7 +134,8 @@ std::optional<std::string> standInValueFor(const std::string& key, const yaml::N
         return std::nullopt;
     if (auto dummy = lint::dummyValueFor(key))
         return wellFormed.matches(key + "=" + value.scalar) || schemeless.matches(value.scalar) ? std::nullopt : dummy;
-    if (isUnquotedPlaceholder(value) || (secretKey.matches(key) && value.text().empty()))
+    if (isUnquotedPlaceholder(value) || isMailPlaceholder(key, value) ||
+        (secretKey.matches(key) && value.text().empty()))
         return "stand-in@placeholder.example";
     return std::nullopt;
 }
@@ -187,6 +204,8 @@ void editConfiguration(DeployedServer& server, const std::function<void(yaml::No
 
 void supplyConfigurations(const DeploymentInput& input, Deployment& deployment, std::vector<std::string>& caveats)
 {
+    const bool areAnyRoutesKnown = std::ranges::any_of(
+        deployment.servers, [](const DeployedServer& server) { return server.alertmanager.has_value(); });
     for (DeployedServer& server : deployment.servers) {
         const ServerFile* file = configurationFile(server);
         const bool isBroken = file != nullptr && file->document.known && !isTemplateFile(file->document);
@@ -204,7 +223,7 @@ void supplyConfigurations(const DeploymentInput& input, Deployment& deployment, 
                 formatText(I18n::tr("The configuration of %1 was not read. The drill assumes that it is made from %2."),
                     {lint::kindName(server.kind, 1), likely->location.file}));
             setConfiguration(server, std::move(*likely));
-        } else if (isAlertmanager) {
+        } else if (isAlertmanager && !areAnyRoutesKnown) { // stand-in routes would differ from those of its peers
             caveats.push_back(I18n::tr("The configuration of Alertmanager was not read. The drill sends all alerts to "
                                        "a stand-in, with the default intervals."));
             setConfiguration(server,
@@ -258,7 +277,8 @@ void supplyReferencedFiles(const DeploymentInput& input, Deployment& deployment,
 void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& caveats)
 {
     for (DeployedServer& server : deployment.servers) {
-        if (server.kind == ServerKind::Other || canStart(server))
+        const ServerFile* file = server.kind == ServerKind::Other ? nullptr : configurationFile(server);
+        if (file == nullptr || !file->document.root || (canStart(server) && !hasMailPlaceholder(*file->document.root)))
             continue;
         DeployedServer filled = server;
         std::set<std::string> keys;
@@ -271,7 +291,7 @@ void supplyPlaceholderValues(Deployment& deployment, std::vector<std::string>& c
             continue;
         server = std::move(filled);
         caveats.push_back(
-            formatText(I18n::tr("%1 cannot be loaded until these are filled in: %2. The drill uses stand-in values."),
+            formatText(I18n::tr("%1 does not work until these are filled in: %2. The drill uses stand-in values."),
                 {configurationFile(server)->document.location.file, joined(keys)}));
     }
     readSetups(deployment);

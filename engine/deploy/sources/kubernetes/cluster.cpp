@@ -1,6 +1,7 @@
 #include "deploy/sources/kubernetes/cluster.h"
 
 #include "base/i18n.h"
+#include "deploy/placeholders.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
@@ -161,7 +162,7 @@ std::vector<ManifestCluster> readClusters(DeploymentInput& input)
             }
             if (document.root != nullptr || !looksLikeManifest(document.text))
                 continue;
-            if (isTemplate(document.text))
+            if (isTemplate(document.text) || isTemplateFile(document))
                 loose.isComplete = false;
             else if (auto syntaxError = findYamlError(document))
                 input.errors.push_back(std::move(*syntaxError));

@@ -6,7 +6,6 @@
 #include "base/regex.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
-#include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/rendering.h"
@@ -187,8 +186,7 @@ void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
     }
 }
 
-/// Returns true if `folder` holds a copy of a supported upstream Helm chart. The values.yaml of such a copy holds only
-/// the chart's defaults, and does not describe a deployment.
+/// Returns true if `folder` holds a copy of a supported upstream Helm chart.
 bool isVendoredChart(DeploymentInput& input, const std::string& folder)
 {
     const auto& documents = documentsOf(input, resolvePath(folder, "Chart.yaml"));
@@ -288,6 +286,29 @@ HelmRelease layerReleases(const HelmRelease& base, const HelmRelease& upper)
     return out;
 }
 
+/// Adds the values.yaml of a copied upstream chart to `files` if no values outside the chart are meant for it. Its
+/// users then edit that file in place.
+void addEditedCharts(DeploymentInput& input, const std::vector<HelmRelease>& vendored, std::vector<HelmRelease>& files)
+{
+    for (const HelmRelease& chart : vendored) {
+        const std::string folder = folderOf(chart.location.file);
+        const auto overridesChart = [&](const std::string& name) {
+            const bool isInSubfolder = relativeToFolder(folder, name).find('/') != std::string_view::npos;
+            return !isInSubfolder && input.files.contains(name) && mayHoldValues(input.files.at(name)) &&
+                releaseOfFile(input, name).chart == chart.chart;
+        };
+        const bool isSubchart =
+            fileNameOf(folderOf(folder)) == "charts" && input.files.contains(resolvePath(folder, "../../Chart.yaml"));
+        if (isSubchart || std::ranges::any_of(input.usedFiles, overridesChart) ||
+            std::ranges::any_of(files, [&](const HelmRelease& other) { return overridesChart(other.location.file); }))
+            input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .location = chart.location,
+                .text = I18n::tr("HA Lab takes these for the chart's own values, and does not judge them.")});
+        else
+            files.push_back(chart);
+    }
+}
+
 void addReleasesOfFiles(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
     std::vector<std::string> names;
@@ -295,19 +316,18 @@ void addReleasesOfFiles(DeploymentInput& input, std::vector<HelmRelease>& out)
         if ((name.ends_with(".yaml") || name.ends_with(".yml")) && !input.usedFiles.contains(name) &&
             mayHoldValues(text))
             names.push_back(name);
-    std::vector<HelmRelease> files;
+    std::vector<HelmRelease> files, vendored;
     for (const std::string& name : names) {
         auto candidate = releaseOfFile(input, name);
-        if (!candidate.layers.empty() &&
-            (fileNameOf(name) != "values.yaml" || name == rootFolderOf(input.files) + "values.yaml" ||
-                !isVendoredChart(input, folderOf(name))) &&
-            !(fileNameOf(folderOf(name)) == "ci" && isVendoredChart(input, folderOf(folderOf(name)))))
+        if (candidate.layers.empty() ||
+            (fileNameOf(folderOf(name)) == "ci" && isVendoredChart(input, folderOf(folderOf(name)))))
+            continue;
+        if (fileNameOf(name) != "values.yaml" || !isVendoredChart(input, folderOf(name)))
             files.push_back(std::move(candidate));
-        else if (!candidate.chart.empty() && fileNameOf(name) == "values.yaml")
-            input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
-                .location = candidate.location,
-                .text = I18n::tr("HA Lab takes these for the chart's own values, and does not judge them.")});
+        else if (!candidate.chart.empty())
+            vendored.push_back(std::move(candidate));
     }
+    addEditedCharts(input, vendored, files);
     std::set<std::string> layered;
     for (const HelmRelease& upper : files) {
         const HelmRelease* nearest = nullptr;
