@@ -165,6 +165,9 @@ void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
         for (std::size_t i = 0; i < std::min(nodes.size(), subject.config.inhibitRules.size()); ++i) {
             const auto& rule = subject.config.inhibitRules[i];
             const auto sourceMatchers = rule.allSourceMatchers(), targetMatchers = rule.allTargetMatchers();
+            // Without a source, the rule is a way to mute the alerts that it names, as in kube-prometheus-stack.
+            if (sourceMatchers.empty() && std::ranges::count(targetMatchers, "alertname", &model::Matcher::name) > 0)
+                continue;
             for (const PredictedAlert& source : subject.alerts) {
                 if (!source.isHeartbeat || source.matches(sourceMatchers) != Tristate::Yes)
                     continue;

@@ -166,8 +166,17 @@ std::optional<DrillNotification> PromiseEvaluator::findFirstDelivery(
 PromiseResult PromiseEvaluator::checkNotified(const DrillRun& run, const RunResult& result) const
 {
     PromiseResult out{.isEvaluated = true};
+    // The names in a shared group's notification are known only if its sender got the response in time.
+    const auto hasUnconfirmedDelivery = [&](const DrillNotification& expected) {
+        return !expected.groupKey.empty() &&
+            std::ranges::any_of(result.notifications, [&](const DrillNotification& sent) {
+                return sent.groupKey == expected.groupKey && sent.firingNames.empty() &&
+                    sent.firing >= expected.firing && sent.at >= expected.at && sent.at <= run.failureEnd &&
+                    !sent.receiverNode.empty() && hasSameDestination(sent, expected);
+            });
+    };
     for (const DrillNotification& expected : m_expectedNotifications)
-        if (!findFirstDelivery(expected, run, result))
+        if (!findFirstDelivery(expected, run, result) && !hasUnconfirmedDelivery(expected))
             out.violations.push_back({.alertIndex = expected.alertIndex, .offending = expected});
     out.losesAllAlerts =
         !out.violations.empty() && std::ranges::none_of(result.notifications, [&](const DrillNotification& sent) {

@@ -3,6 +3,8 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "cluster/nodes/kinds.h"
+#include "cluster/nodes/wiring.h"
+#include "drill/failure_effects.h"
 #include "drill/idle_rules.h"
 #include "drill/test_files.h"
 #include "drill/texts.h"
@@ -179,6 +181,26 @@ void addLongHoldAlerts(const std::vector<AlertPath>& rulePaths, const std::vecto
             addTestAlert(*path, Part::LongHold, firstAlertStart, scenario, rules);
 }
 
+/// Returns the Alertmanagers that neither get alerts from `senders` nor gossip with one that does. Returns an empty
+/// list if the configurations name no Alertmanager directly.
+std::vector<std::string> findUnrelatedAlertmanagers(
+    const DrillCluster& cluster, const std::vector<std::string>& senders)
+{
+    Exercise exercise;
+    exercise.nodes = cluster.nodes;
+    const auto links = wiringOf(exercise);
+    const DrillNodeNames all = nodesOf(cluster, NodeKind::Alertmanager);
+    DrillNodeNames out = all;
+    for (std::size_t round = 0; round < all.size(); ++round)
+        for (const LinkView& link : links) {
+            const bool isGossip = containsValue(all, link.from) && containsValue(all, link.to);
+            if (isGossip ? containsValue(out, link.from) != containsValue(out, link.to)
+                         : link.layer == LinkLayer::Alert && containsValue(senders, link.from))
+                std::erase_if(out, [&](const std::string& node) { return node == link.from || node == link.to; });
+        }
+    return out == all ? DrillNodeNames() : out;
+}
+
 std::vector<std::string> findJobsWithoutTargets(const ServerInventory& servers)
 {
     std::vector<std::string> out, scraped;
@@ -271,6 +293,7 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     if (paths.empty())
         return fail(ErrorKind::Unsupported, I18n::tr("No alert can be tried.") + " " + out.notTested.front());
     std::vector<TestRule> rules = addTestAlerts(paths, out);
+    out.unrelatedAlertmanagers = findUnrelatedAlertmanagers(out.cluster, out.alerts.front().servers);
     const auto rulePaths = findRulePaths(*servers);
     addLongHoldAlerts(rulePaths, paths, out, rules);
     for (const ServerInventory::Prometheus& server : servers->prometheus)

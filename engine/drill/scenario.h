@@ -68,6 +68,9 @@ struct Scenario {
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
     Duration failuresAt{}; ///< Approximate start of the failures. The exact times are derived from the baseline run.
     Duration refireTime{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
+    /// The Alertmanagers of other clusters than the one that gets the silenced test alerts. No silence is posted to
+    /// them.
+    std::vector<std::string> unrelatedAlertmanagers = {};
     Duration sendTimeout{}; ///< The longest time that a Prometheus waits for an Alertmanager.
     bool shortensHold = false; ///< True if a rule has a longer `for` than the ordinary test alert that represents it.
     /// Scrape jobs for which service discovery finds no target in the simulation. In production, these jobs might

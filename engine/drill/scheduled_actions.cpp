@@ -1,6 +1,7 @@
 #include "drill/scheduled_actions.h"
 
 #include "base/json.h"
+#include "base/ranges.h"
 #include "base/rfc3339.h"
 #include "cluster/nodes/faults.h"
 #include "drill/failure_effects.h"
@@ -83,7 +84,9 @@ void addSilences(const Scenario& scenario, const DrillRun& run, std::vector<Sche
             continue;
         DrillNodeNames nodes = nodesOf(scenario.cluster, NodeKind::Alertmanager);
         const FailureEffects effects(scenario.cluster, run.failures);
-        std::erase_if(nodes, [&](const std::string& node) { return isLater && effects.down.contains(node); });
+        std::erase_if(nodes, [&](const std::string& node) {
+            return (isLater && effects.down.contains(node)) || containsValue(scenario.unrelatedAlertmanagers, node);
+        });
         if (!nodes.empty())
             out.push_back({.at = isLater ? run.failureStart + laterSilenceDelay : initialSilenceTime,
                 .command = {.fault = {}, .node = nodes.front(), .otherNode = {}},

@@ -65,6 +65,7 @@ std::vector<Case> cases()
         {"pager without an integration", compose("pagerduty_configs:", "#"), "routed-to-nobody", "pager never gets"},
         {"unread template", changed(compose("__subject", "title"), "route:", "templates: [/other/*.tmpl]\nroute:"), "",
             "assumed to exist: title"},
+        {"template that needs real alerts", compose("{{ .Status }}", "{{ index .Alerts 5 }}"), "", "pager not judged"},
         {"uncovered hours", compose("continue: true", "active_time_intervals: [shift]"),
             "alert-muted receiver-unreached", "nobody on Mon-Fri 00:00-06:00 18:00-24:00, Sat-Sun UTC"},
         {"right password", login("password: aboard"), "", "pager after"},

@@ -312,6 +312,9 @@ inline const std::vector<RuleCase>& ruleCases()
                 "inhibit_rules: [{source_matchers: [severity != page], target_matchers: [severity = "
                 "page]}]\nreceivers:"}},
             {}, "always-inhibited"},
+        {"an alert is inhibited on purpose",
+            {{"alertmanager.yml", "receivers:", "inhibit_rules: [{target_matchers: [alertname = Down]}]\nreceivers:"}},
+            {}, ""},
         {"the heartbeat has no job",
             {{"alertmanager.yml", "receivers:",
                 "inhibit_rules: [{source_matchers: [severity != page], target_matchers: [severity = page], equal: "

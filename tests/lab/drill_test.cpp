@@ -58,6 +58,10 @@ private Q_SLOTS:
         row("one waits longer", "rules-2 | 0.1', for: 40s | 0.1', for: 3m", "kill prom-1", "in-time:kill:prom-1");
         row("the replica label stays", "prom | regex: replica | regex: other", "", "once:nothing");
         row("no peers", R"(lab | , cluster.peer: ["am-1:9094", "am-2:9094"] | )", "", "once:nothing silenced:nothing");
+        row("an Alertmanager of another cluster",
+            R"(lab | , cluster.peer: ["am-1:9094", "am-2:9094"] | )"
+            "\nprom | ['am-1:9093', 'am-2:9093'] | ['am-2:9093']",
+            "", "");
         row("a long peer timeout", "lab | like: \"0.33\" | like: \"0.33\", cluster.peer-timeout: 3m", "cut am-1 pager",
             "in-time:cut:am-1,pager noticed:cut:am-1,pager");
         row("the news inhibits",
@@ -83,6 +87,9 @@ private Q_SLOTS:
             "machine: b}",
             "slow-receiver pager 20", "");
         row("a short timeout", "am | pager:8080/' | pager:8080/', timeout: 2s", "slow-receiver pager 5",
+            "once:slow-receiver:pager");
+        row("a short timeout in a shared group",
+            "am | pager:8080/' | pager:8080/', timeout: 2s\nam | [alertname] | [site]", "slow-receiver pager 5",
             "once:slow-receiver:pager");
         row("no volumes", "lab | kind: alertmanager, | kind: alertmanager, volume: false,",
             "restart am-1 + restart am-2", "once:restart:am-1+restart:am-2 silenced:restart:am-1+restart:am-2");

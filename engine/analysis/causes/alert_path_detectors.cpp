@@ -129,11 +129,11 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         return std::nullopt;
     const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
     for (const std::string& node : survivors)
-        if (!containsValue(alert->servers, node))
+        if (!containsValue(alert->servers, node) && alert->servers.size() == 1)
             return detectMissingRuleOrTarget(context, node, *alert);
     if (context.nodes(ServerKind::Prometheus).size() == 1)
         return detectNoSurvivor(context, ServerKind::Prometheus);
-    const AlertRule* rule = context.rule(survivors.front(), alert->name);
+    const AlertRule* rule = context.rule(alert->servers.front(), alert->name);
     if (alert->role == lab::drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
         *rule->forDuration < lab::drill::restoredHoldMin) {
         RootCause out{.keyword = "for-not-restored",
@@ -152,7 +152,7 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         .explanation =
             formatText(I18n::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
                                 "the alert meanwhile."),
-                {survivors.front(), alert->name}),
+                {alert->servers.front(), alert->name}),
         .advice = I18n::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
     addLocation(context, out,
         rule == nullptr         ? SourceLocation{}

@@ -298,6 +298,11 @@ std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context
 
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned)
 {
+    const bool hasNoPeers = std::ranges::all_of(context.nodes(ServerKind::Alertmanager), [&](const std::string& name) {
+        const DeployedServer& server = context.server(name);
+        return server.areFlagsKnown && server.flag("cluster.peer") == nullptr && server.flag("mesh.peer") == nullptr;
+    });
+    isPartitioned = isPartitioned || hasNoPeers;
     RootCause out{.keyword = isPartitioned ? "no-cluster" : "gossip-lost",
         .explanation =
             formatText(isPartitioned ? I18n::tr("%1 does not see all the other Alertmanagers, so it misses their "
@@ -309,10 +314,12 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
     if (context.server(node).flag("cluster.peer") != nullptr)
         out.advice = I18n::tr("The peers are listed. Publish or open the gossip port for TCP and UDP, and advertise an "
                               "address that the peers can reach.");
-    const auto* checkFinding = addCheckFinding(context, out,
-        {"cluster-switched-off", "gossip-half-open", "advertise-address-missing", "advertised-address-unreachable",
-            "peer-not-resolvable", "cluster-labels-differ", "peer-names-equal", "cluster-peer-once",
-            "cluster-not-connected"});
+    const auto* checkFinding = hasNoPeers
+        ? addCheckFinding(context, out, {"cluster-switched-off", "cluster-not-connected"})
+        : addCheckFinding(context, out,
+              {"cluster-switched-off", "gossip-half-open", "advertise-address-missing",
+                  "advertised-address-unreachable", "peer-not-resolvable", "cluster-labels-differ", "peer-names-equal",
+                  "cluster-peer-once", "cluster-not-connected"});
     if (checkFinding != nullptr)
         out.explanation += " " + checkFinding->message;
     if (checkFinding != nullptr && checkFinding->rule == "gossip-half-open" && !out.repair)

@@ -241,11 +241,20 @@ void addBaselineLosses(
     const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result)
 {
     auto& report = result.report;
+    const bool hasUnjudged = std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
+        return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
+    });
+    if (report.notifiesNobody && hasUnjudged && losses.empty()) {
+        report.outcome = lab::drill::DrillReport::Outcome::NotEvaluated;
+        report.headline =
+            I18n::tr("No test alert arrived, which may be due to the simulation. Try halab test notifications.");
+        report.rows.front().cells.front() = {.verdict = lab::drill::DrillCell::Verdict::NotEvaluated};
+        report.findings.clear();
+        result.causes.clear();
+    }
     if (report.notifiesNobody) // then one finding says it all
         return;
-    if (std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
-            return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
-        }))
+    if (hasUnjudged)
         report.caveats.push_back(I18n::tr("The results leave out the deliveries that are marked “not judged”."));
     for (RootCause& cause : result.causes)
         for (std::size_t& index : cause.findingIndices)

@@ -89,6 +89,8 @@ void DrillPage::showDeliveries()
         lines << sanitizeLine(row.title + " (" + describeRuleCount(row) + "): " + describeOutcomes(row));
     if (lines.size() > linesMax)
         lines = lines.first(linesMax - 1) << tr("The tab Alerts lists the others.");
+    if (!lines.isEmpty())
+        lines.prepend(tr("Who gets what when nothing fails:"));
     m_deliveries->setText(lines.join(u'\n'));
     m_caveats->setText(sanitizeText(joined(report.caveats, " ")));
 }

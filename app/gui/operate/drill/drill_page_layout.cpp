@@ -120,7 +120,7 @@ QWidget* DrillPage::makeVerdict()
     row->setContentsMargins(0, 2, 0, 0);
     row->addWidget(m_note, 1);
     row->addWidget(m_undoButton);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_caveats, m_deliveries, m_summary, m_noteBox})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_caveats, m_summary, m_deliveries, m_noteBox})
         column->addWidget(widget);
     return m_verdictCard;
 }
