@@ -193,7 +193,7 @@ std::vector<std::string> findUnrelatedAlertmanagers(
     DrillNodeNames out = all;
     for (std::size_t round = 0; round < all.size(); ++round)
         for (const LinkView& link : links) {
-            const bool isGossip = containsValue(all, link.from) && containsValue(all, link.to);
+            const bool isGossip = link.layer == LinkLayer::Gossip && !link.areNotPeers;
             if (isGossip ? containsValue(out, link.from) != containsValue(out, link.to)
                          : link.layer == LinkLayer::Alert && containsValue(senders, link.from))
                 std::erase_if(out, [&](const std::string& node) { return node == link.from || node == link.to; });
