@@ -38,7 +38,8 @@ class SecretOutputsTest : public QObject {
     {
         return test::run("env",
             QStringList{"-C", m_folder->path(), "XDG_DATA_HOME=" + m_folder->path(), test::ourProgram()} +
-                arguments.split(' '));
+                arguments.split(' '),
+            3 * test::hangLimit); // a whole drill with a recording of each finding
     }
     static QString findLeakInOutput(const test::Ran& result)
     {
