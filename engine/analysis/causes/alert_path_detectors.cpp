@@ -83,10 +83,8 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerK
               .advice = I18n::tr("Run them on different machines, and in different zones if you have some.")};
     for (const std::string& node : nodes)
         addLocation(context, out, context.server(node).location);
-    for (const lint::CheckFinding& finding : context.checkFindings)
-        if (nodes.size() > 1 && finding.rule == "same-node" && !finding.servers.empty() &&
-            finding.servers.front() == context.server(nodes.front()).name)
-            out.advice = finding.fix;
+    if (nodes.size() == 1 || context.server(nodes.front()).placement.mayShareMachine)
+        useAdviceOfRule(context, out, nodes.size() == 1 ? "single" : "same-node", nodes.front());
     return out;
 }
 
@@ -131,11 +129,11 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         return std::nullopt;
     const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
     for (const std::string& node : survivors)
-        if (!containsValue(alert->servers, node))
+        if (!containsValue(alert->servers, node) && alert->servers.size() == 1)
             return detectMissingRuleOrTarget(context, node, *alert);
     if (context.nodes(ServerKind::Prometheus).size() == 1)
         return detectNoSurvivor(context, ServerKind::Prometheus);
-    const AlertRule* rule = context.rule(survivors.front(), alert->name);
+    const AlertRule* rule = context.rule(alert->servers.front(), alert->name);
     if (alert->role == lab::drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
         *rule->forDuration < lab::drill::restoredHoldMin) {
         RootCause out{.keyword = "for-not-restored",
@@ -154,7 +152,7 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         .explanation =
             formatText(I18n::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
                                 "the alert meanwhile."),
-                {survivors.front(), alert->name}),
+                {alert->servers.front(), alert->name}),
         .advice = I18n::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
     addLocation(context, out,
         rule == nullptr         ? SourceLocation{}
@@ -180,6 +178,7 @@ std::optional<RootCause> detectMissingRuleOrTarget(
                 I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."), {owners, alert.name, node}),
             .advice = formatText(I18n::tr("Run a replica of %1 on another machine."), {alert.servers.front()})};
         addLocation(context, out, owner.location);
+        useAdviceOfRule(context, out, "single", alert.servers.front());
         return out;
     }
     const auto isSameRule = [&](const AlertRule& rule) {

@@ -1,6 +1,7 @@
 #include "analysis/causes/drill_input.h"
 
 #include "analysis/causes/missing_parts.h"
+#include "analysis/causes/write_loops.h"
 #include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
@@ -161,6 +162,12 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     auto selected = selectDeployment(source);
     HALAB_TRY(selected);
     Deployment& deployment = selected->deployment;
+    for (const DeployedServer* server : deployment.serversOfKind(ServerKind::Prometheus))
+        if (const SourceValue* flag = server->flag("alertmanager.url"))
+            return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
+                .message = I18n::tr("Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later."),
+                .file = flag->location.file,
+                .line = flag->location.line});
     auto caveats = describeSelection(*selected, source.options);
     supplyConfigurations(source, deployment, caveats);
     supplyReferencedFiles(source, deployment, caveats);
@@ -173,6 +180,7 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
     Deployment copy = deployment;
     supplyPlaceholderValues(copy, caveats);
+    removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
     if (supplyRules(copy, caveats))
         deployment.gaps.push_back({.aspect = ServerAspect::Rules, .text = caveats.back()});
