@@ -125,7 +125,7 @@ void ExportSettingsForm::showFieldsOfTarget()
     m_machinesBox->setVisible(target().needsMachineAddresses);
     m_namesBox->setVisible(!target().defaultName.empty());
     m_nameField->setPlaceholderText(
-        target().hasNamespace ? QString::fromStdString(std::string(target().defaultName)) : tr("optional"));
+        target().hasNamespace ? sanitizeLine(std::string(target().defaultName)) : tr("optional"));
     m_namespaceHeading->setVisible(target().hasNamespace);
     m_namespaceField->setVisible(target().hasNamespace);
 }
