@@ -257,8 +257,9 @@ PlatformSettings readOperatorPlatform(const ClusterContext& site, const Manifest
 {
     const auto* written = memberOf(manifest.root.get(), "spec");
     yaml::Node spec = written != nullptr ? *written : yaml::Node{};
-    for (auto& [key, value] : spec.members) {
-        const auto* secret = key.scalar.starts_with("additionalAlert")
+    for (yaml::Member& member : spec.members) {
+        yaml::Node& value = member.value;
+        const auto* secret = member.key.scalar.starts_with("additionalAlert")
             ? site.cluster.find("Secret", manifest.nameSpace, memberText(&value, "name"))
             : nullptr;
         if (const auto list = secret != nullptr ? filesOf(*secret)[memberText(&value, "key")].root : nullptr)
