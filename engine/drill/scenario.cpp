@@ -3,7 +3,6 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "cluster/nodes/kinds.h"
-#include "cluster/nodes/names.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/failure_effects.h"
 #include "drill/idle_rules.h"
@@ -189,23 +188,12 @@ std::vector<std::string> findUnrelatedAlertmanagers(
 {
     Exercise exercise;
     exercise.nodes = cluster.nodes;
-    const auto links = wiringOf(exercise);
+    const auto groups = peerGroupsOf(exercise);
     const DrillNodeNames all = nodesOf(cluster, NodeKind::Alertmanager);
-    const NodeNameResolver names(cluster.nodes);
-    const auto listsPeer = [&](const NodeSpec& node, const std::string& peer) {
-        return std::ranges::any_of(node.arguments, [&](const std::string& flag) {
-            return flag.starts_with("--cluster.peer=") &&
-                containsValue(names.resolve(node, flag.substr(flag.find('=') + 1)), peer);
-        });
-    };
     DrillNodeNames out = all;
-    for (std::size_t round = 0; round < all.size(); ++round)
-        for (const LinkView& link : links) {
-            const bool isGossip = link.layer == LinkLayer::Gossip && listsPeer(*nodeNamed(cluster, link.from), link.to);
-            if (isGossip ? containsValue(out, link.from) != containsValue(out, link.to)
-                         : link.layer == LinkLayer::Alert && containsValue(senders, link.from))
-                std::erase_if(out, [&](const std::string& node) { return node == link.from || node == link.to; });
-        }
+    for (const LinkView& link : wiringOf(exercise))
+        if (link.layer == LinkLayer::Alert && containsValue(senders, link.from))
+            std::erase_if(out, [&](const std::string& node) { return groups.at(node) == groups.at(link.to); });
     return out == all ? DrillNodeNames() : out;
 }
 

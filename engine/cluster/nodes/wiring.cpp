@@ -172,6 +172,30 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
     return out;
 }
 
+std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
+{
+    const auto gossips = [](const NodeSpec& node) {
+        return node.kind == NodeKind::Alertmanager &&
+            std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
+    };
+    constexpr std::string_view flag = "--cluster.peer=";
+    const NodeNameResolver names(exercise.nodes);
+    std::map<std::string, std::size_t> groups;
+    for (const auto& node : exercise.nodes)
+        groups.emplace(node.name, groups.size());
+    const auto join = [&](std::size_t kept, std::size_t merged) {
+        for (auto& [name, group] : groups)
+            group = group == merged ? kept : group;
+    };
+    for (const auto& node : exercise.nodes)
+        for (const auto& argument : node.arguments)
+            if (gossips(node) && argument.starts_with(flag))
+                for (const auto& peer : names.resolve(node, argument.substr(flag.size())))
+                    if (const auto* other = exercise.node(peer); other && gossips(*other))
+                        join(groups.at(node.name), groups.at(peer));
+    return groups;
+}
+
 void Traffic::add(const Event& event)
 {
     const auto& k = event.kind;

@@ -16,6 +16,10 @@ namespace halab::lab {
 /// Links in a stable order, rates and faults empty.
 std::vector<LinkView> wiringOf(const Exercise& exercise);
 
+/// Returns a gossip group number for each node. Alertmanagers share a number if --cluster.peer flags connect them,
+/// directly or transitively.
+std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise);
+
 /// Counts the messages on each link over the last five seconds of the world.
 class Traffic {
 public:

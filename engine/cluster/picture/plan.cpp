@@ -25,32 +25,6 @@ bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node)
         !hasIncomingLink(LinkLayer::Notification);
 }
 
-/// Returns a gossip group number for each node. Alertmanagers share a number if --cluster.peer flags connect them,
-/// directly or transitively.
-static std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
-{
-    const auto gossips = [](const NodeSpec& node) {
-        return node.kind == NodeKind::Alertmanager &&
-            std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
-    };
-    constexpr std::string_view flag = "--cluster.peer=";
-    const NodeNameResolver names(exercise.nodes);
-    std::map<std::string, std::size_t> groups;
-    for (const auto& node : exercise.nodes)
-        groups.emplace(node.name, groups.size());
-    const auto join = [&](std::size_t kept, std::size_t merged) {
-        for (auto& [name, group] : groups)
-            group = group == merged ? kept : group;
-    };
-    for (const auto& node : exercise.nodes)
-        for (const auto& argument : node.arguments)
-            if (gossips(node) && argument.starts_with(flag))
-                for (const auto& peer : names.resolve(node, argument.substr(flag.size())))
-                    if (const auto* other = exercise.node(peer); other && gossips(*other))
-                        join(groups.at(node.name), groups.at(peer));
-    return groups;
-}
-
 Snapshot staticSnapshotOf(const Exercise& exercise)
 {
     Snapshot out;
