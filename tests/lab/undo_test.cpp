@@ -45,7 +45,7 @@ private Q_SLOTS:
                                     .otherNode = {},
                                     .file = "/etc/prometheus/prometheus.yml",
                                     .path = "global.external_labels",
-                                    .text = "{mine: " + node + "}"},
+                                    .text = "{replica: mine-" + node + "}"},
                 halab::lab::Actor::Student);
         };
         const auto hasLabel = [&] {
