@@ -161,7 +161,7 @@ steps:
   - id: repair
     title: Let it finish
     text: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within a minute.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
@@ -218,12 +218,12 @@ steps:
           - event: {kind: node.paused, at: prometheus-0}
           - event: {kind: container.killing, at: prometheus-0}
           - event: {kind: node.killed, at: prometheus-0, by: kubernetes}
-        eventually: {within: 70s}
+        eventually: {within: 40s}
         # [lifecycle] "Termination of Pods"
         pass: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
         fail:
           - when: {node: {name: prometheus-0, state: paused}}
-            say: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over a minute, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
+            say: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over 40 seconds, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
           - say: Pause prometheus-0.
