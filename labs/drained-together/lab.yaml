@@ -105,7 +105,7 @@ steps:
 
   - id: second
     title: Drain the other machine
-    text: Now *Drain* **worker-b**, and watch the samples of both pods. Then *Uncordon* it.
+    text: Now *Drain* **worker-b**, and watch the samples of both pods. When worker-b is empty, *Uncordon* it.
     kind: do
     solve:
       - machine.drain: {machine: worker-b}

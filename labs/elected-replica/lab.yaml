@@ -225,8 +225,8 @@ steps:
             say: The elected server cannot scrape the app. Wait, and see whether a failover comes.
           - when: {not: {prom.query: {at: [prometheus-1, prometheus-2], expr: up, op: "==", value: 1}}}
             say: The store drops the samples of that server anyway. Restore the link, and cut another one.
-          - when: {event: {kind: link.changed, to: store, match: {state: cut}}}
-            say: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link if it is still cut, and cut another one.
+          - when: {newest: {kind: link.changed, match: {to: store}, is: {state: cut}}}
+            say: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link, and cut another one.
           - say: The store has not said “down” for 25 seconds. Press “Try this step again”.
     hints:
       - {after: 45s, say: "The store holds a new election only when the elected server is silent. How can a server send, and still be wrong?"}

@@ -112,7 +112,7 @@ steps:
       The app is still down. Next, you restart **prometheus-1**, for example to update it.
 
       - The alert fires after the app has been down for {{hold}}.
-      - When Prometheus stops sending an alert, Alertmanager treats it as resolved after {{life}}.
+      - Alertmanager treats an alert as resolved {{life}} after it last received it.
     kind: predict
     solve:
       - answer: {id: guess, value: both}

@@ -144,7 +144,7 @@ steps:
           - prom.target: {at: [prometheus-1, prometheus-2], instance: "app:8080", health: up}
           - node: {name: app, state: running}
         eventually: {within: 15m}
-        pass: Everything looks as healthy as before.
+        pass: All programs are running again. The mistakes are still there.
         fail:
           - when: {node: {name: app, state: stopped}}
             say: app is still stopped. Start it.

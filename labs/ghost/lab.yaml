@@ -113,7 +113,7 @@ steps:
   - id: who
     title: Where did it come from?
     text: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     kind: explain
@@ -152,7 +152,7 @@ steps:
             now: By then the alert was over, so it would have sent “resolved”.
             peer: Its peers had reported “resolved”. It sent the opposite.
           was: {what was true when its wait began: before, what was true when it sent: now, what the first member told it: peer}
-        pass: Right. It started to wait while the alert was firing. Then it found “resolved” in the notification log, and sent a correction.
+        pass: Right. It started to wait while the alert was firing. The notification log then said “resolved”, so it took its old “firing” for news.
     hints:
       - {after: 30s, say: "The phone names the sender of each notification. In the story, look where that sender's wait begins."}
 

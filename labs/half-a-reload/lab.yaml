@@ -180,7 +180,7 @@ steps:
           - decision: {at: alertmanager-2, group: '{alertname="AppDown", job="app"}', outcome: sent}
         eventually: {within: {workshop: 85s, classroom: 12s}}
         tolerance: 2s
-        pass: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
+        pass: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
         fail:
           - when: {event: {kind: node.stopped, at: webhook}}
             say: No Alertmanager could send a notification while the webhook was stopped.
@@ -209,6 +209,7 @@ steps:
         points: 15
         all:
           - prom.query: {at: prometheus-1, expr: 'count(count_values("hash", alertmanager_config_hash))', op: "==", value: 1}
+          - not: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, differs: true}} # the last scrape may be older
           - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}
         eventually: {within: 15m}
         pass: prometheus-1 sees one value of alertmanager_config_hash. That is your proof.

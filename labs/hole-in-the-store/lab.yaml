@@ -53,7 +53,11 @@ steps:
     text: |-
       Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
 
-      Make a hole all the same: **20 s** in which the store has no sample from either server. One server must have the missing samples, except for one restart. At the end, both must be sending again.
+      Make a hole all the same:
+
+      - For **20 s**, the store has no sample from either server.
+      - One server never stops scraping for more than 8 s.
+      - At the end, both are sending again.
 
       You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
     kind: challenge
@@ -89,7 +93,7 @@ steps:
           - when: {prom.query: {at: store, expr: 'count(time() - timestamp(up) < 4) or vector(0)', op: "<", value: 2}}
             say: The store lacks the newest samples of a server. Missing samples may still arrive, so they do not count yet.
           - when: {prom.query: {at: store, expr: 'max_over_time((time() - max(timestamp(up)))[3m:1s])', op: ">=", value: 20}}
-            say: The store has a hole, but each server has a long gap of its own. Press “Try this step again”, and keep one of them scraping.
+            say: The store has a hole, but each server has missed more than 8 s of scrapes in the last 4 minutes. Press “Try this step again”, and keep one of them scraping.
           - when: {event: {kind: move}}
             say: So far, no hole of 20 s is certain. After your last action, that can take 15 s.
     hints:

@@ -150,7 +150,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 60s, classroom: 20s}}
         tolerance: 3s
-        pass: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+        pass: alertmanager-2 notified the webhook {{elapsed}} after the start. An Alertmanager reads the notification log only before its first attempt, so both kept trying.
         fail:
           - say: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     pauses:
@@ -227,7 +227,7 @@ steps:
     text: |-
       You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
 
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
+      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
       2. When it is ready again, do the same on **alertmanager-2**.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager

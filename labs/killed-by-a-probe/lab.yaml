@@ -161,7 +161,7 @@ steps:
   - id: repair
     title: Let it finish
     text: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within 40 seconds.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
@@ -204,7 +204,7 @@ steps:
 
   - id: hang
     title: Test it with a hang
-    text: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.
+    text: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
     kind: do
     anchor: {kind: node.paused, at: prometheus-0}
     solve:
@@ -223,7 +223,7 @@ steps:
         pass: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
         fail:
           - when: {node: {name: prometheus-0, state: paused}}
-            say: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over 40 seconds, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
+            say: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
           - say: Pause prometheus-0.

@@ -74,11 +74,11 @@ steps:
     text: |-
       This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
 
-      You have **one action**: set the clock of one server. Right-click it, and look under *More faults*. Programs, links and files stay as they are.
+      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
 
       *Play an outage* tests your idea. The button and looking around cost no action.
     kind: challenge
-    moves: {fewest: 1, most: 1, only: [skew], spare: [app, webhook]}
+    moves: {fewest: 1, most: 1, only: [skew, block.port], spare: [app, webhook]}
     anchor: {kind: node.stopped, at: app}
     play:
       title: Play an outage
@@ -88,10 +88,12 @@ steps:
         - start: app
         - wait: {workshop: 100s, classroom: 10s}
     solve:
-      - skew: {node: alertmanager-1, by: 1h}
+      - block.port: {a: prometheus-2, b: alertmanager-1, port: 9093}
       - play: {}
       - run_until: {check: lost}
     ways:
+      - when: {event: {kind: move, match: {fault: block.port}}}
+        say: "**Your firewall closed the only path.** prometheus-2 could still reach alertmanager-2, but that one cannot notify."
       - when: {event: {kind: move, match: {target: alertmanager-1}}}
         say: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."
       - when: {event: {kind: move, match: {target: prometheus-2}}}
@@ -104,6 +106,8 @@ steps:
         never: {until: {workshop: 220s, classroom: 24s}}
         pass: The app was down and came back, and no notification arrived.
         fail:
+          - when: {newest: {kind: move, is: {fault: block.port}}}
+            say: The webhook was notified. Which link does the only working path use, and which port do alerts go to?
           - when: {any: [{newest: {kind: move, is: {target: alertmanager-1}}}, {newest: {kind: move, is: {target: prometheus-2}}}]}
             say: The webhook was notified. An alert carries an end time, a few minutes ahead. Which clock writes that time, and which one reads it?
           - when: {newest: {kind: move, is: {target: prometheus-1}}}
@@ -114,7 +118,7 @@ steps:
     hints:
       - {after: 90s, say: "There are four ways from a Prometheus through an Alertmanager to the webhook. Open *Configuration* of each server, and check every way."}
       - {after: 3m, cost: 5, say: "Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit."}
-      - {after: 5m, cost: 15, say: "The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, make the alert look an hour old."}
+      - {after: 5m, cost: 15, say: "The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093."}
 
 finish:
   text: |-

@@ -110,7 +110,7 @@ steps:
               op: ">="
               value: 3
         eventually: {within: 30m}
-        pass: The merged series has a gap of about {{result}} seconds.
+        pass: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
         fail:
           - say: The store has not received the samples of an upgrade. Press “Try this step again”.
 
@@ -173,7 +173,7 @@ steps:
           - event: {kind: node.started, at: prometheus-1}
           - prom.query: {at: store, expr: 'round(max_over_time(rate(app_requests_total[20s])[8s:1s] offset 4s))', op: "<", value: 9}
         eventually: {within: 30m}
-        pass: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
+        pass: This time the rate in the store is too low for many seconds after the restart. The app always had 10 requests a second.
         fail:
           - say: The store shows no dip. Press “Try this step again”.
 

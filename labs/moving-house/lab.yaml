@@ -356,6 +356,8 @@ steps:
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.
           - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}]}
             say: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
+          - when: {not: {all: [{config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093"}}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}}
+            say: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
           - say: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.
       - id: survives
         title: A copy of your cluster survives failures
@@ -410,7 +412,7 @@ steps:
           - node: {name: alertmanager-1, state: stopped}
         eventually: {within: {workshop: 100s, classroom: 14s}}
         tolerance: 3s
-        pass: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
+        pass: alertmanager-3 sent “resolved” without the help of a peer.
         fail:
           - when: {node: {name: [alertmanager-1, app], state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.

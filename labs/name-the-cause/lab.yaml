@@ -214,7 +214,7 @@ steps:
             cut: Then each Alertmanager would see only 1 member, although --cluster.peer has the right address and port.
             no-peer: Then --cluster.peer would be missing on both Alertmanagers, and each would see only 1 member.
             wrong-port: Alertmanagers reach each other on port 9094. Compare this with the port in --cluster.peer.
-            half-reload: Then alertmanager_config_hash would differ, and the second notification would come {{pause}} after the first.
+            half-reload: Then the files of the two Alertmanagers would differ. Compare them under “Configuration”.
             slow-webhook: Then the webhook would need longer to answer than --cluster.peer-timeout. Compare the two times.
             replica-label: Then the labels in the two notifications would differ. Compare them on the page “Sent”.
             two-routes: Then one Alertmanager would have the alert in two groups. Look at its page “Decisions”.
@@ -284,7 +284,7 @@ steps:
   - id: mend
     title: Repair it
     text: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     kind: repair
     anchor: {kind: node.stopped, at: shop}
@@ -385,6 +385,15 @@ steps:
         pass: All programs kept running, so you did not just switch something off.
         fail:
           - say: With fewer programs you get fewer notifications, but the cause is still there. Start all of them, and play the outage again.
+      - id: alike
+        title: The Alertmanagers can swap their positions
+        points: 0
+        not: {config: &timeouts {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, differs: true}}
+        guard: true
+        pass: Both have the same peer timeout.
+        fail:
+          - when: {config: *timeouts}
+            say: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
       - id: survives
         title: A copy of your cluster survives failures
         points: 0

@@ -195,9 +195,9 @@ steps:
     text: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
 
       ```yaml
       alerting:
@@ -258,7 +258,7 @@ steps:
         points: 10
         all:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, differs: true, in_use: true}
           - prom.query: {at: store, expr: 'count(up{job="app", replica!=""})', op: ">=", value: 2}
         eventually: {within: 30m}
         pass: The external labels are still there, and the store has a series from each server. To see both, enter “up” on its page “Expression”.
@@ -268,6 +268,8 @@ steps:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml} # a file that cannot be read has no labels either
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica}}
             say: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
+          - when: {not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true}}}
+            say: Both servers have the same external labels, so the store mixes up their samples. Give each its own value again.
       - id: gone
         title: The app is back, and its alerts are resolved
         points: 0
@@ -326,6 +328,8 @@ steps:
         tolerance: 3s
         pass: One app has failed, and the phone rang once.
         fail:
+          - when: {all: [{am.alert: {at: any, match: {alertname: AppDown}}}, {not: {am.alert: {at: any, match: {instance: "app:8080"}}}}]}
+            say: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
           - say: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
       - id: labelled
         title: The alert keeps its other labels

@@ -156,7 +156,7 @@ steps:
   - id: question
     title: A line for the dashboard
     text: |-
-      The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes.
+      The store now receives one series from each server. The label `replica` tells them apart. The old series without it gets no more samples, but queries find it for five more minutes.
 
       A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
     kind: explain

@@ -121,7 +121,7 @@ steps:
       - when: {event: {kind: silence.created}}
         say: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
       - when: {config: {at: any, flag: dispatch.start-delay}}
-        say: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
+        say: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify."
     checks:
       - id: upgraded
         title: Nobody is woken, and all three run 0.33 without a silence

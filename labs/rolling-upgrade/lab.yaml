@@ -246,7 +246,7 @@ steps:
     title: Restart alertmanager-2 safely
     text: >-
       A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*.
-      The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**.
+      The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**.
       No notification may arrive in the next {{quiet}}.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
@@ -303,7 +303,7 @@ steps:
   - id: upgrade-2
     title: Restart alertmanager-1 safely
     text: >-
-      First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**:
+      Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**:
       add `--dispatch.start-delay={{delay}}` and press **Restart**.
     kind: repair
     production: >-

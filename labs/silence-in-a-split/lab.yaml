@@ -198,7 +198,7 @@ steps:
   - id: heal
     title: Restore the link
     text: >-
-      The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. What does each side learn from the other?
+      The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
     kind: do
     anchor: {kind: link.changed, match: {state: healthy, from: alertmanager-1, to: alertmanager-2}}
     solve:

@@ -225,11 +225,11 @@ steps:
         points: 15
         answer:
           id: third
-          ask: Would a third Alertmanager have prevented the duplicate?
+          ask: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
           choices:
-            vote: Yes, two of three would have outvoted the other one
-            more: No, and there could even be three notifications
-            place: Yes, if it ran in a third data center
+            vote: Yes, two of three outvote the other one
+            more: No, each side of the split notifies
+            place: Yes, if each runs in its own data center
           is: more
           wrong:
             vote: That works where the members elect a leader. Alertmanagers do not vote.

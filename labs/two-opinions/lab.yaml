@@ -177,7 +177,7 @@ steps:
 
   - id: heal
     title: Restore one link
-    text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut.
+    text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
     kind: do
     # Not the link: with both restored at once the last repair would begin here, too.
     anchor: {kind: alert.resolved, at: prometheus-1}

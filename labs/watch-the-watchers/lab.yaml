@@ -81,7 +81,7 @@ steps:
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire.
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -97,6 +97,8 @@ steps:
         all:
           - config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, in_use: true}
           - not: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
+          - not: {config: &changes {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: changes(alertmanager_config_hash}}
+          - not: {config: &exactlyOne {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: discovered == 1}}
           - prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}
           - prom.query: {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or vector(0)', op: "==", value: 0} # also of the rules before
         eventually: {within: 30m}
@@ -106,6 +108,10 @@ steps:
             say: prometheus-1 rejected the file and still uses the old one. Its log names the line with the mistake.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: cluster_failed_peers}}
             say: This number stays above 0 for six hours after you remove a member properly. Look for the number of members instead.
+          - when: {config: *changes}
+            say: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
+          - when: {config: *exactlyOne}
+            say: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: absent(up}}
             say: absent(up) is true only if there is no “up” series at all. For a stopped program there is one, and its value is 0.
           - when: {not: {prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}}}
@@ -135,7 +141,7 @@ steps:
           - when: {prom.alert: {at: prometheus-1, match: {instance: "app:8080"}, state: firing}}
             say: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
           - when: {prom.alert: {at: prometheus-1, state: firing}}
-            say: A rule fires although nothing is broken. Check its comparison, and reload.
+            say: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
             say: At least one rule still has the old expression. Complete it, and reload.
           - say: A rule fired although nothing is broken. Check its expression, and reload.

@@ -104,7 +104,7 @@ steps:
     text: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
-      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
+      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
     kind: predict
@@ -273,7 +273,7 @@ steps:
 
       Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
     kind: do
-    anchor: {kind: node.stopped, node_kind: alertmanager} # a kill, too
+    anchor: {kind: node.killed, node_kind: alertmanager}
     solve:
       - kill: {node: alertmanager-1}
       - run_until: {check: c5}
@@ -284,10 +284,12 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
+          - when: {all: [{event: {kind: node.stopping, node_kind: alertmanager}}, {not: {event: {kind: node.killed}}}]}
+            say: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
           - say: The heartbeat has stopped. Press “Try this step again”.
 
   - id: silence

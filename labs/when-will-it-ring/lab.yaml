@@ -182,7 +182,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: repeat_interval_elapsed}
         eventually: {within: {workshop: 185s, classroom: 17s}}
         tolerance: 1s
-        pass: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
+        pass: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
         fail:
           - when: {any: [{node: {name: app-1, state: running}}, {node: {name: app-2, state: running}}]}
             say: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.

@@ -10,16 +10,14 @@
 //     cut alertmanager-1 alertmanager-2      uses the link's menu: Cut or Restore
 //     drain worker-a            chooses an item of the machine's menu by its first word
 //     page alertmanager-1 silences           clicks the node, then this inspector tab
-//     click again               clicks a button, by object name, text or accessible name
-//     number 2 10               types the numbers into a question's fields, in order
-//     silence AppDown           creates a silence on the open page; matchers such as job="ha" also work
-//     replace OLD => NEW        edits the open file; a backslash followed by n is a line break
-//     flag --name value         sets a flag of the node whose configuration is open
-//     file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path
-//     chart up 1h               charts an expression over this range on the open Expression page
-//     do {skew: {node: app, by: 1h}}         injects a fault that needs a value, written as in lab.yaml
-//     text                      prints the open file
-//     picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
+//     click again               clicks a button, by object name, text or accessible name; `click Yes #2` takes the
+//     second number 2 10               types the numbers into a question's fields, in order silence AppDown creates a
+//     silence on the open page; matchers such as job="ha" also work replace OLD => NEW        edits the open file; a
+//     backslash followed by n is a line break flag --name value         sets a flag of the node whose configuration is
+//     open file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path chart
+//     up 1h               charts an expression over this range on the open Expression page do {skew: {node: app, by:
+//     1h}}         injects a fault that needs a value, written as in lab.yaml text                      prints the open
+//     file picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -256,14 +254,17 @@ private:
 
     /// Clicks the visible button whose object name, accessible name or text is `name`. If there is no such button yet,
     /// waits for pending animations and searches again.
-    void click(const QString& name)
+    void click(const QString& selector)
     {
+        const auto name = selector.section(QStringLiteral(" #"), 0, 0);
         QAbstractButton* found = nullptr;
         const auto findButton = [&] {
+            int ordinal = selector.section(QStringLiteral(" #"), 1).toInt();
             for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
                 if (!found && button->isVisible() &&
                     (button->objectName() == name || button->accessibleName() == name ||
-                        button->text().remove(u'&') == name))
+                        button->text().remove(u'&') == name) &&
+                    --ordinal <= 0)
                     found = button;
             }
             return found != nullptr;

@@ -43,6 +43,10 @@ private Q_SLOTS:
             << "pass";
         const QString delay = "{args.set: {node: alertmanager-2, args: {dispatch.start-delay: %1}}}, {restart: "
                               "alertmanager-2}, {wait: 30s}";
+        QTest::newRow("an edit after the test of a challenge")
+            << "fewest-lines/goal/loaded"
+            << "{play: {}}, {wait: 2s}, {args.set: {node: alertmanager-1, args: {log.level: debug}}}, {wait: 1s}"
+            << "unknown";
         QTest::newRow("a failed drill") << "rolling-upgrade/upgrade-1/survives" << delay.arg("24h") << "fail";
         QTest::newRow("a drill after the next edit")
             << "rolling-upgrade/upgrade-1/survives" << delay.arg("24h") + ", " + delay.arg("12s") << "pass";

@@ -177,7 +177,7 @@ private Q_SLOTS:
         row("predict", "partition alertmanager-2 alertmanager-1; kill app-1", ""); // the next step asks for this
         row("predict", "restart app-1; wait 1", "");
         row("cut", "restart app-1; wait 1",
-            "app-1 is running again, so the stop does not count. Stop it and leave it stopped. ()");
+            "app-1 is running again, so that does not count. Repeat your action, and leave it off. ()");
         row("cut", "restart app-1; wait 1; stop app-1; wait 1", "");
         row("heal", "wait 1", ""); // the apps and the link are as earlier steps have asked
     }

@@ -84,18 +84,41 @@ const drill::DrillFinding* findBrokenPromise(const drill::DrillReport& report, c
     return cell != row.cells.end() && cell->findingIndex ? &report.findings.at(*cell->findingIndex) : nullptr;
 }
 
+/// Returns one sentence for each promise that `row` breaks, or an empty string if it keeps them all.
+std::string describeBrokenPromises(const drill::DrillReport& report, const drill::DrillRow& row)
+{
+    std::string out;
+    for (const auto& cell : row.cells) {
+        if (cell.verdict != drill::DrillCell::Verdict::Broken || !cell.findingIndex)
+            continue;
+        const auto& finding = report.findings.at(*cell.findingIndex);
+        // Rows share a finding, and the headline of an unreported failure names only the first of them.
+        out += out.empty() ? "" : " ";
+        out += finding.promise == drill::DrillPromise::Noticed ? I18n::tr("No alert reports this failure.")
+                                                               : finding.headline;
+    }
+    return out;
+}
+
 /// Describes the run of `row` for a replay. Without a finding, the replay follows the alert that is due at the failure.
-drill::DrillFinding describeTrialRun(
-    const drill::Scenario& scenario, const drill::DrillRow& row, const drill::DrillFinding* finding)
+drill::DrillFinding describeTrialRun(const drill::Scenario& scenario, const drill::DrillRow& row,
+    const drill::DrillFinding* finding, const std::string& verdict)
 {
     if (finding && finding->run.failures == row.failures)
         return *finding;
     const auto due =
         std::ranges::find(scenario.alerts, drill::DrillTestAlert::Role::DueAtFailure, &drill::DrillTestAlert::role);
     const auto start = row.firstRun.failureStart;
+    const auto lead = std::min<Duration>(start, std::chrono::seconds{10});
+    constexpr Duration aftermath = std::chrono::minutes{2};
     return {.run = row.firstRun,
         .headline = row.title,
-        .story = {{.at = start, .text = row.title}},
+        .story = {{.at = {}, .text = I18n::tr("The drill makes test alerts fire, so the apps keep running.")},
+            {.at = lead, .text = row.title},
+            {.at = lead + aftermath,
+                .text = finding ? verdict : I18n::tr("This trial passed."),
+                .isViolation = finding != nullptr}},
+        .storyStart = start - lead,
         .violationAt = start,
         .alertIndex = finding ? finding->alertIndex : static_cast<std::size_t>(due - scenario.alerts.begin())};
 }
@@ -135,15 +158,13 @@ void DrillActionRunner::advance()
             row.title = I18n::tr("Without any failure");
         const auto* finding = findBrokenPromise(report, row);
         Fields trial{{"title", row.title}};
+        const auto verdict = describeBrokenPromises(report, row);
         if (finding) {
-            // Rows share a finding, and the headline of an unreported failure names only the first of them.
-            trial.emplace_back("finding",
-                finding->promise == drill::DrillPromise::Noticed ? I18n::tr("No alert reports this failure.")
-                                                                 : finding->headline);
+            trial.emplace_back("finding", verdict);
             ++failedCount;
         }
         m_host.trace().record(kind::drillTrial, std::move(trial));
-        trials.runs.push_back(describeTrialRun(*trials.scenario, row, finding));
+        trials.runs.push_back(describeTrialRun(*trials.scenario, row, finding, verdict));
     }
     Fields fields{{"runs", runs}};
     if (report.outcome != drill::DrillReport::Outcome::NothingFound)

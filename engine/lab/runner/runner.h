@@ -171,7 +171,7 @@ private:
     int m_solved = -1; ///< the step that the lab did last
     bool m_isSolving = false;
     EventId m_appliedAction = 0; ///< The student's latest action that applyStudentAction() has handled.
-    bool m_isEdited = false; ///< True if a file or flag has changed since the last update().
+    EventId m_lastEdit = 0; ///< The latest change of a file or flag since the last update(), or 0.
     ExerciseVerdict m_verdict = ExerciseVerdict::Unknown;
     StepLog m_diary;
     PredictionOutcomes m_truths;

@@ -50,10 +50,12 @@ void Runner::beginPlay()
 /// Makes the current step's checks follow the present state after an action:
 /// - A goal is judged again from now.
 /// - An edit reopens the checks of a repair that it has made false, and any check that needs a drill.
+/// - After an edit, a challenge has to be tested again.
 /// - Windows that only wait for the student start again.
 void Runner::applyStudentAction()
 {
-    const bool isEdited = std::exchange(m_isEdited, false);
+    const EventId edit = std::exchange(m_lastEdit, 0);
+    const bool isEdited = edit != 0;
     const bool hasActed = std::exchange(m_appliedAction, m_diary.lastCommand()) < m_diary.lastCommand();
     if (m_current < 0 || m_exercise.usesLegacyGrading || (!hasActed && !isEdited))
         return;
@@ -64,6 +66,8 @@ void Runner::applyStudentAction()
             m_stopped = role("survivor").value_or(m_stopped);
         return restartNow(progress, StepAttempt::RestartCause::GoalAction);
     }
+    if (isEdited && m_moves && progress.step->anchor && !progress.step->play.empty())
+        return attempt.restart(StepAttempt::RestartCause::Edited, edit);
     for (auto& judge : attempt.judges()) {
         if (isEdited && judge.check().predicate->requiredDrill())
             judge.reset();

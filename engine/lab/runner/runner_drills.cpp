@@ -16,7 +16,8 @@ void Runner::noteTrial(const Event& event)
         return;
     auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     const bool isEdit = event.kind == kind::configChanged || event.kind == kind::flagsChanged;
-    m_isEdited = m_isEdited || isEdit;
+    if (isEdit)
+        m_lastEdit = event.id;
     if (isEdit || event.kind == kind::drillStarted)
         progress.trials.clear();
     else if (event.kind == kind::drillTrial && findCurrentDrill(progress.seenSince, m_evidence))

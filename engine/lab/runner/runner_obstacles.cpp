@@ -54,6 +54,8 @@ bool Runner::isWanted(const Event& command) const
     auto first = current;
     while (first > 0 && m_steps[first].seenSince > command.id)
         --first;
+    if (first > 0 && m_steps[first].step->kind == "observe")
+        --first; // the step watches a fault of the previous one, so the student may repeat that fault
     for (auto i = first; i <= current + 1 && i < m_steps.size(); ++i) {
         if (isAcceptedByStep(*m_steps[i].step, command, m_evidence))
             return true;
@@ -81,7 +83,8 @@ std::vector<Obstacle> Runner::obstacles() const
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     const auto& stopped = progress.attempt.anchorNode();
     if (progress.attempt.wasStopUndoneSince(progress.seenSince) && !isNodeUnavailable(m_evidence.state(stopped))) {
-        const auto text = I18n::tr("%1 is running again, so the stop does not count. Stop it and leave it stopped.");
+        const auto text =
+            I18n::tr("%1 is running again, so that does not count. Repeat your action, and leave it off.");
         out.push_back({.text = formatText(text, {stopped}), .node = stopped, .repairAction = {}});
     }
     return out;

@@ -40,7 +40,7 @@ struct RestartRule {
     bool clearsFailureCount;
 };
 
-constexpr std::array<RestartRule, 9> restartRules{{
+constexpr std::array<RestartRule, 10> restartRules{{
     {AttemptRestartCause::Untouched, ClockAction::Start, ResetScope::None, false, false},
     {AttemptRestartCause::Retry, ClockAction::Start, ResetScope::Unsuccessful, false, false},
     {AttemptRestartCause::Anchor, ClockAction::Start, ResetScope::AllButAnswers, true, false},
@@ -49,6 +49,7 @@ constexpr std::array<RestartRule, 9> restartRules{{
     {AttemptRestartCause::EarlyFailure, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, true},
     {AttemptRestartCause::StopUndone, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
     {AttemptRestartCause::GoalAction, ClockAction::Start, ResetScope::AllButAnswers, true, false},
+    {AttemptRestartCause::Edited, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
     {AttemptRestartCause::Reopened, ClockAction::Keep, ResetScope::None, false, false},
 }};
 

@@ -48,6 +48,7 @@ public:
         /// to restart().
         StopUndone,
         GoalAction, ///< The student has acted in a step of the kind `goal`. Pass the latest event to restart().
+        Edited, ///< An edit has made the last test of a challenge obsolete. Pass the edit to restart().
         Reopened, ///< The last failed check was reset on its own. restart() needs no event.
     };
 

@@ -71,4 +71,4 @@
     - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
     - play: {}
   not: [drill]
-  says: prometheus-1 is killed
+  says: false “resolved”

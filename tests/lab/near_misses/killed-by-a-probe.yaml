@@ -55,3 +55,9 @@
   for: 20s
   not: [c3]
   says: The hang ended
+
+- step: hang
+  name: the liveness probe is too patient
+  do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.failureThreshold, value: "20"}}, *apply, {wait: 70s}, {pause: {node: prometheus-0}}]
+  for: 90s
+  not: [c3]

@@ -46,3 +46,9 @@
   for: 26s
   not: [lost]
   says: “Silence (alertmanager-1)” is against the rules
+- step: goal
+  name: the gossip port is blocked on the only path
+  do: [{block.port: {a: prometheus-2, b: alertmanager-1, port: 9094}}, {play: {}}]
+  for: 26s
+  not: [lost]
+  says: which port do alerts go to

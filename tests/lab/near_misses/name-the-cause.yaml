@@ -50,3 +50,8 @@
   for: 10s
   not: [c5]
   says: “firing” 2× instead of once
+- step: mend
+  name: only one Alertmanager gets a longer peer timeout
+  do: [{args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 4s}}}, {restart: alertmanager-2}, {wait: 5s}, {play: {}}]
+  not: [alike]
+  says: Their peer timeouts differ

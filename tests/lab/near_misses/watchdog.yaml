@@ -50,3 +50,9 @@
   do: [{restart: alertmanager-1}]
   for: 15s
   not: [c5]
+- step: half
+  name: an Alertmanager is stopped, not killed
+  do: [{stop: alertmanager-1}]
+  for: 15s
+  not: [c5]
+  says: that is no crash

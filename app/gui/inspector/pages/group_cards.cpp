@@ -223,7 +223,7 @@ void markAborted(Card& card)
 {
     card.rows.removeIf(
         [](const CardRow& row) { return row.mark == StageMark::Current || row.mark == StageMark::Todo; });
-    card.rows << CardRow{StageMark::Stop, GroupText::tr("Stopped before it decided"), {}};
+    card.rows << CardRow{StageMark::Stop, GroupText::tr("The program ended before it decided"), {}};
     card.note.clear();
 }
 

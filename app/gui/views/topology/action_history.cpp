@@ -35,10 +35,14 @@ void ActionHistory::add(const Event& event)
 
 std::map<std::string, QString> ActionHistory::summaries(Time from, Time to) const
 {
+    const QStringList restarts{tr("restarted"), tr("restarted after a kill")};
     std::map<std::string, QStringList> texts;
     for (const auto& action : m_actions)
         if (action.at >= from && action.at <= to) {
-            texts[action.node].removeAll(action.text);
+            // A restart replaces an earlier one, whether or not it followed a kill.
+            texts[action.node].removeIf([&](const QString& text) {
+                return text == action.text || (restarts.contains(text) && restarts.contains(action.text));
+            });
             texts[action.node] << action.text;
         }
     std::map<std::string, QString> out;

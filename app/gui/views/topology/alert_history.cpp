@@ -152,6 +152,9 @@ CardToken AlertHistory::describe(const State& state, Time moment)
             .hasLogEntry = state.hasLogEntry,
             .isResolved = state.isResolved};
     };
+    // The node may have sent "firing", so the token names what it does not send.
+    if (state.isResolved && (state.phase == Phase::Deduplicated || state.phase == Phase::NotSent))
+        return token(tr("sends nothing more"), "ok");
     switch (state.phase) {
     case Phase::Pending:
         return token(tr("pending for %1").arg(spanText(std::floor(seconds(moment - state.since)))), "pending");

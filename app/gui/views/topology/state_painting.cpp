@@ -342,7 +342,7 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     QRectF rest = box.adjusted(side, m.phoneBorderWidth + 2 * m.spacing, -side, -m.phoneBorderWidth - m.spacing);
     const auto muted = theme.readable(colors.muted, screen);
     drawTextLine(
-        rest, sanitizeLine(node.shownName()), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
+        rest, StateText::phoneTitle(node, phone), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
         StateText::firingCount(phone.firingCount, m_state.parts.heartbeat), m.countFont,
         isOn && phone.firingCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);

@@ -137,6 +137,13 @@ QString StateText::firingCount(int count, bool areHeartbeats)
 
 QString StateText::resolvedCount(int count) { return tr("%1 resolved", "notifications").arg(count); }
 
+QString StateText::phoneTitle(const lab::NodeView& node, const PhoneState& phone)
+{
+    const auto name = sanitizeLine(node.shownName());
+    return phone.receivedCount > phone.firingCount + phone.resolvedCount ? tr("%1, this step", "a receiver").arg(name)
+                                                                         : name;
+}
+
 QString StateText::earlierSteps() { return tr("earlier steps"); }
 
 QString StateText::notificationTitle(const PhoneNotification& notification)

@@ -14,6 +14,8 @@ class StateText {
     Q_DECLARE_TR_FUNCTIONS(StateText)
 
 public:
+    /// Returns the receiver's name, with a note if the counts below it leave out earlier steps.
+    static QString phoneTitle(const lab::NodeView& node, const PhoneState& phone);
     /// Returns the caption of a scrape chart, such as "its scrapes of app".
     static QString stripCaption(const std::string& server, const std::string& target);
     /// Returns the label for the sum of all `counts`, such as "scraped 24 times".
