@@ -12,13 +12,13 @@ class ExportClusterTest : public QObject {
     Q_OBJECT
 
     const QString m_programs = upstreamReleasesDir() + "/kubernetes/bin";
-    const QString m_chart = schemaFolder() + "/kube-prometheus-stack";
+    const QString m_chart = qEnvironmentVariable("HALAB_CHART");
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (!QFile::exists(m_chart + "/Chart.yaml"))
-            QSKIP("no schemas: set HALAB_SCHEMAS to a folder with the chart kube-prometheus-stack");
+        if (m_chart.isEmpty())
+            QSKIP("no chart: set HALAB_CHART to the folder of the chart kube-prometheus-stack");
         if (!QFile::exists(m_programs + "/kube-apiserver"))
             QSKIP("no Kubernetes control plane");
         if (findInstalledProgram("helm").isEmpty())
