@@ -16,10 +16,11 @@ jobs:
         include:
           - {name: sanitizers, command: ./test.sh --preset=asan}
           - {name: fuzzing, command: tests/fuzz/run.sh 120}
+          - {name: analyzer-and-debian-13, command: .ci/run --thorough}
           # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
           - {name: release-build, command: CI=false ./test.sh --preset=release}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     container:
       image: debian:12
       options: --privileged
@@ -30,6 +31,7 @@ jobs:
         run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'
       - uses: actions/checkout@v4
         with:
+          fetch-depth: 0 # for .ci/lint
           persist-credentials: false
       - run: ${{ matrix.command }}
       - name: Keep the logs and the failing inputs
