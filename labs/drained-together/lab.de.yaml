@@ -45,8 +45,8 @@ texts:
     de: Räume zuerst worker-a.
   - en: Drain the other machine
     de: Die andere Maschine räumen
-  - en: Now *Drain* **worker-b**, and watch the samples of both pods. Then *Uncordon* it.
-    de: Wähle jetzt *Räumen* bei **worker-b** und beobachte die Samples beider Pods. Wähle dann *Freigeben*.
+  - en: Now *Drain* **worker-b**, and watch the samples of both pods. When worker-b is empty, *Uncordon* it.
+    de: Wähle jetzt *Räumen* bei **worker-b** und beobachte die Samples beider Pods. Wenn worker-b leer ist, wähle *Freigeben*.
   - en: What the drain does to the pods
     de: Was der Drain mit den Pods macht
   - en: It took both replicas at once. Until a replay is over, nothing is scraped and no rule is evaluated.

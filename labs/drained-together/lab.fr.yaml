@@ -45,8 +45,8 @@ texts:
     fr: Drainez d'abord worker-a.
   - en: Drain the other machine
     fr: Drainer l'autre machine
-  - en: Now *Drain* **worker-b**, and watch the samples of both pods. Then *Uncordon* it.
-    fr: Choisissez maintenant *Drainer* sur **worker-b** et observez les échantillons des deux pods. Choisissez ensuite *Rouvrir*.
+  - en: Now *Drain* **worker-b**, and watch the samples of both pods. When worker-b is empty, *Uncordon* it.
+    fr: Choisissez maintenant *Drainer* sur **worker-b** et observez les échantillons des deux pods. Quand worker-b est vide, choisissez *Rouvrir*.
   - en: What the drain does to the pods
     fr: Ce que le drainage fait aux pods
   - en: It took both replicas at once. Until a replay is over, nothing is scraped and no rule is evaluated.

@@ -121,8 +121,8 @@ texts:
     de: Der gewählte Server kann die App nicht scrapen. Warte ab, ob ein Failover kommt.
   - en: The store drops the samples of that server anyway. Restore the link, and cut another one.
     de: Die Messwerte dieses Servers verwirft der Speicher ohnehin. Stell die Verbindung wieder her und trenne eine andere.
-  - en: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link if it is still cut, and cut another one.
-    de: Ein Server, der den Speicher nicht erreicht, meldet nichts und kann nicht gewählt bleiben. Stell diese Verbindung wieder her, falls sie noch getrennt ist, und trenne eine andere.
+  - en: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link, and cut another one.
+    de: Ein Server, der den Speicher nicht erreicht, meldet nichts und kann nicht gewählt bleiben. Stell diese Verbindung wieder her, und trenne eine andere.
   - en: The store has not said “down” for 25 seconds. Press “Try this step again”.
     de: Der Speicher hat nicht 25 Sekunden lang „ausgefallen“ gemeldet. Klick auf „Schritt wiederholen“.
   - en: The store holds a new election only when the elected server is silent. How can a server send, and still be wrong?

@@ -121,8 +121,8 @@ texts:
     fr: Le serveur élu ne peut pas collecter l'app. Attendez de voir si une bascule a lieu.
   - en: The store drops the samples of that server anyway. Restore the link, and cut another one.
     fr: Le stockage jette de toute façon les échantillons de ce serveur. Rétablissez la liaison et coupez-en une autre.
-  - en: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link if it is still cut, and cut another one.
-    fr: Un serveur qui n'atteint pas le stockage ne signale rien, et ne peut donc pas rester élu. Rétablissez cette liaison si elle est encore coupée, et coupez-en une autre.
+  - en: A server that cannot reach the store reports nothing, so it cannot stay elected. Restore that link, and cut another one.
+    fr: Un serveur qui n'atteint pas le stockage ne signale rien, et ne peut donc pas rester élu. Rétablissez cette liaison, et coupez-en une autre.
   - en: The store has not said “down” for 25 seconds. Press “Try this step again”.
     fr: Le stockage n'a pas dit « en panne » pendant 25 secondes. Cliquez sur « Recommencer cette étape ».
   - en: The store holds a new election only when the elected server is silent. How can a server send, and still be wrong?

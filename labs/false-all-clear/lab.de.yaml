@@ -37,12 +37,12 @@ texts:
       The app is still down. Next, you restart **prometheus-1**, for example to update it.
 
       - The alert fires after the app has been down for {{hold}}.
-      - When Prometheus stops sending an alert, Alertmanager treats it as resolved after {{life}}.
+      - Alertmanager treats an alert as resolved {{life}} after it last received it.
     de: |-
       Die App ist noch weg. Als Nächstes startest du **prometheus-1** neu, zum Beispiel für ein Update.
 
       - Der Alarm feuert, nachdem die App {{hold}} lang weg war.
-      - Wenn Prometheus einen Alarm nicht mehr sendet, gilt er für den Alertmanager nach {{life}} als beendet.
+      - Für den Alertmanager endet ein Alarm {{life}}, nachdem er ihn zuletzt bekommen hat.
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: What will the webhook receive after the restart?

@@ -37,12 +37,12 @@ texts:
       The app is still down. Next, you restart **prometheus-1**, for example to update it.
 
       - The alert fires after the app has been down for {{hold}}.
-      - When Prometheus stops sending an alert, Alertmanager treats it as resolved after {{life}}.
+      - Alertmanager treats an alert as resolved {{life}} after it last received it.
     fr: |-
       L'app est toujours arrêtée. Ensuite, vous redémarrez **prometheus-1**, par exemple pour une mise à jour.
 
       - L'alerte se déclenche quand l'app est arrêtée depuis {{hold}}.
-      - Quand Prometheus cesse d'envoyer une alerte, Alertmanager la considère comme résolue après {{life}}.
+      - Alertmanager considère une alerte comme résolue {{life}} après sa dernière réception.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: What will the webhook receive after the restart?

@@ -51,8 +51,6 @@ texts:
     de: Starte **app** und **alertmanager-1**. Danach suchst du die Fehler.
   - en: Everything is running
     de: Alles läuft
-  - en: Everything looks as healthy as before.
-    de: Alles sieht so gesund aus wie vorher.
   - en: app is still stopped. Start it.
     de: app ist noch gestoppt. Starte sie.
   - en: Not all programs are running and ready yet.
@@ -282,3 +280,5 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever server was killed.
     de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
+  - en: All programs are running again. The mistakes are still there.
+    de: Alle Programme laufen wieder. Die Fehler sind noch da.

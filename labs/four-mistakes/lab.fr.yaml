@@ -51,8 +51,6 @@ texts:
     fr: Démarrez **app** et **alertmanager-1**. Vous chercherez ensuite les erreurs.
   - en: Everything is running
     fr: Tout tourne
-  - en: Everything looks as healthy as before.
-    fr: Tout semble en aussi bonne santé qu'avant.
   - en: app is still stopped. Start it.
     fr: app est encore arrêtée. Démarrez-la.
   - en: Not all programs are running and ready yet.
@@ -282,3 +280,5 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever server was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
+  - en: All programs are running again. The mistakes are still there.
+    fr: Tous les programmes tournent de nouveau. Les erreurs sont toujours là.

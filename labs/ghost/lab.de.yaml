@@ -83,8 +83,8 @@ texts:
     de: Da war der Alarm schon vorbei, also hätte er „resolved“ gesendet.
   - en: Its peers had reported “resolved”. It sent the opposite.
     de: Seine Peers hatten „resolved“ gemeldet. Er hat das Gegenteil gesendet.
-  - en: Right. It started to wait while the alert was firing. Then it found “resolved” in the notification log, and sent a correction.
-    de: Richtig. Als er zu warten begann, feuerte der Alarm. Dann fand er „resolved“ im Benachrichtigungsprotokoll und sendete eine Korrektur.
+  - en: Right. It started to wait while the alert was firing. The notification log then said “resolved”, so it took its old “firing” for news.
+    de: Richtig. Als er zu warten begann, feuerte der Alarm. Dann fand er „resolved“ im Benachrichtigungsprotokoll und hielt sein altes „firing“ deshalb für neu.
   - en: Fix the settings
     de: Die Einstellungen korrigieren
   - en: One “firing” notification
@@ -141,8 +141,14 @@ texts:
     de: Ab welchem Gruppenintervall ist der Geist verschwunden?
   - en: How many notifications will arrive, “firing” and “resolved” together?
     de: Wie viele Benachrichtigungen kommen an, „firing“ und „resolved“ zusammen?
-  - en: "The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.\n\nClick **webhook** to see who sent it. Press *Why?* there to see how it happened."
-    de: "Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. So eine falsche Benachrichtigung heißt Geist, und der Testalarm ist danach benannt.\n\nKlicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam."
+  - en: |-
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
+
+      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    de: |-
+      Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Das Telefon markiert sie als „veraltet“. Wir nennen sie einen Geist, und der Testalarm ist danach benannt.
+
+      Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
   - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
     de: "Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen. Probiere zuerst den Regler unten. Ändere dann eine Einstellung auf allen drei Alertmanagern, auf ihrer Seite *Konfiguration*:\n\n- ein längeres `group_interval` (danach neu laden)\n- oder ein kürzeres `--cluster.peer-timeout` (danach neu starten)\n\nDrücke danach wieder *Alarm abspielen*. Mit Werten unter 20 Sekunden bleibt der Test kurz."
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.

@@ -83,8 +83,8 @@ texts:
     fr: L'alerte était alors terminée, il aurait donc envoyé « resolved ».
   - en: Its peers had reported “resolved”. It sent the opposite.
     fr: Ses pairs avaient notifié « resolved ». Il a envoyé le contraire.
-  - en: Right. It started to wait while the alert was firing. Then it found “resolved” in the notification log, and sent a correction.
-    fr: Exact. Quand il a commencé à attendre, l'alerte était active. Il a ensuite trouvé « resolved » dans le journal des notifications et a envoyé une correction.
+  - en: Right. It started to wait while the alert was firing. The notification log then said “resolved”, so it took its old “firing” for news.
+    fr: Exact. Quand il a commencé à attendre, l'alerte était active. Il a ensuite trouvé « resolved » dans le journal des notifications et a donc pris son ancien « firing » pour une nouveauté.
   - en: Fix the settings
     fr: Corriger les réglages
   - en: One “firing” notification
@@ -141,8 +141,14 @@ texts:
     fr: À partir de quel intervalle de groupe le fantôme disparaît-il ?
   - en: How many notifications will arrive, “firing” and “resolved” together?
     fr: Combien de notifications vont arriver, « firing » et « resolved » ensemble ?
-  - en: "The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Such a false notification is called a ghost, and the test alert is named after it.\n\nClick **webhook** to see who sent it. Press *Why?* there to see how it happened."
-    fr: "Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Une telle fausse notification s'appelle un fantôme, d'où le nom de l'alerte de test.\n\nCliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé."
+  - en: |-
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
+
+      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    fr: |-
+      Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Le téléphone la marque « périmée ». Nous l'appelons un fantôme, d'où le nom de l'alerte de test.
+
+      Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
   - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
     fr: "Une alerte brève doit donner un « firing » et un « resolved ». Essayez d'abord le curseur ci-dessous. Modifiez ensuite un réglage sur les trois Alertmanagers, sur leur page *Configuration* :\n\n- un `group_interval` plus long, puis rechargez\n- ou un `--cluster.peer-timeout` plus court, puis redémarrez\n\nAppuyez ensuite de nouveau sur *Jouer l'alerte*. Avec des valeurs de moins de 20 secondes, le test reste court."
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.

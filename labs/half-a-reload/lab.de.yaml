@@ -91,8 +91,8 @@ texts:
     de: "Benachrichtigungen über die App: {{count}} statt 2. Klick auf „Schritt wiederholen“."
   - en: The names of the groups
     de: Die Namen der Gruppen
-  - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
-    de: Das Benachrichtigungsprotokoll hat einen Eintrag für jeden Gruppennamen. alertmanager-2 suchte nach seinem eigenen Namen, mit job="app".
+  - en: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
+    de: Das Benachrichtigungsprotokoll hat einen Eintrag für jeden Gruppennamen. alertmanager-2 suchte nach einer Gruppe mit job="app" und fand keinen solchen Eintrag.
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
     de: Beide Alertmanager haben denselben Gruppennamen, weil alertmanager-2 nicht nach job gruppiert.
   - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.

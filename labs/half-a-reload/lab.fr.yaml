@@ -91,8 +91,8 @@ texts:
     fr: "Notifications sur l'app : {{count}} au lieu de 2. Cliquez sur « Recommencer cette étape »."
   - en: The names of the groups
     fr: Les noms des groupes
-  - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
-    fr: Le journal des notifications a une entrée par nom de groupe. alertmanager-2 a cherché le sien, avec job="app".
+  - en: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
+    fr: Le journal des notifications a une entrée par nom de groupe. alertmanager-2 a cherché un groupe avec job="app", et n'a pas trouvé cette entrée.
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
     fr: Les deux Alertmanagers ont le même nom de groupe, car alertmanager-2 ne groupe pas par job.
   - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.

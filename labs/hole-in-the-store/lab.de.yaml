@@ -19,16 +19,34 @@ texts:
     de: Der Speicher läuft nicht. Was machen die Server inzwischen mit ihren Samples?
   - en: The store lacks the newest samples of a server. Missing samples may still arrive, so they do not count yet.
     de: Dem Speicher fehlen die neuesten Samples eines Servers. Fehlende Samples können noch ankommen, also zählen sie noch nicht.
-  - en: The store has a hole, but each server has a long gap of its own. Press “Try this step again”, and keep one of them scraping.
-    de: Der Speicher hat ein Loch, aber jeder Server hat selbst eine lange Lücke. Klick auf „Schritt wiederholen“, und lass einen von ihnen weiter scrapen.
+  - en: The store has a hole, but each server has missed more than 8 s of scrapes in the last 4 minutes. Press “Try this step again”, and keep one of them scraping.
+    de: Der Speicher hat ein Loch, aber jeder Server hat in den letzten 4 Minuten mehr als 8 s an Scrapes verpasst. Klick auf „Schritt wiederholen“, und lass einen von ihnen weiter scrapen.
   - en: Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?
     de: Stoppe den Speicher eine Weile, starte ihn wieder, und zeichne das Diagramm. Wo waren die Samples inzwischen?
   - en: Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
     de: Samples warten im Log ihres Servers. Was lässt einen Server vergessen, dass er sie nicht gesendet hat? Beide müssen dieselben Sekunden vergessen.
   - en: After a restart, a Prometheus sends only new samples. Keep the store away for more than 20 s, then restart both servers before it is back.
     de: Nach einem Neustart sendet ein Prometheus nur neue Samples. Halte den Speicher länger als 20 s fern, und starte dann beide Server neu, bevor er zurück ist.
-  - en: "Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.\n\nMake a hole all the same: **20 s** in which the store has no sample from either server. One server must have the missing samples, except for one restart. At the end, both must be sending again.\n\nYou may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions."
-    de: "Beide Prometheus-Server scrapen **app** jede Sekunde und senden an **store**, der die Samples von beiden behält. Beim Stoppen sendet ein Server noch 1 s weiter.\n\nMach trotzdem ein Loch: **20 s**, in denen der Speicher von keinem Server ein Sample hat. Ein Server muss die fehlenden Messwerte haben, bis auf einen Neustart. Am Ende müssen beide wieder senden.\n\nDu darfst Knoten stoppen, abschießen, anhalten und neu starten und Verbindungen stören. Lass **app**, Dateien, Platten und Uhren in Ruhe. Nimm wenige Aktionen."
+  - en: |-
+      Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
+
+      Make a hole all the same:
+
+      - For **20 s**, the store has no sample from either server.
+      - One server never stops scraping for more than 8 s.
+      - At the end, both are sending again.
+
+      You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
+    de: |-
+      Beide Prometheus-Server scrapen **app** jede Sekunde und senden an **store**, der die Messwerte beider behält. Beim Stoppen sendet ein Server noch 1 s lang.
+
+      Mach trotzdem ein Loch:
+
+      - Für **20 s** hat der Speicher von keinem Server einen Messwert.
+      - Ein Server unterbricht das Scrapen nie länger als 8 s.
+      - Am Ende senden beide wieder.
+
+      Du darfst Knoten stoppen, abschießen, anhalten und neu starten sowie Verbindungen stören. Lass **app**, Dateien, Platten und Uhren in Ruhe. Komm mit wenigen Aktionen aus.
   - en: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
     de: "**Der Speicher war weg, und die Server starteten neu, bevor sie senden konnten.** Niemand hat die Messwerte dieser Zeit gesendet."
   - en: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."

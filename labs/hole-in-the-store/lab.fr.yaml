@@ -19,16 +19,34 @@ texts:
     fr: Le stockage ne tourne pas. Que font les serveurs de leurs échantillons pendant ce temps ?
   - en: The store lacks the newest samples of a server. Missing samples may still arrive, so they do not count yet.
     fr: Il manque au stockage les derniers échantillons d'un serveur. Ceux qui manquent peuvent encore arriver, donc ils ne comptent pas encore.
-  - en: The store has a hole, but each server has a long gap of its own. Press “Try this step again”, and keep one of them scraping.
-    fr: Le stockage a un trou, mais chaque serveur a lui-même une longue lacune. Cliquez sur « Recommencer cette étape » et laissez l'un d'eux scraper.
+  - en: The store has a hole, but each server has missed more than 8 s of scrapes in the last 4 minutes. Press “Try this step again”, and keep one of them scraping.
+    fr: Le stockage a un trou, mais chaque serveur a manqué plus de 8 s de collectes ces 4 dernières minutes. Cliquez sur « Recommencer cette étape » et laissez l'un d'eux collecter.
   - en: Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?
     fr: Arrêtez le stockage un moment, redémarrez-le et tracez le graphique. Où étaient les échantillons pendant ce temps ?
   - en: Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
     fr: Les échantillons attendent dans le journal de leur serveur. Qu'est-ce qui lui fait oublier qu'il ne les a pas envoyés ? Les deux doivent oublier les mêmes secondes.
   - en: After a restart, a Prometheus sends only new samples. Keep the store away for more than 20 s, then restart both servers before it is back.
     fr: Après un redémarrage, un Prometheus n'envoie que les nouveaux échantillons. Gardez le stockage absent plus de 20 s, puis redémarrez les deux serveurs avant son retour.
-  - en: "Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.\n\nMake a hole all the same: **20 s** in which the store has no sample from either server. One server must have the missing samples, except for one restart. At the end, both must be sending again.\n\nYou may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions."
-    fr: "Les deux serveurs Prometheus scrapent **app** chaque seconde et envoient à **store**, qui garde les échantillons des deux. Un serveur qui s'arrête envoie encore pendant 1 s.\n\nFaites quand même un trou : **20 s** où le stockage n'a d'échantillon d'aucun serveur. Un serveur doit avoir les échantillons manquants, à un redémarrage près. À la fin, les deux doivent envoyer de nouveau.\n\nVous pouvez arrêter, tuer, suspendre et redémarrer des nœuds, et perturber des liaisons. Ne touchez pas à **app**, aux fichiers, aux disques ni aux horloges. Utilisez peu d'actions."
+  - en: |-
+      Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
+
+      Make a hole all the same:
+
+      - For **20 s**, the store has no sample from either server.
+      - One server never stops scraping for more than 8 s.
+      - At the end, both are sending again.
+
+      You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
+    fr: |-
+      Les deux serveurs Prometheus collectent **app** chaque seconde et envoient à **store**, qui garde les échantillons des deux. Un serveur qui s'arrête envoie encore pendant 1 s.
+
+      Faites quand même un trou :
+
+      - Pendant **20 s**, le stockage n'a d'échantillon d'aucun serveur.
+      - Un des serveurs ne cesse jamais de collecter plus de 8 s.
+      - À la fin, les deux envoient de nouveau.
+
+      Vous pouvez arrêter, tuer, suspendre et redémarrer des nœuds, et perturber des liaisons. Ne touchez pas à **app**, aux fichiers, aux disques ni aux horloges. Utilisez peu d'actions.
   - en: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
     fr: "**Le stockage était absent, et les serveurs ont redémarré avant de pouvoir envoyer.** Personne n'a envoyé les échantillons de cette période."
   - en: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."

@@ -165,8 +165,8 @@ texts:
     de: Das Peer-Timeout ist die Zeit, die Position 1 auf Position 0 wartet. Wann fällt dieses Warten auf?
   - en: Which peer timeout is long enough for the slow webhook?
     de: Welcher Peer-Timeout ist lang genug für den langsamen Webhook?
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
-    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Start. Er hatte keinen Eintrag im Benachrichtigungsprotokoll gefunden, also versuchten es beide weiter, bis webhook zurück war.
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. An Alertmanager reads the notification log only before its first attempt, so both kept trying.
+    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Start. Ein Alertmanager liest das Benachrichtigungsprotokoll nur vor seinem ersten Versuch, also versuchten es beide weiter.
   - en: |-
       Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
 
@@ -195,8 +195,16 @@ texts:
     de: Stell dir vor, alertmanager-1 schreibt den Eintrag und stürzt ab, bevor er etwas gesendet hat.
   - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
     de: Der Webhook hat die erste Benachrichtigung, aber noch nicht geantwortet. Das Protokoll hat noch keinen Eintrag zu app-2, also schickt alertmanager-2 eine zweite.
-  - en: "You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.\n\n1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.\n2. When it is ready again, do the same on **alertmanager-2**."
-    de: "Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert. Mit dem Regler unten kannst du Werte erst ausprobieren.\n\n1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf mehr als {{slow}} und klick auf *Neu starten*.\n2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**."
+  - en: |-
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
+
+      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
+      2. When it is ready again, do the same on **alertmanager-2**.
+    de: |-
+      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert. Mit dem Regler unten kannst du Werte erst ausprobieren.
+
+      1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. Klick auf *Neu starten*.
+      2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Lass auch Zeit für Gossip. Probiere {{enough}} und klick auf „Neu starten“.
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

@@ -165,8 +165,8 @@ texts:
     fr: Le peer timeout est le temps pendant lequel la position 1 attend la position 0. Quand cette attente compte-t-elle ?
   - en: Which peer timeout is long enough for the slow webhook?
     fr: Quel délai des pairs est assez long pour le webhook lent ?
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
-    fr: alertmanager-2 a notifié le webhook {{elapsed}} après le démarrage. Il n'avait trouvé aucune entrée dans le journal des notifications, les deux ont donc réessayé jusqu'au retour de webhook.
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. An Alertmanager reads the notification log only before its first attempt, so both kept trying.
+    fr: alertmanager-2 a notifié le webhook {{elapsed}} après le démarrage. Un Alertmanager ne lit le journal des notifications qu'avant sa première tentative, les deux ont donc continué d'essayer.
   - en: |-
       Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
 
@@ -195,8 +195,16 @@ texts:
     fr: Imaginez qu'alertmanager-1 écrive l'entrée, et plante avant d'avoir rien envoyé.
   - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
     fr: Le webhook a la première notification, mais n'a pas encore répondu. Le journal n'a pas encore d'entrée sur app-2, alertmanager-2 envoie donc une seconde notification.
-  - en: "You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.\n\n1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.\n2. When it is ready again, do the same on **alertmanager-2**."
-    fr: "Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur. Le curseur ci-dessous permet d'essayer d'abord des valeurs.\n\n1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à plus de {{slow}}, et cliquez sur *Redémarrer*.\n2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**."
+  - en: |-
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
+
+      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
+      2. When it is ready again, do the same on **alertmanager-2**.
+    fr: |-
+      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur. Le curseur ci-dessous permet d'essayer d'abord des valeurs.
+
+      1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip. Cliquez sur *Redémarrer*.
+      2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Laissez aussi du temps au gossip. Essayez {{enough}}, et cliquez sur « Redémarrer ».
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

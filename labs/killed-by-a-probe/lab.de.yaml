@@ -123,8 +123,8 @@ texts:
     de: Ersetze in der `livenessProbe` den Pfad `/-/ready` durch `/-/healthy`. Drücke dann *Anwenden*.
   - en: Test it with a hang
     de: Mit einem Hänger testen
-  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.
-    de: Erfüllen deine Probes noch ihren Zweck? Klicke mit der rechten Maustaste auf **prometheus-0** und wähle *Anhalten*, als hätte er einen Deadlock. Setze ihn nicht fort.
+  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    de: Erfüllen deine Probes noch ihren Zweck? Klicke mit der rechten Maustaste auf **prometheus-0** und wähle *Anhalten*, als hätte er einen Deadlock. Setze ihn nicht fort. Kubernetes hat 40 Sekunden, um ihn zu beenden.
   - en: What Kubernetes does with prometheus-0
     de: Was Kubernetes mit prometheus-0 macht
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
@@ -169,7 +169,17 @@ texts:
       In einem echten Cluster zeigt `kubectl describe pod` diese Entscheidungen. `halab check` findet solche Probes in deinen Manifesten.
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     de: Das war prometheus-0. Drücke „Schritt wiederholen“ und schieße prometheus-1 ab.
-  - en: "Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within 40 seconds.\n\nPrometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.\n\nPress *Apply*. Replacing both pods takes about a minute."
-    de: "Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Einen Prometheus, der hängt, muss Kubernetes weiterhin binnen 40 Sekunden neu starten.\n\nPrometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.\n\nDrücke *Anwenden*, um das Manifest anzuwenden. Beide Pods zu ersetzen dauert etwa eine Minute."
-  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over 40 seconds, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
-    de: prometheus-0 hängt. Kubernetes wartet so lange, wie deine Probe und die Frist es erlauben. Ist das mehr als 40 Sekunden, repariere die livenessProbe. Halte prometheus-0 wieder an, wenn beide Pods bereit sind.
+  - en: |-
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
+
+      Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
+
+      Press *Apply*. Replacing both pods takes about a minute.
+    de: |-
+      Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Der nächste Schritt prüft, ob Kubernetes einen hängenden Prometheus weiterhin binnen 40 Sekunden beendet.
+
+      Prometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
+
+      Drücke *Anwenden*. Beide Pods zu ersetzen dauert etwa eine Minute.
+  - en: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+    de: prometheus-0 hängt. Kubernetes wartet periodSeconds mal failureThreshold, plus die Frist. Ist das mehr als 40 Sekunden, setze den Pod fort und verkürze die livenessProbe. Halte ihn wieder an, wenn beide Pods bereit sind.

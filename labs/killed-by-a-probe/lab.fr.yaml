@@ -123,8 +123,8 @@ texts:
     fr: Dans la `livenessProbe`, remplacez `/-/ready` par `/-/healthy`. Cliquez ensuite sur *Appliquer*.
   - en: Test it with a hang
     fr: Tester avec un blocage
-  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it.
-    fr: Vos sondes font-elles encore leur travail ? Faites un clic droit sur **prometheus-0** et choisissez *Suspendre*, comme s'il était bloqué. Ne le relancez pas.
+  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    fr: Vos sondes font-elles encore leur travail ? Faites un clic droit sur **prometheus-0** et choisissez *Suspendre*, comme s'il était bloqué. Ne le relancez pas. Kubernetes a 40 secondes pour l'arrêter.
   - en: What Kubernetes does with prometheus-0
     fr: Ce que Kubernetes fait de prometheus-0
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
@@ -169,7 +169,17 @@ texts:
       Dans un vrai cluster, `kubectl describe pod` montre ces décisions. `halab check` trouve de telles sondes dans vos manifestes.
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     fr: C'était prometheus-0. Cliquez sur « Recommencer cette étape » et tuez prometheus-1.
-  - en: "Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. Kubernetes must still restart a hanging Prometheus within 40 seconds.\n\nPrometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.\n\nPress *Apply*. Replacing both pods takes about a minute."
-    fr: "Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. Kubernetes doit toujours redémarrer un Prometheus bloqué en 40 secondes au plus.\n\nPrometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.\n\nCliquez sur *Appliquer* pour appliquer le manifeste. Remplacer les deux pods prend environ une minute."
-  - en: prometheus-0 hangs. Kubernetes waits as long as your probe and the grace period allow. If that is over 40 seconds, repair the livenessProbe. Pause prometheus-0 again when both pods are ready.
-    fr: prometheus-0 est bloqué. Kubernetes attend aussi longtemps que votre sonde et le délai de grâce le permettent. Si cela dépasse 40 secondes, réparez la livenessProbe. Remettez prometheus-0 en pause quand les deux pods sont prêts.
+  - en: |-
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
+
+      Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
+
+      Press *Apply*. Replacing both pods takes about a minute.
+    fr: |-
+      Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. L'étape suivante vérifie que Kubernetes arrête toujours un Prometheus bloqué en 40 secondes au plus.
+
+      Prometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.
+
+      Cliquez sur *Appliquer*. Remplacer les deux pods prend environ une minute.
+  - en: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+    fr: prometheus-0 est bloqué. Kubernetes attend periodSeconds fois failureThreshold, plus le délai de grâce. Si cela dépasse 40 secondes, faites reprendre le pod et raccourcissez la livenessProbe. Suspendez-le de nouveau quand les deux pods sont prêts.

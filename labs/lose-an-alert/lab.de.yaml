@@ -25,8 +25,18 @@ texts:
     de: Es gibt vier Wege von einem Prometheus über einen Alertmanager zum Webhook. Öffne *Konfiguration* jedes Servers, und prüfe jeden Weg.
   - en: Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit.
     de: Sieh dir das Label `replica` und die Routen an. Vergleiche dann die Empfänger der beiden Alertmanager, Ziffer für Ziffer.
-  - en: "This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.\n\nYou have **one action**: set the clock of one server. Right-click it, and look under *More faults*. Programs, links and files stay as they are.\n\n*Play an outage* tests your idea. The button and looking around cost no action."
-    de: "Dieses Paar sieht gesund aus, und ein Ausfall ergibt genau eine Benachrichtigung. Aber jemand hat seine Dateien bearbeitet. Lass einen Ausfall ohne jede Benachrichtigung vergehen.\n\nDu hast **eine Aktion**: Verstell die Uhr eines Servers. Klick ihn mit rechts an und sieh unter *Weitere Störungen* nach. Programme, Verbindungen und Dateien bleiben, wie sie sind.\n\n*Ausfall abspielen* prüft deine Idee. Der Knopf und das Umschauen kosten keine Aktion."
+  - en: |-
+      This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
+
+      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
+
+      *Play an outage* tests your idea. The button and looking around cost no action.
+    de: |-
+      Dieses Paar sieht gesund aus, und ein Ausfall ergibt genau eine Benachrichtigung. Aber jemand hat seine Dateien bearbeitet. Lass einen Ausfall ohne jede Benachrichtigung vergehen.
+
+      Du hast **eine Aktion**: Verstell die Uhr eines Servers, oder sperre einen Port zwischen zwei Servern. Diese Störungen findest du per Rechtsklick auf einen Server oder eine Verbindung. Programme und Dateien bleiben, wie sie sind.
+
+      *Ausfall abspielen* prüft deine Idee. Der Knopf und das Umschauen kosten keine Aktion.
   - en: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."
     de: "**Die Uhr von alertmanager-1 geht vor.** Jeder Alarm trägt eine Endzeit, also schien er schon bei seiner Ankunft beendet."
   - en: "**The clock of prometheus-2 is behind.** A Prometheus with such a clock cannot deliver an alert that is still valid."
@@ -35,7 +45,11 @@ texts:
     de: Der Webhook wurde benachrichtigt. Ein Alarm trägt eine Endzeit, einige Minuten in der Zukunft. Welche Uhr schreibt diese Zeit, und welche liest sie?
   - en: The webhook was notified, so the alert took a way that still works. What happens to the alerts of prometheus-1?
     de: Der Webhook wurde benachrichtigt, also nahm der Alarm einen Weg, der noch funktioniert. Was passiert mit den Alarmen von prometheus-1?
-  - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, make the alert look an hour old.
-    de: Die Alarme von prometheus-1 gehen an niemanden, und alertmanager-2 erreicht den Webhook nicht. Lass den Alarm auf dem letzten Weg eine Stunde alt aussehen.
+  - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093.
+    de: Die Alarme von prometheus-1 gehen an niemanden, und alertmanager-2 erreicht den Webhook nicht. Sperre auf dem letzten Weg den Port 9093.
   - en: "Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.\n\nNever hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone."
     de: "Nur einer der vier Wege funktionierte. Eine Route verwirft die Alarme von prometheus-1, und alertmanager-2 hat einen falschen Port für den Webhook.\n\nVersteck Duplikate nie mit einer Route. Entferne das Label `replica` mit `alert_relabel_configs`, und teste jeden Alertmanager allein."
+  - en: '**Your firewall closed the only path.** prometheus-2 could still reach alertmanager-2, but that one cannot notify.'
+    de: '**Deine Firewall hat den einzigen Weg versperrt.** prometheus-2 erreichte noch alertmanager-2, aber der kann nicht benachrichtigen.'
+  - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?
+    de: Der Webhook wurde benachrichtigt. Welche Verbindung nutzt der einzige funktionierende Weg, und an welchen Port gehen Alarme?

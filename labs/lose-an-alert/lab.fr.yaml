@@ -25,8 +25,18 @@ texts:
     fr: Il y a quatre chemins d'un Prometheus au webhook par un Alertmanager. Ouvrez *Configuration* de chaque serveur et vérifiez chaque chemin.
   - en: Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit.
     fr: Regardez le label `replica` et les routes. Comparez ensuite les destinataires des deux Alertmanager, chiffre par chiffre.
-  - en: "This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.\n\nYou have **one action**: set the clock of one server. Right-click it, and look under *More faults*. Programs, links and files stay as they are.\n\n*Play an outage* tests your idea. The button and looking around cost no action."
-    fr: "Cette paire semble saine, et une panne donne exactement une notification. Mais quelqu'un a modifié ses fichiers. Faites passer une panne sans aucune notification.\n\nVous avez **une action** : réglez l'horloge d'un serveur. Faites un clic droit dessus, et regardez sous *Autres pannes*. Programmes, liaisons et fichiers restent tels quels.\n\n*Jouer une panne* teste votre idée. Ce bouton et l'observation ne coûtent aucune action."
+  - en: |-
+      This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
+
+      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
+
+      *Play an outage* tests your idea. The button and looking around cost no action.
+    fr: |-
+      Cette paire semble saine, et une panne donne exactement une notification. Mais quelqu'un a modifié ses fichiers. Faites passer une panne sans aucune notification.
+
+      Vous avez **une action** : réglez l'horloge d'un serveur, ou bloquez un port entre deux serveurs. Faites un clic droit sur un serveur ou une liaison pour trouver ces pannes. Programmes et fichiers restent tels quels.
+
+      *Jouer une panne* teste votre idée. Ce bouton et l'observation ne coûtent aucune action.
   - en: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."
     fr: "**L'horloge d'alertmanager-1 avance.** Chaque alerte porte une heure de fin, elle semblait donc terminée dès son arrivée."
   - en: "**The clock of prometheus-2 is behind.** A Prometheus with such a clock cannot deliver an alert that is still valid."
@@ -35,7 +45,11 @@ texts:
     fr: Le webhook a été notifié. Une alerte porte une heure de fin, quelques minutes plus tard. Quelle horloge écrit cette heure, et laquelle la lit ?
   - en: The webhook was notified, so the alert took a way that still works. What happens to the alerts of prometheus-1?
     fr: Le webhook a été notifié, l'alerte a donc pris un chemin qui fonctionne encore. Que deviennent les alertes de prometheus-1 ?
-  - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, make the alert look an hour old.
-    fr: Les alertes de prometheus-1 ne vont à personne, et alertmanager-2 n'atteint pas le webhook. Sur le dernier chemin, faites paraître l'alerte vieille d'une heure.
+  - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093.
+    fr: Les alertes de prometheus-1 ne vont à personne, et alertmanager-2 n'atteint pas le webhook. Sur le dernier chemin, bloquez le port 9093.
   - en: "Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.\n\nNever hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone."
     fr: "Un seul des quatre chemins fonctionnait. Une route écarte les alertes de prometheus-1, et alertmanager-2 a un mauvais port pour le webhook.\n\nNe masquez jamais les doublons par une route. Retirez le label `replica` avec `alert_relabel_configs`, et testez chaque Alertmanager seul."
+  - en: '**Your firewall closed the only path.** prometheus-2 could still reach alertmanager-2, but that one cannot notify.'
+    fr: '**Votre pare-feu a fermé le seul chemin.** prometheus-2 atteignait encore alertmanager-2, mais celui-ci ne peut pas notifier.'
+  - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?
+    fr: Le webhook a été notifié. Par quelle liaison passe le seul chemin qui fonctionne, et vers quel port vont les alertes ?

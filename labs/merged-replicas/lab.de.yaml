@@ -43,8 +43,8 @@ texts:
     de: Upgrade abspielen
   - en: The longest distance between two samples
     de: Der größte Abstand zwischen zwei Messwerten
-  - en: The merged series has a gap of about {{result}} seconds.
-    de: Die vereinte Zeitreihe hat eine Lücke von etwa {{result}} Sekunden.
+  - en: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
+    de: Die vereinte Zeitreihe hat eine Lücke von etwa {{result}} Sekunden. Das Diagramm hat weniger Punkte, deshalb kann seine Spitze niedriger sein.
   - en: The store has not received the samples of an upgrade. Press “Try this step again”.
     de: Der Speicher hat die Messwerte eines Upgrades nicht erhalten. Klick auf „Schritt wiederholen“.
   - en: Explain the gap
@@ -155,8 +155,8 @@ texts:
     de: Welchen Abstand haben die Messwerte der vereinten Zeitreihe während des Upgrades?
   - en: The lowest rate in the store
     de: Die niedrigste Rate im Speicher
-  - en: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
-    de: Diesmal bleibt die Rate im Speicher nach dem Neustart niedrig. Die App hatte immer 10 Anfragen pro Sekunde.
+  - en: This time the rate in the store is too low for many seconds after the restart. The app always had 10 requests a second.
+    de: Diesmal bleibt die Rate im Speicher nach dem Neustart viele Sekunden lang zu niedrig. Die App hatte immer 10 Anfragen pro Sekunde.
   - en: The store shows no dip. Press “Try this step again”.
     de: Der Speicher zeigt keinen Einbruch. Klick auf „Schritt wiederholen“.
   - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."

@@ -43,8 +43,8 @@ texts:
     fr: Jouer la mise à jour
   - en: The longest distance between two samples
     fr: Le plus grand écart entre deux échantillons
-  - en: The merged series has a gap of about {{result}} seconds.
-    fr: La série fusionnée a un trou d'environ {{result}} secondes.
+  - en: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
+    fr: La série fusionnée a un trou d'environ {{result}} secondes. Le graphique a moins de points, son pic peut donc être plus bas.
   - en: The store has not received the samples of an upgrade. Press “Try this step again”.
     fr: Le stockage n'a pas reçu les échantillons d'une mise à jour. Cliquez sur « Recommencer cette étape ».
   - en: Explain the gap
@@ -155,8 +155,8 @@ texts:
     fr: Quel sera l'écart entre les échantillons de la série fusionnée pendant la mise à jour ?
   - en: The lowest rate in the store
     fr: Le taux le plus bas dans le stockage
-  - en: This time the rate in the store stays low after the restart. The app always had 10 requests a second.
-    fr: Cette fois, le taux dans le stockage reste bas après le redémarrage. L'app a toujours eu 10 requêtes par seconde.
+  - en: This time the rate in the store is too low for many seconds after the restart. The app always had 10 requests a second.
+    fr: Cette fois, le taux dans le stockage reste trop bas pendant de longues secondes après le redémarrage. L'app a toujours eu 10 requêtes par seconde.
   - en: The store shows no dip. Press “Try this step again”.
     fr: Le stockage ne montre aucun creux. Cliquez sur « Recommencer cette étape ».
   - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."

@@ -193,8 +193,8 @@ texts:
     de: Schafft der neue Alertmanager die Arbeit allein? Stoppe **alertmanager-1**. Dann starte **app** und warte auf die Benachrichtigung „resolved“.
   - en: alertmanager-3 sends “resolved”
     de: alertmanager-3 sendet „resolved“
-  - en: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
-    de: Der Alarm hatte begonnen, bevor alertmanager-3 im Cluster war. Trotzdem hat alertmanager-3 „resolved“ gesendet.
+  - en: alertmanager-3 sent “resolved” without the help of a peer.
+    de: alertmanager-3 hat „resolved“ ohne die Hilfe eines Peers gesendet.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
     de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app startest.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
@@ -236,3 +236,5 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever server was killed.
     de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
+  - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
+    de: Einem Prometheus fehlt alertmanager-1:9093 oder alertmanager-3:9093. Füge die Zeile wieder ein und lade neu.

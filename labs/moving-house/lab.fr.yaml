@@ -193,8 +193,8 @@ texts:
     fr: Le nouvel Alertmanager peut-il faire le travail seul ? Arrêtez **alertmanager-1**. Démarrez ensuite **app** et attendez la notification « resolved ».
   - en: alertmanager-3 sends “resolved”
     fr: alertmanager-3 envoie « resolved »
-  - en: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
-    fr: L'alerte avait commencé avant qu'alertmanager-3 rejoigne le cluster. alertmanager-3 a pourtant envoyé « resolved ».
+  - en: alertmanager-3 sent “resolved” without the help of a peer.
+    fr: alertmanager-3 a envoyé « resolved » sans l'aide d'un pair.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
     fr: alertmanager-1 tourne et peut donc notifier le premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
@@ -236,3 +236,5 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever server was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
+  - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
+    fr: Il manque alertmanager-1:9093 ou alertmanager-3:9093 à un Prometheus. Remettez cette ligne et rechargez.

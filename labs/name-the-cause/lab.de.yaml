@@ -74,8 +74,8 @@ texts:
     de: Dann fehlte --cluster.peer bei beiden Alertmanagern, und jeder sähe nur 1 Mitglied.
   - en: Alertmanagers reach each other on port 9094. Compare this with the port in --cluster.peer.
     de: Untereinander sprechen Alertmanager auf Port 9094. Vergleiche das mit dem Port in --cluster.peer.
-  - en: Then alertmanager_config_hash would differ, and the second notification would come {{pause}} after the first.
-    de: Dann wäre alertmanager_config_hash verschieden, und die zweite Benachrichtigung käme {{pause}} nach der ersten.
+  - en: Then the files of the two Alertmanagers would differ. Compare them under “Configuration”.
+    de: Dann wären die Dateien der zwei Alertmanager verschieden. Vergleiche sie unter „Konfiguration“.
   - en: Then the webhook would need longer to answer than --cluster.peer-timeout. Compare the two times.
     de: Dann bräuchte der Webhook für eine Antwort länger als --cluster.peer-timeout. Vergleiche die beiden Zeiten.
   - en: Then the labels in the two notifications would differ. Compare them on the page “Sent”.
@@ -141,10 +141,10 @@ texts:
   - en: Repair it
     de: Repariere es
   - en: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     de: |-
-      1. Repariere die Ursache auf jedem Knoten, der sie hat. Eine Datei braucht **Neu laden**, ein Flag **Neu starten**.
+      1. Repariere die Ursache auf jedem Knoten, der sie hat. Eine Datei braucht **Neu laden**, ein Flag **Neu starten** und eine getrennte Verbindung **Verbinden**.
       2. Wenn beide Alertmanager bereit sind, klick auf *Ausfall abspielen*. Diesmal fällt **shop** aus.
   - en: Exactly one notification
     de: Genau eine Benachrichtigung
@@ -217,3 +217,9 @@ texts:
     de: TooFewAddresses
   - en: Each Prometheus knew both Alertmanagers all the time.
     de: Jeder Prometheus kannte die ganze Zeit beide Alertmanager.
+  - en: The Alertmanagers can swap their positions
+    de: Die Alertmanager können ihre Positionen tauschen
+  - en: Both have the same peer timeout.
+    de: Beide haben denselben Peer-Timeout.
+  - en: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
+    de: Ihre Peer-Timeouts sind verschieden. Jeder der beiden kann der sein, der wartet, also gib beiden denselben Wert.

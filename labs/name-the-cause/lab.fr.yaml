@@ -74,8 +74,8 @@ texts:
     fr: '--cluster.peer manquerait alors sur les deux Alertmanagers, et chacun ne verrait que 1 membre.'
   - en: Alertmanagers reach each other on port 9094. Compare this with the port in --cluster.peer.
     fr: Entre eux, les Alertmanagers utilisent le port 9094. Comparez-le au port de --cluster.peer.
-  - en: Then alertmanager_config_hash would differ, and the second notification would come {{pause}} after the first.
-    fr: alertmanager_config_hash serait alors différent, et la deuxième notification viendrait {{pause}} après la première.
+  - en: Then the files of the two Alertmanagers would differ. Compare them under “Configuration”.
+    fr: Les fichiers des deux Alertmanagers seraient alors différents. Comparez-les sous « Configuration ».
   - en: Then the webhook would need longer to answer than --cluster.peer-timeout. Compare the two times.
     fr: Le webhook mettrait alors plus de temps à répondre que --cluster.peer-timeout. Comparez les deux durées.
   - en: Then the labels in the two notifications would differ. Compare them on the page “Sent”.
@@ -141,10 +141,10 @@ texts:
   - en: Repair it
     fr: Réparer
   - en: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     fr: |-
-      1. Réparez la cause sur chaque nœud qui l'a. Un fichier demande **Recharger**, une option **Redémarrer**.
+      1. Réparez la cause sur chaque nœud qui l'a. Un fichier demande **Recharger**, une option **Redémarrer** et une liaison coupée **Rétablir**.
       2. Quand les deux Alertmanagers sont prêts, cliquez sur *Rejouer la panne*. Cette fois, c'est **shop** qui tombe en panne.
   - en: Exactly one notification
     fr: Exactement une notification
@@ -217,3 +217,9 @@ texts:
     fr: TooFewAddresses
   - en: Each Prometheus knew both Alertmanagers all the time.
     fr: Chaque Prometheus a toujours connu les deux Alertmanagers.
+  - en: The Alertmanagers can swap their positions
+    fr: Les Alertmanagers peuvent échanger leurs positions
+  - en: Both have the same peer timeout.
+    fr: Les deux ont le même peer timeout.
+  - en: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
+    fr: Leurs peer timeouts diffèrent. Chacun peut être celui qui attend, donnez donc la même valeur aux deux.

@@ -150,9 +150,9 @@ texts:
   - en: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
 
       ```yaml
       alerting:
@@ -165,9 +165,9 @@ texts:
     de: |-
       Starte zuerst **app**, damit ihre Alarme enden.
 
-      Dein Ziel: Beide Server schicken gleiche Alarme. **store** braucht das Label weiter an den Messwerten, um die Server zu unterscheiden.
+      Dein Ziel: Beide Server schicken gleiche Alarme. **store** braucht das externe Label weiter an den Messwerten, um die Server zu unterscheiden.
 
-      Prometheus kann Alarme beim Senden ändern. Füge unter `alerting` eine Regel ein, mit dem richtigen Namen anstelle von `LABEL`:
+      Prometheus kann Alarme beim Senden ändern. Füge unter `alerting` eine Regel ein, mit dem Namen dieses Labels anstelle von `LABEL`:
 
       ```yaml
       alerting:
@@ -217,3 +217,7 @@ texts:
     de: Routen und Silences können job und severity weiter nutzen.
   - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
     de: Deine Regel entfernt auch job oder severity. Entferne nur replica, und lade beide Server neu.
+  - en: Both servers have the same external labels, so the store mixes up their samples. Give each its own value again.
+    de: Beide Server haben dieselben externen Labels, also vermischt der Speicher ihre Messwerte. Gib jedem wieder seinen eigenen Wert.
+  - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
+    de: Der Alarm nennt die App nicht mehr, weil deine Regel auch instance entfernt. Entferne nur replica, und lade beide Server neu. Starte dann die App und stoppe sie, sobald ihre Alarme beendet sind.

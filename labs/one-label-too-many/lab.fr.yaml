@@ -150,9 +150,9 @@ texts:
   - en: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
 
       ```yaml
       alerting:
@@ -165,9 +165,9 @@ texts:
     fr: |-
       Démarrez d'abord **app**, pour que ses alertes se terminent.
 
-      Votre but : les deux serveurs envoient des alertes égales. **store** a toujours besoin de ce label sur les échantillons, pour distinguer les serveurs.
+      Votre but : les deux serveurs envoient des alertes égales. **store** a toujours besoin du label externe sur les échantillons, pour distinguer les serveurs.
 
-      Prometheus peut modifier les alertes à l'envoi. Ajoutez une règle sous `alerting`, avec le bon nom à la place de `LABEL` :
+      Prometheus peut modifier les alertes à l'envoi. Ajoutez une règle sous `alerting`, avec le nom de ce label à la place de `LABEL` :
 
       ```yaml
       alerting:
@@ -217,3 +217,7 @@ texts:
     fr: Les routes et les silences peuvent encore utiliser job et severity.
   - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
     fr: Votre règle retire aussi job ou severity. Retirez seulement replica, et rechargez les deux serveurs.
+  - en: Both servers have the same external labels, so the store mixes up their samples. Give each its own value again.
+    fr: Les deux serveurs ont les mêmes labels externes, le stockage mélange donc leurs échantillons. Redonnez à chacun sa propre valeur.
+  - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
+    fr: L'alerte ne nomme plus l'app, car votre règle retire aussi instance. Retirez seulement replica, et rechargez les deux serveurs. Démarrez ensuite l'app, et arrêtez-la une fois ses alertes terminées.

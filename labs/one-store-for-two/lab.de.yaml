@@ -135,5 +135,11 @@ texts:
       Benutze die Labels, die dein Speicher erwartet. Entferne nur das Replica-Label aus Alarmen, sonst sind es für den Alertmanager zwei verschiedene. Behalte `cluster`: Es ist auf beiden Servern gleich.
   - en: Name the label “replica” on both servers, so that one query can remove it.
     de: Nenne das Label auf beiden Servern „replica“, damit eine Abfrage es entfernen kann.
-  - en: "The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes.\n\nA dashboard should show a single line (1 while the app is up), even while one of the servers is down."
-    de: "Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Die Antworten unten nennen ihr Label `replica`. Die alte Zeitreihe ohne Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.\n\nEin Dashboard soll eine einzige Linie zeigen (1, solange die App läuft), auch wenn einer der Server ausgefallen ist."
+  - en: |-
+      The store now receives one series from each server. The label `replica` tells them apart. The old series without it gets no more samples, but queries find it for five more minutes.
+
+      A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
+    de: |-
+      Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Das Label `replica` unterscheidet sie. Die alte Zeitreihe ohne dieses Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.
+
+      Ein Dashboard soll eine einzige Linie zeigen (1, solange die App läuft), auch wenn einer der Server ausgefallen ist.

@@ -135,5 +135,11 @@ texts:
       Utilisez les labels que votre stockage attend. Ne retirez des alertes que le label de réplica, sinon Alertmanager voit deux alertes différentes. Gardez `cluster` : il est le même sur les deux serveurs.
   - en: Name the label “replica” on both servers, so that one query can remove it.
     fr: Nommez le label « replica » sur les deux serveurs, pour qu'une seule requête puisse le retirer.
-  - en: "The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes.\n\nA dashboard should show a single line (1 while the app is up), even while one of the servers is down."
-    fr: "Le stockage reçoit maintenant une série de chaque serveur. Les réponses ci-dessous appellent leur label `replica`. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.\n\nUn tableau de bord doit montrer une seule ligne (1 tant que l'app tourne), même quand l'un des serveurs est en panne."
+  - en: |-
+      The store now receives one series from each server. The label `replica` tells them apart. The old series without it gets no more samples, but queries find it for five more minutes.
+
+      A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
+    fr: |-
+      Le stockage reçoit maintenant une série de chaque serveur. Le label `replica` les distingue. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.
+
+      Un tableau de bord doit montrer une seule ligne (1 tant que l'app tourne), même quand l'un des serveurs est en panne.

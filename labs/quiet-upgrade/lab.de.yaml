@@ -55,8 +55,8 @@ texts:
     de: NoOrders wird nur zurückgehalten, solange ein Alertmanager AppDown hat. Lies in `rules.yml`, wie oft Prometheus jede der beiden Regeln auswertet.
   - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
     de: "**Deine Silence hat die Lücke überbrückt.** Sie hielt NoOrders zurück, bis die Alertmanager AppDown wieder hatten."
-  - en: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
-    de: "**Deine Startverzögerung hat die Lücke überbrückt.** Wähle sie im Betrieb länger als das Resend-Delay plus das Intervall der langsamsten Regel. Nimm bei Standardwerten `135s`."
+  - en: '**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
+    de: '**Deine Startverzögerung hat die Lücke überbrückt.** Wähle sie im Betrieb länger als das Resend-Delay plus das Intervall der langsamsten Regel. Nimm bei Standardwerten `135s`. Starte den nächsten erst nach dieser Verzögerung neu, sonst kann niemand benachrichtigen.'
   - en: Nobody is woken, and all three run 0.33 without a silence
     de: Niemand wird geweckt, und alle drei laufen mit 0.33 ohne Silence
   - en: Each Alertmanager can notify alone

@@ -55,8 +55,8 @@ texts:
     fr: NoOrders n'est retenue que tant qu'un Alertmanager a AppDown. Lisez dans `rules.yml` à quel rythme Prometheus évalue chacune.
   - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
     fr: "**Votre silence a couvert le trou.** Il a retenu NoOrders jusqu'à ce que les Alertmanagers aient de nouveau AppDown."
-  - en: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`."
-    fr: "**Votre délai de démarrage a couvert le trou.** En production, il doit dépasser le délai de renvoi plus l'intervalle de la règle la plus lente. Avec les valeurs par défaut, prenez `135s`."
+  - en: '**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
+    fr: '**Votre délai de démarrage a couvert le trou.** En production, il doit dépasser le délai de renvoi plus l''intervalle de la règle la plus lente. Avec les valeurs par défaut, prenez `135s`. Ne redémarrez le suivant qu''après ce délai, sinon personne ne peut notifier.'
   - en: Nobody is woken, and all three run 0.33 without a silence
     fr: Personne n'est réveillé, et les trois tournent en 0.33 sans silence
   - en: Each Alertmanager can notify alone

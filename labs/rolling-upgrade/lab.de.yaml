@@ -179,16 +179,16 @@ texts:
     de: alertmanager-2 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     de: alertmanager-1 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
-    de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. In diesem Lab ist das länger, als AppDown bis zum nächsten Mal braucht. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. No notification may arrive in the next {{quiet}}.
+    de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. Das genügt, denn Prometheus sendet AppDown hier alle {{slow}}. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     de: AppDown kam während der Startverzögerung zurück, also hält alertmanager-2 PageSlow zurück.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever Alertmanager was killed.
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
-  - en: "First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**."
-    de: "Sieh dir zuerst **alertmanager-2** an: Seine Startverzögerung muss vorbei sein, und beide Alertmanager müssen 2 von 2 Peers sehen. Dann mach dasselbe mit **alertmanager-1**: Füge `--dispatch.start-delay={{delay}}` hinzu und drücke **Neu starten**."
+  - en: 'Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
+    de: 'Starte den nächsten erst nach der Startverzögerung von **alertmanager-2** neu, die du gerade abgewartet hast. Prüfe, ob beide 2 von 2 Peers sehen. Dann mach dasselbe mit **alertmanager-1**: Füge `--dispatch.start-delay={{delay}}` hinzu und drücke **Neu starten**.'
   - en: Both Alertmanagers now run with the flag.
     de: Beide Alertmanager laufen jetzt mit dem Flag.
   - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."

@@ -179,16 +179,16 @@ texts:
     fr: alertmanager-2 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     fr: alertmanager-1 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. In this lab, that is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
-    fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. Dans ce lab, c'est plus long que le temps entre deux AppDown. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. No notification may arrive in the next {{quiet}}.
+    fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. Cela suffit, car Prometheus envoie ici AppDown toutes les {{slow}}. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     fr: AppDown est revenue pendant le délai de démarrage, donc alertmanager-2 retient PageSlow.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever Alertmanager was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
-  - en: "First look at **alertmanager-2**: its start delay must be over, and both Alertmanagers must see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**."
-    fr: "Regardez d'abord **alertmanager-2** : son délai de démarrage doit être écoulé, et les deux Alertmanagers doivent voir 2 pairs sur 2. Faites ensuite de même avec **alertmanager-1** : ajoutez `--dispatch.start-delay={{delay}}` et appuyez sur **Redémarrer**."
+  - en: 'Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
+    fr: 'Ne redémarrez le suivant qu''après le délai de démarrage d''**alertmanager-2**, que vous venez d''attendre. Vérifiez que les deux voient 2 pairs sur 2. Faites ensuite de même avec **alertmanager-1** : ajoutez `--dispatch.start-delay={{delay}}` et appuyez sur **Redémarrer**.'
   - en: Both Alertmanagers now run with the flag.
     fr: Les deux Alertmanagers tournent maintenant avec l'option.
   - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."

@@ -49,8 +49,8 @@ texts:
     de: Wähle **alertmanager-2** aus, öffne *Silences* und klicke auf *Neue Silence…*. Der Matcher ist `alertname="AppDown"`.
   - en: Restore the link
     de: Die Verbindung wiederherstellen
-  - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. What does each side learn from the other?
-    de: Die Silence ist auf der einen Seite, und die andere hat schon benachrichtigt. Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Was erfährt jede Seite von der anderen?
+  - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
+    de: Die Silence ist auf der einen Seite, und die andere hat schon benachrichtigt. Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Beobachte die Silences auf beiden Karten und das Telefon.
   - en: What alertmanager-1 learns
     de: Was alertmanager-1 erfährt
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.

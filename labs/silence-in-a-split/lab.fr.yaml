@@ -49,8 +49,8 @@ texts:
     fr: Sélectionnez **alertmanager-2**, ouvrez *Silences* et cliquez sur *Nouveau silence…*. Le critère est `alertname="AppDown"`.
   - en: Restore the link
     fr: Rétablir la liaison
-  - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. What does each side learn from the other?
-    fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Qu'apprend chaque côté de l'autre ?
+  - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
+    fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Observez les silences sur les deux cartes, et le téléphone.
   - en: What alertmanager-1 learns
     fr: Ce qu'apprend alertmanager-1
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.

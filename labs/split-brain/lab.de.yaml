@@ -93,14 +93,14 @@ texts:
     de: Eine Kollegin schlägt einen dritten Alertmanager vor, damit bei einer Trennung immer eine Seite die Mehrheit hat.
   - en: Would it help?
     de: Würde er helfen?
-  - en: Would a third Alertmanager have prevented the duplicate?
-    de: Hätte ein dritter Alertmanager das Duplikat verhindert?
-  - en: Yes, two of three would have outvoted the other one
-    de: Ja, zwei von drei hätten den anderen überstimmt
-  - en: No, and there could even be three notifications
-    de: Nein, es könnten sogar drei Benachrichtigungen kommen
-  - en: Yes, if it ran in a third data center
-    de: Ja, in einem dritten Rechenzentrum
+  - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
+    de: Einer von drei Alertmanagern ist von den anderen beiden getrennt. Verhindert die Mehrheit das Duplikat?
+  - en: Yes, two of three outvote the other one
+    de: Ja, zwei von drei überstimmen den anderen
+  - en: No, each side of the split notifies
+    de: Nein, jede Seite der Trennung benachrichtigt
+  - en: Yes, if each runs in its own data center
+    de: Ja, wenn jeder in einem eigenen Rechenzentrum läuft
   - en: That works where the members elect a leader. Alertmanagers do not vote.
     de: Das funktioniert, wo die Mitglieder einen Leader wählen. Alertmanager stimmen nicht ab.
   - en: An Alertmanager that cannot reach its peers sends its own notifications, wherever it runs.

@@ -93,14 +93,14 @@ texts:
     fr: Une collègue propose d'ajouter un troisième Alertmanager, pour qu'un côté ait toujours la majorité en cas de coupure.
   - en: Would it help?
     fr: Est-ce que cela aiderait ?
-  - en: Would a third Alertmanager have prevented the duplicate?
-    fr: Un troisième Alertmanager aurait-il évité le doublon ?
-  - en: Yes, two of three would have outvoted the other one
-    fr: Oui, deux sur trois auraient mis l'autre en minorité
-  - en: No, and there could even be three notifications
-    fr: Non, il pourrait même y avoir trois notifications
-  - en: Yes, if it ran in a third data center
-    fr: Oui, dans un troisième centre de données
+  - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
+    fr: Un des trois Alertmanagers est coupé des deux autres. La majorité évite-t-elle le doublon ?
+  - en: Yes, two of three outvote the other one
+    fr: Oui, deux sur trois mettent l'autre en minorité
+  - en: No, each side of the split notifies
+    fr: Non, chaque côté de la coupure notifie
+  - en: Yes, if each runs in its own data center
+    fr: Oui, si chacun tourne dans son propre centre de données
   - en: That works where the members elect a leader. Alertmanagers do not vote.
     fr: Cela marche quand les membres élisent un chef. Les Alertmanagers ne votent pas.
   - en: An Alertmanager that cannot reach its peers sends its own notifications, wherever it runs.

@@ -151,8 +151,8 @@ texts:
     de: Richtig. Ein Paar hilft nicht, wenn beide Server während desselben Ausfalls neu starten.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     de: Frag bei jedem Plan, auf welchem Server diese zehn Minuten noch warten, wenn der Speicher zurückkommt.
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare these three on **prometheus-1**. The lag is the time of its newest sample minus that of the newest sample it has sent. Pending samples are those in its send queue, which has a fixed size.
-    de: Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Vergleiche diese drei auf **prometheus-1**. Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten. Wartende Messwerte stehen in seiner Warteschlange, die eine feste Größe hat.
+  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
+    de: Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Vergleiche die drei Diagramme von **prometheus-1** unter dem Bild. Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten. „Wartende Messwerte“ (`Pending samples`) stehen in seiner Warteschlange, die eine feste Größe hat.
   - en: Which one keeps growing during an outage of an hour?
     de: Welche wächst bei einem Ausfall von einer Stunde immer weiter?
   - en: Lag in seconds

@@ -151,8 +151,8 @@ texts:
     fr: Exact. Une paire n'aide pas si les deux serveurs redémarrent pendant la même panne.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     fr: Pour chaque plan, demandez-vous sur quel serveur ces dix minutes attendent encore au retour du stockage.
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare these three on **prometheus-1**. The lag is the time of its newest sample minus that of the newest sample it has sent. Pending samples are those in its send queue, which has a fixed size.
-    fr: "Personne n'a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Comparez ces trois-là sur **prometheus-1**. Le retard est l'heure de son dernier échantillon moins celle du dernier envoyé. Les échantillons en attente sont dans sa file d'envoi, de taille fixe."
+  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
+    fr: 'Personne n''a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Comparez les trois graphiques de **prometheus-1** sous l’image. Le retard est l''heure de son dernier échantillon moins celle du dernier envoyé. Les « Échantillons en attente » (`Pending samples`) sont dans sa file d''envoi, de taille fixe.'
   - en: Which one keeps growing during an outage of an hour?
     fr: Laquelle ne cesse de croître pendant une panne d'une heure ?
   - en: Lag in seconds

@@ -43,8 +43,8 @@ texts:
     de: Seit dem Neuladen hat keine Regel angefangen zu feuern.
   - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
     de: Eine Regel feuert wegen app, die nicht zur Überwachung gehört. Beschränke sie auf job="ha" und lade neu.
-  - en: A rule fires although nothing is broken. Check its comparison, and reload.
-    de: Eine Regel feuert, obwohl nichts kaputt ist. Prüfe ihren Vergleich und lade neu.
+  - en: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
+    de: Eine Regel feuert, obwohl nichts kaputt ist. Die Seite „Alarme“ von prometheus-1 nennt sie. Prüfe ihren Vergleich und lade neu.
   - en: At least one rule still has the old expression. Complete it, and reload.
     de: Mindestens eine Regel hat noch den alten Ausdruck. Ersetze ihn und lade neu.
   - en: A rule fired although nothing is broken. Check its expression, and reload.
@@ -221,8 +221,18 @@ texts:
     de: Du hast die Verbindung wiederhergestellt, bevor die Alertmanager die Trennung bemerkt haben. Trenne sie noch einmal und lass sie getrennt.
   - en: No new alert fires
     de: Kein neuer Alarm feuert
-  - en: "When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.\n\nReplace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.\n\n**app** is switched off on purpose. The rules are not about it, so they must not fire."
-    de: "Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, aber ihre Ausdrücke sind nie wahr.\n\nErsetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.\n\n**app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern."
+  - en: |-
+      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
+
+      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
+
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
+    de: |-
+      Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, aber ihre Ausdrücke sind nie wahr.
+
+      Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.
+
+      **app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern. Eine Kopie des Clusters testet ProgramDown und ClusterTooSmall.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     de: Eine Regel hat gefeuert, obwohl nichts kaputt ist. Zeigt die Seite „Alarme“ sie noch, korrigiere sie und lade neu.
   - en: Your rules report failures in a copy of the cluster
@@ -231,3 +241,7 @@ texts:
     de: Deine Regeln haben beide Ausfälle gemeldet.
   - en: prometheus-2 reported the loss of its peer.
     de: prometheus-2 hat den Verlust seines Peers gemeldet.
+  - en: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
+    de: changes() feuert auch nach einem korrekten Update beider und endet, während sie noch verschieden sind. Zähle stattdessen die verschiedenen Hashes.
+  - en: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
+    de: TooFewAddresses muss auch feuern, wenn ein Prometheus gar keinen Alertmanager kennt.

@@ -43,8 +43,8 @@ texts:
     fr: Aucune règle ne s'est déclenchée depuis le rechargement.
   - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
     fr: Une règle se déclenche pour app, qui ne fait pas partie de la surveillance. Limitez-la à job="ha" et rechargez.
-  - en: A rule fires although nothing is broken. Check its comparison, and reload.
-    fr: Une règle se déclenche alors que rien n'est en panne. Vérifiez sa comparaison et rechargez.
+  - en: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
+    fr: Une règle se déclenche alors que rien n'est en panne. La page « Alertes » de prometheus-1 la nomme. Vérifiez sa comparaison et rechargez.
   - en: At least one rule still has the old expression. Complete it, and reload.
     fr: Au moins une règle a encore l'ancienne expression. Remplacez-la et rechargez.
   - en: A rule fired although nothing is broken. Check its expression, and reload.
@@ -221,8 +221,18 @@ texts:
     fr: Vous avez rétabli la liaison avant que les Alertmanagers remarquent la coupure. Coupez-la de nouveau et laissez-la coupée.
   - en: No new alert fires
     fr: Aucune nouvelle alerte
-  - en: "When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.\n\nReplace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.\n\n**app** is switched off on purpose. The rules are not about it, so they must not fire."
-    fr: "Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, mais leurs expressions ne sont jamais vraies.\n\nRemplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.\n\n**app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher."
+  - en: |-
+      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
+
+      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
+
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
+    fr: |-
+      Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, mais leurs expressions ne sont jamais vraies.
+
+      Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.
+
+      **app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher. Une copie du cluster teste ProgramDown et ClusterTooSmall.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     fr: Une règle s'est déclenchée alors que rien n'est en panne. Si la page « Alertes » la montre encore, corrigez-la et rechargez.
   - en: Your rules report failures in a copy of the cluster
@@ -231,3 +241,7 @@ texts:
     fr: Vos règles ont signalé les deux pannes.
   - en: prometheus-2 reported the loss of its peer.
     fr: prometheus-2 a signalé la perte de son pair.
+  - en: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
+    fr: changes() se déclenche aussi après une mise à jour correcte des deux, et cesse alors qu'ils diffèrent encore. Comptez plutôt les hashs différents.
+  - en: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
+    fr: TooFewAddresses doit aussi se déclencher quand un Prometheus ne connaît aucun Alertmanager.

@@ -189,8 +189,18 @@ texts:
     de: Ja. In unseren Tests war die längste Lücke nach dem Absturz eines Alertmanagers etwas länger als zwei Abstände. Drei lassen eine Reserve.
   - en: Some more heartbeats, then a “resolved” notification
     de: Noch ein paar Heartbeats, dann eine Benachrichtigung „resolved“
-  - en: "You will break this monitoring in two ways. What does the webhook receive then?\n\n- Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.\n- Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.\n- Alertmanager flushes the group every {{beat}}. It reports a change at the next flush."
-    de: "Du wirst dieses Monitoring auf zwei Arten kaputt machen. Was bekommt der Webhook dann?\n\n- Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.\n- Alertmanager hält einen Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.\n- Alertmanager flusht die Gruppe alle {{beat}}. Eine Änderung meldet er beim nächsten Flush."
+  - en: |-
+      You will break this monitoring in two ways. What does the webhook receive then?
+
+      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
+    de: |-
+      Du wirst dieses Monitoring auf zwei Arten kaputt machen. Was bekommt der Webhook dann?
+
+      - Prometheus schickt einen feuernden Alarm bei der ersten Auswertung nach {{resend}} noch einmal. Das ist das *Resend-Delay*.
+      - Alertmanager hält einen Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.
+      - Alertmanager flusht die Gruppe alle {{beat}}. Eine Änderung meldet er beim nächsten Flush.
   - en: Heartbeats keep arriving. The other Prometheus has the same rule, so one is enough.
     de: Die Heartbeats kommen weiter an. Der andere Prometheus hat dieselbe Regel, also genügt einer.
   - en: You stopped both Prometheus servers, so nobody sends the alert. Start one of them.
@@ -201,5 +211,7 @@ texts:
     de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Version 3.5. Ab 3.12 entfällt diese Wartezeit.
-  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
-    de: "{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Die ganze Lücke ist länger, denn sie begann beim Heartbeat davor."
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before.'
+    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Für die ganze Lücke vergleiche auf dem Telefon seine Zeit mit der des Heartbeats davor.'
+  - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
+    de: Ein Alertmanager, der normal stoppt, sagt es seinem Peer, also ist das kein Absturz. Klick auf „Schritt wiederholen“ und nimm „Abschießen“.

@@ -189,8 +189,18 @@ texts:
     fr: Oui. Dans nos essais, le plus long écart après le plantage d'un Alertmanager dépassait un peu deux intervalles. Trois laissent une marge.
   - en: Some more heartbeats, then a “resolved” notification
     fr: Encore quelques signaux, puis une notification « resolved »
-  - en: "You will break this monitoring in two ways. What does the webhook receive then?\n\n- Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.\n- Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.\n- Alertmanager flushes the group every {{beat}}. It reports a change at the next flush."
-    fr: "Vous allez casser cette supervision de deux façons. Que reçoit alors le webhook ?\n\n- Prometheus renvoie une alerte active toutes les {{resend}}. C'est le *délai de renvoi*.\n- Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée. Cela fait quatre délais de renvoi.\n- Alertmanager fait un flush du groupe toutes les {{beat}}. Il signale un changement au flush suivant."
+  - en: |-
+      You will break this monitoring in two ways. What does the webhook receive then?
+
+      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
+    fr: |-
+      Vous allez casser cette supervision de deux façons. Que reçoit alors le webhook ?
+
+      - Prometheus renvoie une alerte active à la première évaluation après {{resend}}. C'est le *délai de renvoi*.
+      - Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée. Cela fait quatre délais de renvoi.
+      - Alertmanager fait un flush du groupe toutes les {{beat}}. Il signale un changement au flush suivant.
   - en: Heartbeats keep arriving. The other Prometheus has the same rule, so one is enough.
     fr: Le signal de vie continue d'arriver. L'autre Prometheus a la même règle, un seul suffit donc.
   - en: You stopped both Prometheus servers, so nobody sends the alert. Start one of them.
@@ -201,5 +211,7 @@ texts:
     fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a la version 3.5. À partir de 3.12, cette attente disparaît.
-  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The whole gap is longer, because it began at the heartbeat before."
-    fr: "{{from}} a envoyé le signal suivant {{elapsed}} après la disparition de son pair. L'écart total est plus long, car il a commencé au signal précédent."
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before.'
+    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après la disparition de son pair. Pour l''écart total, comparez son heure sur le téléphone à celle du signal précédent.'
+  - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
+    fr: Un Alertmanager qui s'arrête normalement prévient son pair, ce n'est donc pas un plantage. Cliquez sur « Recommencer cette étape » et utilisez « Tuer ».

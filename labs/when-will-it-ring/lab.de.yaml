@@ -77,8 +77,8 @@ texts:
     de: Ändere nichts. Beide Apps bleiben gestoppt, und es kommt kein neuer Alarm. Beobachte, wann die Erinnerung kommt.
   - en: The reminder arrives
     de: Die Erinnerung kommt an
-  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
-    de: Die Erinnerung kam nach {{elapsed}}. Fällig war sie nach {{repeat}}, aber Alertmanager kann nicht in jedem Moment senden.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
+    de: Die Erinnerung kam nach {{elapsed}}. Fällig war sie nach {{repeat}}, und dann wartete sie, bis Alertmanager die Gruppe wieder ansah.
   - en: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.
     de: Eine App läuft wieder. Wenn keine Erinnerung kommt, klick auf „Schritt wiederholen“ und ändere nichts.
   - en: No reminder has arrived. Press “Try this step again” and change nothing.

@@ -77,8 +77,8 @@ texts:
     fr: Ne changez rien. Les deux applications restent arrêtées, et aucune nouvelle alerte n'arrive. Observez quand vient le rappel.
   - en: The reminder arrives
     fr: Le rappel arrive
-  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
-    fr: Le rappel est arrivé après {{elapsed}}. Il était dû après {{repeat}}, mais Alertmanager ne peut pas envoyer à tout moment.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
+    fr: Le rappel est arrivé après {{elapsed}}. Il était dû après {{repeat}}, puis a attendu qu'Alertmanager examine de nouveau le groupe.
   - en: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.
     fr: Une application tourne de nouveau. Si aucun rappel n'arrive, cliquez sur « Recommencer cette étape » et ne changez rien.
   - en: No reminder has arrived. Press “Try this step again” and change nothing.

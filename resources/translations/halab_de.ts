@@ -141,6 +141,10 @@
         <source>waits for its group</source>
         <translation>wartet auf die Gruppe</translation>
     </message>
+    <message>
+        <source>sends nothing more</source>
+        <translation>sendet nichts mehr</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -1748,10 +1752,6 @@
         <translation>Flush um %1, noch nicht entschieden</translation>
     </message>
     <message>
-        <source>Stopped before it decided</source>
-        <translation>Gestoppt, bevor er entschieden hat</translation>
-    </message>
-    <message>
         <source>logged here at %1, after sending</source>
         <translation>hier eingetragen um %1, nach dem Senden</translation>
     </message>
@@ -1866,6 +1866,10 @@
     <message>
         <source>Does not wait for its peers</source>
         <translation>Wartet nicht auf seine Peers</translation>
+    </message>
+    <message>
+        <source>The program ended before it decided</source>
+        <translation>Das Programm endete vor der Entscheidung</translation>
     </message>
 </context>
 <context>
@@ -2209,10 +2213,6 @@
         <translation>Verwende für alle Alertmanager dieselbe Datei.</translation>
     </message>
     <message>
-        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
-        <translation>Der Empfänger %1 läuft auf einer Maschine, die ausfällt. %2 versucht, ihn zu benachrichtigen, und bekommt keine Antwort.</translation>
-    </message>
-    <message>
         <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
         <translation>Betreibe diesen Dienst auf jeder Maschine, und lass jeden Alertmanager seinen eigenen nutzen. Oder betreibe ihn getrennt vom Monitoring.</translation>
     </message>
@@ -2411,10 +2411,6 @@
     <message>
         <source>Tried with this change (%1): it is not enough. %2</source>
         <translation>Mit dieser Änderung ausprobiert (%1): Sie reicht nicht. %2</translation>
-    </message>
-    <message>
-        <source>Whether somebody learns of a failure, because not all rules were read.</source>
-        <translation>Ob jemand von einem Ausfall erfährt, denn es wurden nicht alle Regeln gelesen.</translation>
     </message>
     <message>
         <source>The drill ended before it had looked for all causes.</source>
@@ -2630,10 +2626,6 @@
     <message>
         <source>%1 of other jobs</source>
         <translation>%1 anderer Jobs</translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
-        <translation>%1 vertritt %2. Er beantwortet Scrapes, bis du ihn stoppst, ohne die echten Metriken.</translation>
     </message>
     <message>
         <source>It is not known which server “%1” is. Here it leads to %2.</source>
@@ -2870,10 +2862,6 @@
     <message>
         <source>It is not known where the data is kept.</source>
         <translation>Es ist nicht bekannt, wo die Daten liegen.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
-        <translation>HA Lab prüft nicht, ob andere die Passwörter und Zertifikate für diesen Server haben.</translation>
     </message>
     <message>
         <source>It is not known whether the pods are kept apart and protected from eviction.</source>
@@ -4239,10 +4227,6 @@
         <translation>Sein Image wird aus %1 gebaut, das nicht unter den Dateien ist.</translation>
     </message>
     <message>
-        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
-        <translation>Das Chart macht prometheus.yml und die Regeldateien aus vielen Werten. HA Lab setzt sie nicht zusammen. Prüf die Ausgabe von helm template.</translation>
-    </message>
-    <message>
         <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
         <translation>HA Lab nimmt die Vorgaben von kube-prometheus-stack 88.5.3. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
     </message>
@@ -4275,10 +4259,6 @@
         <translation>Diese Kustomization wurde nicht angewendet. HA Lab wendet %1 davon an, %2 Ebenen tief, auf %3 Objekte.</translation>
     </message>
     <message>
-        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
-        <translation>HA Lab wendet %1 nicht an. Prüf die Ausgabe von kustomize build.</translation>
-    </message>
-    <message>
         <source>%1 is not among the files.</source>
         <translation>%1 ist nicht unter den Dateien.</translation>
     </message>
@@ -4301,10 +4281,6 @@
     <message>
         <source>The values in %1 are not YAML.</source>
         <translation>Die Werte in %1 sind kein YAML.</translation>
-    </message>
-    <message>
-        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
-        <translation>Die Einstellung %1 wird nicht angewendet. HA Lab liest nur einfache Schlüssel mit einem Wert.</translation>
     </message>
     <message>
         <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
@@ -4391,10 +4367,6 @@
         <translation>HA Lab liest diese Art von Policy nicht. Sie kann Gossip oder Alarme blockieren.</translation>
     </message>
     <message>
-        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
-        <translation>HA Lab beurteilt, ob diese Policy Gossip durchlässt, aber nicht Alarme oder Benachrichtigungen.</translation>
-    </message>
-    <message>
         <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
         <translation>Die Dateien zeigen nicht, ob diese Policy Gossip, Alarme und Benachrichtigungen durchlässt.</translation>
     </message>
@@ -4469,10 +4441,6 @@
     <message>
         <source>HA Lab reads only the first %1 variables of this file.</source>
         <translation>HA Lab liest nur die ersten %1 Variablen dieser Datei.</translation>
-    </message>
-    <message>
-        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
-        <translation>Das ist eine andere Variante der Server in %1 und wird deshalb weggelassen. Um sie zu wählen, nenn nur ihre Dateien.</translation>
     </message>
     <message>
         <source>This file could not be read: %1.</source>
@@ -4586,20 +4554,12 @@
         <translation>Diese Alarme nehmen dieselben Wege und wurden darum nicht ausgelöst: %1.</translation>
     </message>
     <message>
-        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
-        <translation>Das „for“ dieser Alarme wurde auf 2 Minuten verkürzt: %1.</translation>
-    </message>
-    <message>
         <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
         <translation>Für diese Alarme ist kein Target bekannt, darum sehen alle Server mit der Regel ihre Ursache: %1.</translation>
     </message>
     <message>
         <source>These alerts got labels that your routes ask for: %1.</source>
         <translation>Diese Alarme bekamen Labels, nach denen deine Routen fragen: %1.</translation>
-    </message>
-    <message>
-        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
-        <translation>Jeder Lauf beginnt am Donnerstag, dem 1. Januar 2026, um 00:00 UTC.</translation>
     </message>
     <message>
         <source>A drill needs a Prometheus and an Alertmanager.</source>
@@ -4682,10 +4642,6 @@
         <translation>niemand wurde benachrichtigt, obwohl diese Alarme ausgelöst wurden: %1</translation>
     </message>
     <message>
-        <source>Nobody is notified when %1.</source>
-        <translation>Niemand erfährt davon: %1.</translation>
-    </message>
-    <message>
         <source>the failure ends</source>
         <translation>der Ausfall endet</translation>
     </message>
@@ -4753,24 +4709,12 @@
         <translation>Bisher hat kein Ausfall eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
     </message>
     <message>
-        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
-        <translation>Kein ausprobierter Ausfall und kein Paar von Ausfällen hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
-    </message>
-    <message>
-        <source>No failure that was tried broke a promise that a configuration can keep.</source>
-        <translation>Kein ausprobierter Ausfall hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
-    </message>
-    <message>
         <source>No failure was tried, and no promise counts as kept.</source>
         <translation>Kein Ausfall wurde ausprobiert, und keine Zusage gilt als gehalten.</translation>
     </message>
     <message>
         <source>The worst delay found is %1.</source>
         <translation>Die größte gefundene Verspätung ist %1.</translation>
-    </message>
-    <message>
-        <source>Each alert reaches each receiver that gets it without the failure.</source>
-        <translation>Jeder Alarm erreicht jeden Empfänger, der ihn ohne den Ausfall bekommt.</translation>
     </message>
     <message>
         <source>The failure delays no alert by more than the limit.</source>
@@ -6960,10 +6904,6 @@
         <translation>%1 hat sofort gesendet, und %2 hat erst %3 gewartet, bis er an der Reihe war.</translation>
     </message>
     <message>
-        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
-        <translation>%1 läuft wieder, also zählt der Stopp nicht. Stoppe ihn und lass ihn gestoppt.</translation>
-    </message>
-    <message>
         <source>The translation of this lab has a mistake, so you see the English text: %1</source>
         <translation>Die Übersetzung dieses Labs hat einen Fehler, darum siehst du den englischen Text: %1</translation>
     </message>
@@ -8778,6 +8718,615 @@
         <source>%1, tries again</source>
         <comment>not confirmed by webhook</comment>
         <translation>%1, versucht es wieder</translation>
+    </message>
+    <message>
+        <source>%1 needs the metrics of the job %2, whose only exporter runs on %3.</source>
+        <translation>%1 braucht die Metriken des Jobs %2, dessen einziger Exporter auf %3 läuft.</translation>
+    </message>
+    <message>
+        <source>Run the exporter on each machine, and let each Prometheus scrape its own.</source>
+        <translation>Betreibe den Exporter auf jeder Maschine, und lass jeden Prometheus seinen eigenen scrapen.</translation>
+    </message>
+    <message>
+        <source>After a restart, %1 is pending for its whole “for” of %2. The next server restarts before that, so the alert expires.</source>
+        <translation>Nach einem Neustart ist %1 für sein ganzes „for“ von %2 pending. Der nächste Server startet vorher neu, also läuft der Alarm ab.</translation>
+    </message>
+    <message>
+        <source>Wait %1 between the restarts. Or keep the data on a volume and lower --rules.alert.for-grace-period to %1 or less.</source>
+        <translation>Warte %1 zwischen den Neustarts. Oder leg die Daten auf ein Volume und senke --rules.alert.for-grace-period auf höchstens %1.</translation>
+    </message>
+    <message>
+        <source>Only %1 can fire %2. %3 has other jobs, so it is no replica.</source>
+        <translation>Nur %1 kann %2 feuern. %3 hat andere Jobs, ist also kein Replikat.</translation>
+    </message>
+    <message>
+        <source>Run a replica of %1 on another machine.</source>
+        <translation>Betreibe ein Replikat von %1 auf einer anderen Maschine.</translation>
+    </message>
+    <message>
+        <source>The proxy for the receiver %1 runs on %3. %2 tries to notify through it, and gets no answer.</source>
+        <translation>Der Proxy für den Empfänger %1 läuft auf %3. %2 versucht, über ihn zu benachrichtigen, und bekommt keine Antwort.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 runs on %3. %2 tries to notify it, and gets no answer.</source>
+        <translation>Der Empfänger %1 läuft auf %3. %2 versucht, ihn zu benachrichtigen, und bekommt keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Run a second Alertmanager on another machine. It notifies when the first one cannot.</source>
+        <translation>Betreibe einen zweiten Alertmanager auf einer anderen Maschine. Er benachrichtigt, wenn der erste es nicht kann.</translation>
+    </message>
+    <message>
+        <source>The peers are listed. Publish or open the gossip port for TCP and UDP, and advertise an address that the peers can reach.</source>
+        <translation>Die Peers sind eingetragen. Veröffentliche oder öffne den Gossip-Port für TCP und UDP, und gib eine Adresse bekannt, die die Peers erreichen.</translation>
+    </message>
+    <message>
+        <source>A receiver cannot be reached. The other results assume that it can.</source>
+        <translation>Ein Empfänger ist nicht erreichbar. Die anderen Ergebnisse nehmen an, dass er es ist.</translation>
+    </message>
+    <message>
+        <source>An alert is always inhibited.</source>
+        <translation>Ein Alarm wird immer unterdrückt.</translation>
+    </message>
+    <message>
+        <source>An alert is never sent.</source>
+        <translation>Ein Alarm wird nie gesendet.</translation>
+    </message>
+    <message>
+        <source>Time intervals keep an alert from its receiver.</source>
+        <translation>Zeitintervalle halten einen Alarm von seinem Empfänger fern.</translation>
+    </message>
+    <message>
+        <source>A rule file is not loaded.</source>
+        <translation>Eine Regeldatei wird nicht geladen.</translation>
+    </message>
+    <message>
+        <source>A rule is not loaded.</source>
+        <translation>Eine Regel wird nicht geladen.</translation>
+    </message>
+    <message>
+        <source>An alert cannot fire.</source>
+        <translation>Ein Alarm kann nicht feuern.</translation>
+    </message>
+    <message>
+        <source>A receiver never gets an alert.</source>
+        <translation>Ein Empfänger bekommt nie einen Alarm.</translation>
+    </message>
+    <message numerus="yes">
+        <source>halab check lists %n more case.|halab check lists %n more cases.</source>
+        <translation>
+            <numerusform>halab check nennt %n weiteren Fall.</numerusform>
+            <numerusform>halab check nennt %n weitere Fälle.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the template. halab test notifications shows its result.</source>
+        <translation>Berichtige die Vorlage. halab test notifications zeigt ihr Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Correct the address of the receiver.</source>
+        <translation>Berichtige die Adresse des Empfängers.</translation>
+    </message>
+    <message>
+        <source>The receiver %2 never gets %1.</source>
+        <translation>Der Empfänger %2 bekommt %1 nie.</translation>
+    </message>
+    <message>
+        <source>Urgent alerts end at a receiver without an integration.</source>
+        <translation>Dringende Alarme enden bei einem Empfänger ohne Integration.</translation>
+    </message>
+    <message>
+        <source>Add an integration. If the receiver is meant to discard alerts, call it null.</source>
+        <translation>Füge eine Integration hinzu. Soll der Empfänger Alarme verwerfen, nenn ihn null.</translation>
+    </message>
+    <message>
+        <source>localhost is Alertmanager&apos;s own container</source>
+        <translation>localhost ist der Container des Alertmanagers selbst</translation>
+    </message>
+    <message>
+        <source>an alert that always fires may inhibit it</source>
+        <translation>ein Alarm, der immer feuert, könnte ihn unterdrücken</translation>
+    </message>
+    <message>
+        <source>No Alertmanager receives %1.</source>
+        <translation>Kein Alertmanager bekommt %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire</source>
+        <translation>%1 kann nicht feuern</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration yet.</source>
+        <translation>Noch hat kein Empfänger eine Integration.</translation>
+    </message>
+    <message>
+        <source>No test alert arrived, which may be due to the simulation. Try halab test notifications.</source>
+        <translation>Kein Testalarm kam an, was an der Simulation liegen kann. Probier halab test notifications.</translation>
+    </message>
+    <message>
+        <source>The results leave out the deliveries that are marked “not judged”.</source>
+        <translation>Die Ergebnisse lassen die Zustellungen aus, die mit „nicht beurteilt“ markiert sind.</translation>
+    </message>
+    <message>
+        <source>Whether somebody learns of a failure, because not all rules were read, or not all monitors understood.</source>
+        <translation>Ob jemand von einem Ausfall erfährt, denn es wurden nicht alle Regeln gelesen oder nicht alle Monitore verstanden.</translation>
+    </message>
+    <message>
+        <source>These files hold %1 deployments. This drill is of %2.</source>
+        <translation>Diese Dateien enthalten %1 Deployments. Dieser Ausfalltest prüft %2.</translation>
+    </message>
+    <message>
+        <source>Another one: %1</source>
+        <translation>Ein weiteres: %1</translation>
+    </message>
+    <message>
+        <source>Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later.</source>
+        <translation>Nur Prometheus 1 hat -alertmanager.url. Der Ausfalltest braucht Version 2 oder neuer.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1.</source>
+        <translation>Kein Empfänger hat eine Integration, also benachrichtigen diese Dateien niemanden. Der Ausfalltest ergänzt einen Stellvertreter-Webhook bei: %1.</translation>
+    </message>
+    <message>
+        <source>No alerting rule was read that the drill can fire. It uses a stand-in alert for each route.</source>
+        <translation>Es wurde keine Alarmregel gelesen, die der Ausfalltest auslösen kann. Er nimmt für jede Route einen Stellvertreter-Alarm.</translation>
+    </message>
+    <message>
+        <source>The Secret of Alertmanager was not read. The drill takes only the AlertmanagerConfig resources.</source>
+        <translation>Das Secret des Alertmanagers wurde nicht gelesen. Der Ausfalltest nimmt nur die AlertmanagerConfig-Ressourcen.</translation>
+    </message>
+    <message>
+        <source>No configuration is mounted for Prometheus. The drill takes the example file of its image.</source>
+        <translation>Für Prometheus ist keine Konfiguration eingehängt. Der Ausfalltest nimmt die Beispieldatei aus dessen Image.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read. The drill assumes that it is made from %2.</source>
+        <translation>Die Konfiguration von %1 wurde nicht gelesen. Der Ausfalltest nimmt an, dass sie aus %2 erzeugt wird.</translation>
+    </message>
+    <message>
+        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a stand-in, with the default intervals.</source>
+        <translation>Die Konfiguration des Alertmanagers wurde nicht gelesen. Der Ausfalltest sendet alle Alarme mit den Standardintervallen an einen Stellvertreter.</translation>
+    </message>
+    <message>
+        <source>The routes are stand-ins.</source>
+        <translation>Die Routen sind Stellvertreter.</translation>
+    </message>
+    <message>
+        <source>No file says what is installed for %1. The drill assumes: %2.</source>
+        <translation>Keine Datei sagt, was für %1 installiert ist. Der Ausfalltest nimmt an: %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not work until these are filled in: %2. The drill uses stand-in values.</source>
+        <translation>%1 funktioniert erst, wenn diese Werte eingetragen sind: %2. Der Ausfalltest nimmt Ersatzwerte.</translation>
+    </message>
+    <message>
+        <source>The heartbeat %1 is sent only every %2, so nobody misses it in time.</source>
+        <translation>Der Heartbeat %1 wird nur alle %2 gesendet, also vermisst ihn niemand rechtzeitig.</translation>
+    </message>
+    <message>
+        <source>Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.</source>
+        <translation>Gib dem Heartbeat eine Route mit group_interval: 1m und repeat_interval: 1m.</translation>
+    </message>
+    <message>
+        <source>%1 loses a peer, but no rule fires for that.</source>
+        <translation>%1 verliert einen Peer, aber dafür feuert keine Regel.</translation>
+    </message>
+    <message>
+        <source>The remote_write of %1 leads back to itself. The drill leaves it out.</source>
+        <translation>Das remote_write von %1 führt zu ihm selbst zurück. Der Ausfalltest lässt es weg.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes, without the real metrics.</source>
+        <translation>%1 vertritt %2. Er beantwortet Scrapes, ohne die echten Metriken.</translation>
+    </message>
+    <message>
+        <source>These templates were not read, and are assumed to exist: %1.</source>
+        <translation>Diese Vorlagen wurden nicht gelesen und gelten als vorhanden: %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus is assumed to have the password or certificate for the Alertmanagers.</source>
+        <translation>Es wird angenommen, dass Prometheus das Passwort oder Zertifikat für die Alertmanager hat.</translation>
+    </message>
+    <message>
+        <source>%1: %2 Here their link is cut.</source>
+        <translation>%1: %2 Hier ist ihre Verbindung getrennt.</translation>
+    </message>
+    <message>
+        <source>There is no deployment %1. These were found: %2.</source>
+        <translation>Es gibt kein Deployment %1. Gefunden wurden: %2.</translation>
+    </message>
+    <message>
+        <source>This is another deployment than %1, so it is left out. To choose it: %2</source>
+        <translation>Das ist ein anderes Deployment als %1 und wird deshalb weggelassen. Um es zu wählen: %2</translation>
+    </message>
+    <message>
+        <source>The alert can take %1, and the trial waits at most %2.</source>
+        <translation>Der Alarm kann %1 brauchen, und der Probelauf wartet höchstens %2.</translation>
+    </message>
+    <message>
+        <source>The trial would have to run %1 without --%2.</source>
+        <translation>Der Probelauf müsste %1 ohne --%2 starten.</translation>
+    </message>
+    <message>
+        <source>The trial would have to change the files of %1.</source>
+        <translation>Der Probelauf müsste die Dateien von %1 ändern.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts with TLS, and the trial has no certificates.</source>
+        <translation>%1 sendet Alarme mit TLS, und der Probelauf hat keine Zertifikate.</translation>
+    </message>
+    <message>
+        <source>%1 is scraped with TLS, and the trial has no certificates.</source>
+        <translation>%1 wird mit TLS gescrapt, und der Probelauf hat keine Zertifikate.</translation>
+    </message>
+    <message>
+        <source>In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname.</source>
+        <translation>Nimm in affinity.podAntiAffinity der %1-Pods requiredDuringSchedulingIgnoredDuringExecution mit topologyKey: kubernetes.io/hostname.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1 for the %1 pods.</source>
+        <translation>Füge für die %1-Pods ein PodDisruptionBudget mit maxUnavailable: 1 hinzu.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set replicas: 2.</source>
+        <translation>Setz in der spec der %1-Ressource replicas: 2.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with replicas: 2.</source>
+        <translation>Betreibe %1 als StatefulSet mit replicas: 2.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with replicas: 2. Name each pod in --cluster.peer, and below alerting in prometheus.yml.</source>
+        <translation>Betreibe %1 als StatefulSet mit replicas: 2. Nenn jeden Pod in --cluster.peer und unter alerting in prometheus.yml.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set storage.volumeClaimTemplate.</source>
+        <translation>Setz in der spec der %1-Ressource storage.volumeClaimTemplate.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with volumeClaimTemplates, and mount the volume at %2.</source>
+        <translation>Betreibe %1 als StatefulSet mit volumeClaimTemplates, und häng das Volume unter %2 ein.</translation>
+    </message>
+    <message>
+        <source>Below volumes of the %1 service, mount a named volume at %2.</source>
+        <translation>Häng in volumes des %1-Dienstes ein benanntes Volume unter %2 ein.</translation>
+    </message>
+    <message>
+        <source>Give it the labels and the namespace that ruleSelector and ruleNamespaceSelector of the %1 resource ask for.</source>
+        <translation>Gib ihr die Labels und den Namespace, die ruleSelector und ruleNamespaceSelector der %1-Ressource verlangen.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, name the Service of all Alertmanagers below alerting.alertmanagers.</source>
+        <translation>Nenn in der spec der %1-Ressource unter alerting.alertmanagers den Service aller Alertmanager.</translation>
+    </message>
+    <message>
+        <source>In the chart&apos;s values, set `%1`.</source>
+        <translation>Setz in den Werten des Charts `%1`.</translation>
+    </message>
+    <message>
+        <source>%1 can never fire. Its `for` is %2, but its series is scraped every %3 and ends %4 after each scrape.</source>
+        <translation>%1 kann nie feuern. Sein `for` ist %2, aber seine Zeitreihe wird alle %3 gescrapt und endet %4 nach jedem Scrape.</translation>
+    </message>
+    <message>
+        <source>No entry of rule_files matches %1, so its alerts never fire.</source>
+        <translation>Kein Eintrag von rule_files passt auf %1, also feuern die Alarme darin nie.</translation>
+    </message>
+    <message>
+        <source>No Prometheus selects the PrometheusRule %1, so its alerts never fire.</source>
+        <translation>Kein Prometheus wählt die PrometheusRule %1 aus, also feuern ihre Alarme nie.</translation>
+    </message>
+    <message>
+        <source>Scrape at least every 2 minutes, or read the series with last_over_time() over two scrape intervals.</source>
+        <translation>Scrape mindestens alle 2 Minuten, oder lies die Zeitreihe mit last_over_time() über zwei Scrape-Intervalle.</translation>
+    </message>
+    <message>
+        <source>Add the file to rule_files.</source>
+        <translation>Trag die Datei in rule_files ein.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether all others have the passwords and certificates for this server.</source>
+        <translation>HA Lab prüft nicht, ob alle anderen die Passwörter und Zertifikate für diesen Server haben.</translation>
+    </message>
+    <message>
+        <source>No route leads to the receiver %1.</source>
+        <translation>Keine Route führt zum Empfänger %1.</translation>
+    </message>
+    <message>
+        <source>No alerting rule in these files reaches the receiver %1.</source>
+        <translation>Keine Alarmregel in diesen Dateien erreicht den Empfänger %1.</translation>
+    </message>
+    <message>
+        <source>%1 always fires, so it always inhibits %2.</source>
+        <translation>%1 feuert immer und unterdrückt %2 deshalb ständig.</translation>
+    </message>
+    <message>
+        <source>The route to the receiver %1 is muted all week.</source>
+        <translation>Die Route zum Empfänger %1 ist die ganze Woche stumm.</translation>
+    </message>
+    <message>
+        <source>Alerts with severity %1, such as %2, reach nobody on %3.</source>
+        <translation>Alarme mit severity %1, etwa %2, erreichen zu diesen Zeiten niemanden: %3.</translation>
+    </message>
+    <message>
+        <source>Alert relabelling always drops %1.</source>
+        <translation>Das Alarm-Relabeling verwirft %1 immer.</translation>
+    </message>
+    <message>
+        <source>Compare the route&apos;s matchers and position with the labels of your rules, or remove the receiver.</source>
+        <translation>Vergleiche Matcher und Position der Route mit den Labels deiner Regeln, oder entferne den Empfänger.</translation>
+    </message>
+    <message>
+        <source>Exclude the heartbeat from source_matchers, or list a label in equal that tells the alerts apart.</source>
+        <translation>Schließ den Heartbeat in source_matchers aus, oder nenn in equal ein Label, das die Alarme unterscheidet.</translation>
+    </message>
+    <message>
+        <source>Change the time intervals, or set continue: true and add a route for the other hours.</source>
+        <translation>Ändere die Zeitintervalle, oder setz continue: true und ergänze eine Route für die übrigen Stunden.</translation>
+    </message>
+    <message>
+        <source>Narrow the drop or keep rule in alert_relabel_configs, or remove the alerting rule.</source>
+        <translation>Lass die drop- oder keep-Regel in alert_relabel_configs weniger verwerfen, oder entferne die Alarmregel.</translation>
+    </message>
+    <message>
+        <source>The template “%1” is not defined.</source>
+        <translation>Die Vorlage „%1“ ist nicht definiert.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 is at localhost, which is Alertmanager&apos;s own container.</source>
+        <translation>Der Empfänger %1 liegt auf localhost, und das ist der Container des Alertmanagers selbst.</translation>
+    </message>
+    <message>
+        <source>Correct the name, or define the template in a file that is listed under templates.</source>
+        <translation>Berichtige den Namen, oder definiere die Vorlage in einer Datei, die unter templates steht.</translation>
+    </message>
+    <message>
+        <source>Use the name of the receiver&apos;s container, or the address of its machine.</source>
+        <translation>Nimm den Containernamen des Empfängers oder die Adresse seiner Maschine.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no scrape job stores the series that it selects.</source>
+        <translation>%1 kann nicht feuern, weil kein Scrape-Job die abgefragten Zeitreihen speichert.</translation>
+    </message>
+    <message>
+        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs.</source>
+        <translation>Vergleiche den Selektor mit job_name und metric_relabel_configs in scrape_configs.</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy blocks the alerts from %1 to %2.</source>
+        <translation>Eine NetworkPolicy blockiert die Alarme von %1 an %2.</translation>
+    </message>
+    <message>
+        <source>Allow TCP port %1 from the Prometheus pods to the Alertmanager pods.</source>
+        <translation>Erlaube den TCP-Port %1 von den Prometheus-Pods zu den Alertmanager-Pods.</translation>
+    </message>
+    <message>
+        <source>%2 requires TLS, but %1 sends its alerts by HTTP.</source>
+        <translation>%2 verlangt TLS, aber %1 sendet seine Alarme per HTTP.</translation>
+    </message>
+    <message>
+        <source>Set scheme: %1 in this entry.</source>
+        <translation>Setz in diesem Eintrag scheme: %1.</translation>
+    </message>
+    <message>
+        <source>%2 requires a login that %1 does not have, so it refuses all alerts.</source>
+        <translation>%2 verlangt Zugangsdaten, die %1 nicht hat, und lehnt deshalb alle Alarme ab.</translation>
+    </message>
+    <message>
+        <source>Give this entry a basic_auth that matches basic_auth_users in the web configuration.</source>
+        <translation>Gib diesem Eintrag ein basic_auth, das zu basic_auth_users in der Web-Konfiguration passt.</translation>
+    </message>
+    <message>
+        <source>Use the name, namespace and port name of the Alertmanagers&apos; Service.</source>
+        <translation>Nimm Namen, Namespace und Portnamen vom Service der Alertmanager.</translation>
+    </message>
+    <message>
+        <source>No file that was read declares the volume %1. Compose refuses an undeclared volume.</source>
+        <translation>Keine gelesene Datei deklariert das Volume %1. Compose lehnt ein nicht deklariertes Volume ab.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of the chart prometheus 29.27, without most of its scrape jobs.</source>
+        <translation>HA Lab nimmt die Standardwerte des Charts prometheus 29.27, ohne die meisten seiner Scrape-Jobs.</translation>
+    </message>
+    <message>
+        <source>This patch matches no object that was read. kustomize refuses a patch that matches nothing.</source>
+        <translation>Dieser Patch passt auf kein gelesenes Objekt. kustomize lehnt einen Patch ab, der auf nichts passt.</translation>
+    </message>
+    <message>
+        <source>Prometheus looks for the Service %1 in the namespace %2, but it is in %3.</source>
+        <translation>Prometheus sucht den Service %1 im Namespace %2, aber er liegt in %3.</translation>
+    </message>
+    <message>
+        <source>The Service %1 has no port named %2, so Prometheus finds no Alertmanager. Its ports: %3.</source>
+        <translation>Der Service %1 hat keinen Port namens %2, also findet Prometheus keinen Alertmanager. Seine Ports: %3.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not notifications, and not always alerts.</source>
+        <translation>HA Lab beurteilt, ob diese Policy Gossip durchlässt. Für Benachrichtigungen prüft es das nicht, für Alarme nicht immer.</translation>
+    </message>
+    <message>
+        <source>%1 also sends alerts. HA Lab does not check its rules, or that it sends to every Alertmanager.</source>
+        <translation>Auch %1 sendet Alarme. HA Lab prüft weder seine Regeln noch, ob er an jeden Alertmanager sendet.</translation>
+    </message>
+    <message>
+        <source>No server uses this configuration, so it is left out. To check it, name this file.</source>
+        <translation>Kein Server nutzt diese Konfiguration, deshalb wird sie weggelassen. Um sie zu prüfen, nenn diese Datei.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Use --render, or pass the rendered files.</source>
+        <translation>HA Lab wendet %1 nicht an. Nimm --render, oder übergib die erzeugten Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 NEVER: %2</source>
+        <translation>%1 NIE: %2</translation>
+    </message>
+    <message>
+        <source>%1 after %3</source>
+        <translation>%1 nach %3</translation>
+    </message>
+    <message>
+        <source>%1 after %3 to %4</source>
+        <translation>%1 nach %3 bis %4</translation>
+    </message>
+    <message>
+        <source>nobody (receiver %1)</source>
+        <translation>niemand (Empfänger %1)</translation>
+    </message>
+    <message>
+        <source>%1 not judged: %2</source>
+        <translation>%1 nicht beurteilt: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule|%n rules</source>
+        <translation>
+            <numerusform>%n Regel</numerusform>
+            <numerusform>%n Regeln</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no severity</source>
+        <translation>ohne severity</translation>
+    </message>
+    <message>
+        <source>any severity</source>
+        <translation>jede severity</translation>
+    </message>
+    <message>
+        <source>muted all week</source>
+        <translation>die ganze Woche stumm</translation>
+    </message>
+    <message>
+        <source>inhibited by an alert that always fires</source>
+        <translation>von einem Alarm unterdrückt, der immer feuert</translation>
+    </message>
+    <message>
+        <source>nothing arrived during the test</source>
+        <translation>während des Tests kam nichts an</translation>
+    </message>
+    <message>
+        <source>Prometheus has no Alertmanager</source>
+        <translation>Prometheus hat keinen Alertmanager</translation>
+    </message>
+    <message>
+        <source>dropped by alert relabelling</source>
+        <translation>vom Alarm-Relabeling verworfen</translation>
+    </message>
+    <message>
+        <source>no test alert could be fired</source>
+        <translation>kein Testalarm ließ sich auslösen</translation>
+    </message>
+    <message>
+        <source>no Alertmanager receives the alert</source>
+        <translation>kein Alertmanager bekommt den Alarm</translation>
+    </message>
+    <message>
+        <source>The “for” of these alerts was shortened to 2 minutes: %1. Restarts of Prometheus are also tried with a real “for” of up to 15 minutes.</source>
+        <translation>Das „for“ dieser Alarme wurde auf 2 Minuten verkürzt: %1. Neustarts von Prometheus werden auch mit einem echten „for“ von bis zu 15 Minuten ausprobiert.</translation>
+    </message>
+    <message>
+        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC. Each route counts as active, unless it is muted all week.</source>
+        <translation>Jeder Lauf beginnt am Donnerstag, dem 1. Januar 2026, um 00:00 UTC. Jede Route gilt als aktiv, wenn sie nicht die ganze Woche stumm ist.</translation>
+    </message>
+    <message>
+        <source>Rules whose metrics no stand-in exports are not evaluated.</source>
+        <translation>Regeln, deren Metriken kein Stellvertreter liefert, werden nicht ausgewertet.</translation>
+    </message>
+    <message>
+        <source>All alerts are lost, such as %1 for the receiver %2.</source>
+        <translation>Alle Alarme gehen verloren, etwa %1 für den Empfänger %2.</translation>
+    </message>
+    <message>
+        <source>Nobody learns that %1.</source>
+        <translation>Niemand erfährt davon: %1.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose all alerts.</source>
+        <translation>Ein Ausfall genügt, um alle Alarme zu verlieren.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose all alerts.</source>
+        <translation>Zwei Ausfälle genügen, um alle Alarme zu verlieren.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose %2 alerts, such as %1.</source>
+        <translation>Ein Ausfall genügt, um %2 Alarme zu verlieren, etwa %1.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose %2 alerts, such as %1.</source>
+        <translation>Zwei Ausfälle genügen, um %2 Alarme zu verlieren, etwa %1.</translation>
+    </message>
+    <message>
+        <source>The drill found nothing that a configuration can prevent.</source>
+        <translation>Der Ausfalltest fand nichts, was eine Konfiguration verhindern kann.</translation>
+    </message>
+    <message>
+        <source>Your alerts arrived in %1 of %2 failures.</source>
+        <translation>Deine Alarme kamen bei %1 von %2 Ausfällen an.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No configuration helps in the other one.|No configuration helps in the other %n.</source>
+        <translation>
+            <numerusform>Beim verbleibenden hilft keine Konfiguration.</numerusform>
+            <numerusform>Bei den übrigen %n hilft keine Konfiguration.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This depends on the following assumptions.</source>
+        <translation>Das hängt von den folgenden Annahmen ab.</translation>
+    </message>
+    <message>
+        <source>Each alert reaches each receiver that your routes send it to.</source>
+        <translation>Jeder Alarm erreicht jeden Empfänger, an den deine Routen ihn senden.</translation>
+    </message>
+    <message>
+        <source>Mon</source>
+        <translation>Mo</translation>
+    </message>
+    <message>
+        <source>Tue</source>
+        <translation>Di</translation>
+    </message>
+    <message>
+        <source>Wed</source>
+        <translation>Mi</translation>
+    </message>
+    <message>
+        <source>Thu</source>
+        <translation>Do</translation>
+    </message>
+    <message>
+        <source>Fri</source>
+        <translation>Fr</translation>
+    </message>
+    <message>
+        <source>Sat</source>
+        <translation>Sa</translation>
+    </message>
+    <message>
+        <source>Sun</source>
+        <translation>So</translation>
+    </message>
+    <message>
+        <source>The export keeps the file at this path.</source>
+        <translation>Der Export legt die Datei unter diesem Pfad ab.</translation>
+    </message>
+    <message>
+        <source>Without it, Helm would add the chart&apos;s value.</source>
+        <translation>Sonst würde Helm den Wert des Charts ergänzen.</translation>
+    </message>
+    <message>
+        <source>With the lab&apos;s short value, a slow target would count as down.</source>
+        <translation>Mit dem kurzen Wert des Labs würde ein langsames Target als down gelten.</translation>
+    </message>
+    <message>
+        <source>The drill makes test alerts fire, so the apps keep running.</source>
+        <translation>Der Ausfalltest lässt Testalarme feuern, deshalb laufen die Apps weiter.</translation>
+    </message>
+    <message>
+        <source>This trial passed.</source>
+        <translation>Dieser Probelauf ist bestanden.</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
+        <translation>%1 läuft wieder, also zählt das nicht. Wiederhole deine Aktion und lass ihn ausgeschaltet.</translation>
     </message>
 </context>
 <context>
@@ -10727,6 +11276,11 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>Why?</source>
         <translation>Warum?</translation>
     </message>
+    <message>
+        <source>%1, this step</source>
+        <comment>a receiver</comment>
+        <translation>%1, dieser Schritt</translation>
+    </message>
 </context>
 <context>
     <name>StepCard</name>
@@ -12287,6 +12841,10 @@ ausgefallen für %2</translation>
         <source>Assumed</source>
         <translation>Angenommen</translation>
     </message>
+    <message>
+        <source>Who gets what when nothing fails</source>
+        <translation>Wer was bekommt, wenn nichts ausfällt</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillPage</name>
@@ -12429,6 +12987,26 @@ ausgefallen für %2</translation>
     <message>
         <source>Copy a link…</source>
         <translation>Link kopieren…</translation>
+    </message>
+    <message>
+        <source>The tab Alerts lists the others.</source>
+        <translation>Die übrigen stehen unter „Alarme“.</translation>
+    </message>
+    <message>
+        <source>Who gets what when nothing fails:</source>
+        <translation>Wer was bekommt, wenn nichts ausfällt:</translation>
+    </message>
+    <message>
+        <source>%1, about %2 left</source>
+        <translation>%1, noch etwa %2</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Who gets what when nothing fails</source>
+        <translation>Wer was bekommt, wenn nichts ausfällt</translation>
     </message>
 </context>
 <context>
@@ -12816,6 +13394,10 @@ ausgefallen für %2</translation>
         <source>The files are tried before they are saved</source>
         <translation>Die Dateien werden vor dem Speichern ausprobiert</translation>
     </message>
+    <message>
+        <source>Do not apply these files. They have a new error: %1</source>
+        <translation>Wende diese Dateien nicht an. Sie haben einen neuen Fehler: %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSettingsForm</name>
@@ -12868,8 +13450,24 @@ ausgefallen für %2</translation>
         <translation>Nimm einen Dienst außerhalb deines Netzes, der dich warnt, wenn 15 Minuten lang kein Heartbeat kam.</translation>
     </message>
     <message>
-        <source>Address of machine %1</source>
-        <translation>Adresse von Rechner %1</translation>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Tells this export from other monitoring in the same place.</source>
+        <translation>Unterscheidet diesen Export von anderem Monitoring am selben Ort.</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>optional</translation>
+    </message>
+    <message>
+        <source>Address of %1</source>
+        <translation>Adresse von %1</translation>
     </message>
 </context>
 <context>

@@ -301,6 +301,27 @@
             <numerusform>%n pages</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>halab check lists %n more case.|halab check lists %n more cases.</source>
+        <translation>
+            <numerusform>halab check lists %n more case.</numerusform>
+            <numerusform>halab check lists %n more cases.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule|%n rules</source>
+        <translation>
+            <numerusform>%n rule</numerusform>
+            <numerusform>%n rules</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No configuration helps in the other one.|No configuration helps in the other %n.</source>
+        <translation>
+            <numerusform>No configuration helps in the other one.</numerusform>
+            <numerusform>No configuration helps in the other %n.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

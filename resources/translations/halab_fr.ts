@@ -141,6 +141,10 @@
         <source>waits for its group</source>
         <translation>attend son groupe</translation>
     </message>
+    <message>
+        <source>sends nothing more</source>
+        <translation>n&apos;envoie plus rien</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -1748,10 +1752,6 @@
         <translation>flush à %1, pas encore décidé</translation>
     </message>
     <message>
-        <source>Stopped before it decided</source>
-        <translation>Arrêté avant d&apos;avoir décidé</translation>
-    </message>
-    <message>
         <source>logged here at %1, after sending</source>
         <translation>inscrit ici à %1, après l&apos;envoi</translation>
     </message>
@@ -1866,6 +1866,10 @@
     <message>
         <source>Does not wait for its peers</source>
         <translation>N&apos;attend pas ses pairs</translation>
+    </message>
+    <message>
+        <source>The program ended before it decided</source>
+        <translation>Le programme s&apos;est arrêté avant de décider</translation>
     </message>
 </context>
 <context>
@@ -2209,10 +2213,6 @@
         <translation>Utilisez le même fichier pour tous les Alertmanagers.</translation>
     </message>
     <message>
-        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
-        <translation>Le destinataire %1 tourne sur une machine qui tombe en panne. %2 essaie de le notifier et n&apos;obtient pas de réponse.</translation>
-    </message>
-    <message>
         <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
         <translation>Faites tourner ce service sur chaque machine, et que chaque Alertmanager utilise le sien. Ou placez-le à l&apos;écart de la supervision.</translation>
     </message>
@@ -2411,10 +2411,6 @@
     <message>
         <source>Tried with this change (%1): it is not enough. %2</source>
         <translation>Essayé avec cette modification (%1) : elle ne suffit pas. %2</translation>
-    </message>
-    <message>
-        <source>Whether somebody learns of a failure, because not all rules were read.</source>
-        <translation>Si quelqu&apos;un apprend qu&apos;il y a une panne, car toutes les règles n&apos;ont pas été lues.</translation>
     </message>
     <message>
         <source>The drill ended before it had looked for all causes.</source>
@@ -2630,10 +2626,6 @@
     <message>
         <source>%1 of other jobs</source>
         <translation>%1 d&apos;autres jobs</translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
-        <translation>%1 remplace %2. Il répond aux collectes jusqu&apos;à ce que vous l&apos;arrêtiez, sans les vraies métriques.</translation>
     </message>
     <message>
         <source>It is not known which server “%1” is. Here it leads to %2.</source>
@@ -2870,10 +2862,6 @@
     <message>
         <source>It is not known where the data is kept.</source>
         <translation>L&apos;emplacement des données n&apos;est pas connu.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
-        <translation>HA Lab ne vérifie pas si les autres ont les mots de passe et les certificats de ce serveur.</translation>
     </message>
     <message>
         <source>It is not known whether the pods are kept apart and protected from eviction.</source>
@@ -4239,10 +4227,6 @@
         <translation>Son image est construite à partir de %1, qui n&apos;est pas dans les fichiers.</translation>
     </message>
     <message>
-        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
-        <translation>Le chart compose prometheus.yml et ses fichiers de règles à partir de nombreuses valeurs. HA Lab ne les assemble pas. Vérifiez la sortie de helm template.</translation>
-    </message>
-    <message>
         <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
         <translation>HA Lab prend les valeurs par défaut de kube-prometheus-stack 88.5.3. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
     </message>
@@ -4275,10 +4259,6 @@
         <translation>Cette kustomization n&apos;a pas été appliquée. HA Lab en applique %1, sur %2 niveaux, à %3 objets.</translation>
     </message>
     <message>
-        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
-        <translation>HA Lab n&apos;applique pas %1. Vérifiez la sortie de kustomize build.</translation>
-    </message>
-    <message>
         <source>%1 is not among the files.</source>
         <translation>%1 n&apos;est pas dans les fichiers.</translation>
     </message>
@@ -4301,10 +4281,6 @@
     <message>
         <source>The values in %1 are not YAML.</source>
         <translation>Les valeurs de %1 ne sont pas du YAML.</translation>
-    </message>
-    <message>
-        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
-        <translation>Le réglage %1 n&apos;est pas appliqué. HA Lab ne lit que des clés simples avec une seule valeur.</translation>
     </message>
     <message>
         <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
@@ -4391,10 +4367,6 @@
         <translation>HA Lab ne lit pas ce type de politique. Elle peut bloquer le gossip ou les alertes.</translation>
     </message>
     <message>
-        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
-        <translation>HA Lab juge si cette politique laisse passer le gossip, mais pas les alertes ni les notifications.</translation>
-    </message>
-    <message>
         <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
         <translation>Les fichiers ne montrent pas si cette politique laisse passer le gossip, les alertes et les notifications.</translation>
     </message>
@@ -4469,10 +4441,6 @@
     <message>
         <source>HA Lab reads only the first %1 variables of this file.</source>
         <translation>HA Lab ne lit que les %1 premières variables de ce fichier.</translation>
-    </message>
-    <message>
-        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
-        <translation>C&apos;est une autre variante des serveurs de %1, elle est donc omise. Pour la choisir, n&apos;indiquez que ses fichiers.</translation>
     </message>
     <message>
         <source>This file could not be read: %1.</source>
@@ -4586,20 +4554,12 @@
         <translation>Ces alertes prennent les mêmes chemins et n&apos;ont donc pas été déclenchées : %1.</translation>
     </message>
     <message>
-        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
-        <translation>Le « for » de ces alertes a été réduit à 2 minutes : %1.</translation>
-    </message>
-    <message>
         <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
         <translation>Aucune cible n&apos;est connue pour ces alertes, donc tous les serveurs qui ont la règle voient leur cause : %1.</translation>
     </message>
     <message>
         <source>These alerts got labels that your routes ask for: %1.</source>
         <translation>Ces alertes ont reçu des labels que vos routes demandent : %1.</translation>
-    </message>
-    <message>
-        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
-        <translation>Chaque exécution commence le jeudi 1er janvier 2026 à 00:00 UTC.</translation>
     </message>
     <message>
         <source>A drill needs a Prometheus and an Alertmanager.</source>
@@ -4682,10 +4642,6 @@
         <translation>personne n&apos;a été notifié, bien que ces alertes se soient déclenchées : %1</translation>
     </message>
     <message>
-        <source>Nobody is notified when %1.</source>
-        <translation>Personne n&apos;est prévenu quand %1.</translation>
-    </message>
-    <message>
         <source>the failure ends</source>
         <translation>la panne prend fin</translation>
     </message>
@@ -4753,24 +4709,12 @@
         <translation>Jusqu&apos;ici, aucune panne n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
     </message>
     <message>
-        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
-        <translation>Aucune panne ni paire de pannes essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
-    </message>
-    <message>
-        <source>No failure that was tried broke a promise that a configuration can keep.</source>
-        <translation>Aucune panne essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
-    </message>
-    <message>
         <source>No failure was tried, and no promise counts as kept.</source>
         <translation>Aucune panne n&apos;a été essayée, et aucune promesse ne compte comme tenue.</translation>
     </message>
     <message>
         <source>The worst delay found is %1.</source>
         <translation>Le pire retard trouvé est de %1.</translation>
-    </message>
-    <message>
-        <source>Each alert reaches each receiver that gets it without the failure.</source>
-        <translation>Chaque alerte atteint chaque destinataire qui la reçoit sans la panne.</translation>
     </message>
     <message>
         <source>The failure delays no alert by more than the limit.</source>
@@ -6960,10 +6904,6 @@
         <translation>%1 a envoyé aussitôt, et %2 a d&apos;abord attendu son tour pendant %3.</translation>
     </message>
     <message>
-        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
-        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Arrêtez-le et laissez-le arrêté.</translation>
-    </message>
-    <message>
         <source>The translation of this lab has a mistake, so you see the English text: %1</source>
         <translation>La traduction de ce lab a une erreur, vous voyez donc le texte anglais : %1</translation>
     </message>
@@ -8778,6 +8718,615 @@
         <source>%1, tries again</source>
         <comment>not confirmed by webhook</comment>
         <translation>%1, réessaie</translation>
+    </message>
+    <message>
+        <source>%1 needs the metrics of the job %2, whose only exporter runs on %3.</source>
+        <translation>%1 a besoin des métriques du job %2, dont le seul exporter tourne sur %3.</translation>
+    </message>
+    <message>
+        <source>Run the exporter on each machine, and let each Prometheus scrape its own.</source>
+        <translation>Faites tourner l&apos;exporter sur chaque machine, et que chaque Prometheus collecte le sien.</translation>
+    </message>
+    <message>
+        <source>After a restart, %1 is pending for its whole “for” of %2. The next server restarts before that, so the alert expires.</source>
+        <translation>Après un redémarrage, %1 reste pending pendant tout son « for » de %2. Le serveur suivant redémarre avant la fin, donc l&apos;alerte expire.</translation>
+    </message>
+    <message>
+        <source>Wait %1 between the restarts. Or keep the data on a volume and lower --rules.alert.for-grace-period to %1 or less.</source>
+        <translation>Attendez %1 entre les redémarrages. Ou gardez les données sur un volume et réduisez --rules.alert.for-grace-period à %1 ou moins.</translation>
+    </message>
+    <message>
+        <source>Only %1 can fire %2. %3 has other jobs, so it is no replica.</source>
+        <translation>Seul %1 peut déclencher %2. %3 a d&apos;autres jobs, ce n&apos;est donc pas un réplica.</translation>
+    </message>
+    <message>
+        <source>Run a replica of %1 on another machine.</source>
+        <translation>Faites tourner un réplica de %1 sur une autre machine.</translation>
+    </message>
+    <message>
+        <source>The proxy for the receiver %1 runs on %3. %2 tries to notify through it, and gets no answer.</source>
+        <translation>Le proxy du destinataire %1 tourne sur %3. %2 essaie de notifier par ce proxy et n&apos;obtient pas de réponse.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 runs on %3. %2 tries to notify it, and gets no answer.</source>
+        <translation>Le destinataire %1 tourne sur %3. %2 essaie de le notifier et n&apos;obtient pas de réponse.</translation>
+    </message>
+    <message>
+        <source>Run a second Alertmanager on another machine. It notifies when the first one cannot.</source>
+        <translation>Faites tourner un second Alertmanager sur une autre machine. Il notifie quand le premier ne le peut pas.</translation>
+    </message>
+    <message>
+        <source>The peers are listed. Publish or open the gossip port for TCP and UDP, and advertise an address that the peers can reach.</source>
+        <translation>Les pairs sont indiqués. Publiez ou ouvrez le port du gossip en TCP et UDP, et annoncez une adresse que les pairs peuvent atteindre.</translation>
+    </message>
+    <message>
+        <source>A receiver cannot be reached. The other results assume that it can.</source>
+        <translation>Un destinataire est injoignable. Les autres résultats le supposent joignable.</translation>
+    </message>
+    <message>
+        <source>An alert is always inhibited.</source>
+        <translation>Une alerte est toujours inhibée.</translation>
+    </message>
+    <message>
+        <source>An alert is never sent.</source>
+        <translation>Une alerte n&apos;est jamais envoyée.</translation>
+    </message>
+    <message>
+        <source>Time intervals keep an alert from its receiver.</source>
+        <translation>Des intervalles de temps empêchent une alerte d&apos;atteindre son destinataire.</translation>
+    </message>
+    <message>
+        <source>A rule file is not loaded.</source>
+        <translation>Un fichier de règles n&apos;est pas chargé.</translation>
+    </message>
+    <message>
+        <source>A rule is not loaded.</source>
+        <translation>Une règle n&apos;est pas chargée.</translation>
+    </message>
+    <message>
+        <source>An alert cannot fire.</source>
+        <translation>Une alerte ne peut pas se déclencher.</translation>
+    </message>
+    <message>
+        <source>A receiver never gets an alert.</source>
+        <translation>Un destinataire ne reçoit jamais d&apos;alerte.</translation>
+    </message>
+    <message numerus="yes">
+        <source>halab check lists %n more case.|halab check lists %n more cases.</source>
+        <translation>
+            <numerusform>halab check liste %n autre cas.</numerusform>
+            <numerusform>halab check liste %n autres cas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the template. halab test notifications shows its result.</source>
+        <translation>Corrigez le modèle. halab test notifications montre son résultat.</translation>
+    </message>
+    <message>
+        <source>Correct the address of the receiver.</source>
+        <translation>Corrigez l&apos;adresse du destinataire.</translation>
+    </message>
+    <message>
+        <source>The receiver %2 never gets %1.</source>
+        <translation>Le destinataire %2 ne reçoit jamais %1.</translation>
+    </message>
+    <message>
+        <source>Urgent alerts end at a receiver without an integration.</source>
+        <translation>Des alertes urgentes aboutissent à un destinataire sans intégration.</translation>
+    </message>
+    <message>
+        <source>Add an integration. If the receiver is meant to discard alerts, call it null.</source>
+        <translation>Ajoutez une intégration. Si le destinataire sert à écarter des alertes, appelez-le null.</translation>
+    </message>
+    <message>
+        <source>localhost is Alertmanager&apos;s own container</source>
+        <translation>localhost est le conteneur d&apos;Alertmanager lui-même</translation>
+    </message>
+    <message>
+        <source>an alert that always fires may inhibit it</source>
+        <translation>une alerte toujours active pourrait l&apos;inhiber</translation>
+    </message>
+    <message>
+        <source>No Alertmanager receives %1.</source>
+        <translation>Aucun Alertmanager ne reçoit %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire</source>
+        <translation>%1 ne peut pas se déclencher</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration yet.</source>
+        <translation>Aucun destinataire n&apos;a encore d&apos;intégration.</translation>
+    </message>
+    <message>
+        <source>No test alert arrived, which may be due to the simulation. Try halab test notifications.</source>
+        <translation>Aucune alerte de test n&apos;est arrivée, peut-être à cause de la simulation. Essayez halab test notifications.</translation>
+    </message>
+    <message>
+        <source>The results leave out the deliveries that are marked “not judged”.</source>
+        <translation>Les résultats omettent les envois marqués « non jugé ».</translation>
+    </message>
+    <message>
+        <source>Whether somebody learns of a failure, because not all rules were read, or not all monitors understood.</source>
+        <translation>Si quelqu&apos;un apprend qu&apos;il y a une panne, car des règles n&apos;ont pas été lues, ou des moniteurs n&apos;ont pas été compris.</translation>
+    </message>
+    <message>
+        <source>These files hold %1 deployments. This drill is of %2.</source>
+        <translation>Ces fichiers contiennent %1 déploiements. Ce test de pannes porte sur %2.</translation>
+    </message>
+    <message>
+        <source>Another one: %1</source>
+        <translation>Un autre : %1</translation>
+    </message>
+    <message>
+        <source>Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later.</source>
+        <translation>Seul Prometheus 1 a -alertmanager.url. Le test de pannes demande au moins la version 2.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1.</source>
+        <translation>Aucun destinataire n&apos;a d&apos;intégration, donc ces fichiers ne préviennent personne. Le test de pannes ajoute une doublure de webhook à : %1.</translation>
+    </message>
+    <message>
+        <source>No alerting rule was read that the drill can fire. It uses a stand-in alert for each route.</source>
+        <translation>Le test de pannes n&apos;a lu aucune règle d&apos;alerte qu&apos;il puisse déclencher. Il utilise une doublure d&apos;alerte pour chaque route.</translation>
+    </message>
+    <message>
+        <source>The Secret of Alertmanager was not read. The drill takes only the AlertmanagerConfig resources.</source>
+        <translation>Le Secret d&apos;Alertmanager n&apos;a pas été lu. Le test de pannes ne prend que les ressources AlertmanagerConfig.</translation>
+    </message>
+    <message>
+        <source>No configuration is mounted for Prometheus. The drill takes the example file of its image.</source>
+        <translation>Aucune configuration n&apos;est montée pour Prometheus. Le test de pannes prend le fichier d&apos;exemple de son image.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read. The drill assumes that it is made from %2.</source>
+        <translation>La configuration de %1 n&apos;a pas été lue. Le test de pannes suppose qu&apos;elle est produite à partir de %2.</translation>
+    </message>
+    <message>
+        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a stand-in, with the default intervals.</source>
+        <translation>La configuration d&apos;Alertmanager n&apos;a pas été lue. Le test de pannes envoie toutes les alertes à une doublure, avec les intervalles par défaut.</translation>
+    </message>
+    <message>
+        <source>The routes are stand-ins.</source>
+        <translation>Les routes sont des doublures.</translation>
+    </message>
+    <message>
+        <source>No file says what is installed for %1. The drill assumes: %2.</source>
+        <translation>Aucun fichier ne dit ce qui est installé pour %1. Le test de pannes suppose : %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not work until these are filled in: %2. The drill uses stand-in values.</source>
+        <translation>%1 ne fonctionne qu&apos;une fois ces valeurs renseignées : %2. Le test de pannes utilise des valeurs de remplacement.</translation>
+    </message>
+    <message>
+        <source>The heartbeat %1 is sent only every %2, so nobody misses it in time.</source>
+        <translation>Le signal de vie %1 n&apos;est envoyé que toutes les %2, donc personne ne remarque son absence à temps.</translation>
+    </message>
+    <message>
+        <source>Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.</source>
+        <translation>Donnez au signal de vie une route avec group_interval: 1m et repeat_interval: 1m.</translation>
+    </message>
+    <message>
+        <source>%1 loses a peer, but no rule fires for that.</source>
+        <translation>%1 perd un pair, mais aucune règle ne se déclenche pour cela.</translation>
+    </message>
+    <message>
+        <source>The remote_write of %1 leads back to itself. The drill leaves it out.</source>
+        <translation>Le remote_write de %1 pointe vers ce même serveur. Le test de pannes l&apos;omet.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes, without the real metrics.</source>
+        <translation>%1 remplace %2. Il répond aux collectes, sans les vraies métriques.</translation>
+    </message>
+    <message>
+        <source>These templates were not read, and are assumed to exist: %1.</source>
+        <translation>Ces modèles n&apos;ont pas été lus et sont supposés exister : %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus is assumed to have the password or certificate for the Alertmanagers.</source>
+        <translation>Prometheus est supposé avoir le mot de passe ou le certificat pour les Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>%1: %2 Here their link is cut.</source>
+        <translation>%1 : %2 Ici, leur liaison est coupée.</translation>
+    </message>
+    <message>
+        <source>There is no deployment %1. These were found: %2.</source>
+        <translation>Il n&apos;y a pas de déploiement %1. Déploiements trouvés : %2.</translation>
+    </message>
+    <message>
+        <source>This is another deployment than %1, so it is left out. To choose it: %2</source>
+        <translation>C&apos;est un autre déploiement que %1, il est donc omis. Pour le choisir : %2</translation>
+    </message>
+    <message>
+        <source>The alert can take %1, and the trial waits at most %2.</source>
+        <translation>L&apos;alerte peut prendre %1, et l&apos;essai attend au plus %2.</translation>
+    </message>
+    <message>
+        <source>The trial would have to run %1 without --%2.</source>
+        <translation>L&apos;essai devrait lancer %1 sans --%2.</translation>
+    </message>
+    <message>
+        <source>The trial would have to change the files of %1.</source>
+        <translation>L&apos;essai devrait modifier les fichiers de %1.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts with TLS, and the trial has no certificates.</source>
+        <translation>%1 envoie les alertes en TLS, et l&apos;essai n&apos;a pas de certificats.</translation>
+    </message>
+    <message>
+        <source>%1 is scraped with TLS, and the trial has no certificates.</source>
+        <translation>%1 est collecté en TLS, et l&apos;essai n&apos;a pas de certificats.</translation>
+    </message>
+    <message>
+        <source>In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname.</source>
+        <translation>Dans affinity.podAntiAffinity des pods %1, utilisez requiredDuringSchedulingIgnoredDuringExecution avec topologyKey: kubernetes.io/hostname.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1 for the %1 pods.</source>
+        <translation>Ajoutez un PodDisruptionBudget avec maxUnavailable: 1 pour les pods %1.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set replicas: 2.</source>
+        <translation>Dans la spec de la ressource %1, mettez replicas: 2.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with replicas: 2.</source>
+        <translation>Faites tourner %1 en StatefulSet avec replicas: 2.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with replicas: 2. Name each pod in --cluster.peer, and below alerting in prometheus.yml.</source>
+        <translation>Faites tourner %1 en StatefulSet avec replicas: 2. Indiquez chaque pod dans --cluster.peer, et sous alerting dans prometheus.yml.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set storage.volumeClaimTemplate.</source>
+        <translation>Dans la spec de la ressource %1, définissez storage.volumeClaimTemplate.</translation>
+    </message>
+    <message>
+        <source>Run %1 as a StatefulSet with volumeClaimTemplates, and mount the volume at %2.</source>
+        <translation>Faites tourner %1 en StatefulSet avec volumeClaimTemplates, et montez le volume sur %2.</translation>
+    </message>
+    <message>
+        <source>Below volumes of the %1 service, mount a named volume at %2.</source>
+        <translation>Sous volumes du service %1, montez un volume nommé sur %2.</translation>
+    </message>
+    <message>
+        <source>Give it the labels and the namespace that ruleSelector and ruleNamespaceSelector of the %1 resource ask for.</source>
+        <translation>Donnez-lui les labels et le namespace que demandent ruleSelector et ruleNamespaceSelector de la ressource %1.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, name the Service of all Alertmanagers below alerting.alertmanagers.</source>
+        <translation>Dans la spec de la ressource %1, indiquez le Service de tous les Alertmanagers sous alerting.alertmanagers.</translation>
+    </message>
+    <message>
+        <source>In the chart&apos;s values, set `%1`.</source>
+        <translation>Dans les valeurs du chart, mettez `%1`.</translation>
+    </message>
+    <message>
+        <source>%1 can never fire. Its `for` is %2, but its series is scraped every %3 and ends %4 after each scrape.</source>
+        <translation>%1 ne peut jamais se déclencher. Son `for` est de %2, mais sa série est collectée toutes les %3 et se termine %4 après chaque collecte.</translation>
+    </message>
+    <message>
+        <source>No entry of rule_files matches %1, so its alerts never fire.</source>
+        <translation>Aucune entrée de rule_files ne correspond à %1 : ses alertes ne se déclenchent jamais.</translation>
+    </message>
+    <message>
+        <source>No Prometheus selects the PrometheusRule %1, so its alerts never fire.</source>
+        <translation>Aucun Prometheus ne sélectionne la PrometheusRule %1 : ses alertes ne se déclenchent jamais.</translation>
+    </message>
+    <message>
+        <source>Scrape at least every 2 minutes, or read the series with last_over_time() over two scrape intervals.</source>
+        <translation>Collectez au moins toutes les 2 minutes, ou lisez la série avec last_over_time() sur deux intervalles de collecte.</translation>
+    </message>
+    <message>
+        <source>Add the file to rule_files.</source>
+        <translation>Ajoutez le fichier à rule_files.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether all others have the passwords and certificates for this server.</source>
+        <translation>HA Lab ne vérifie pas si tous les autres ont les mots de passe et les certificats de ce serveur.</translation>
+    </message>
+    <message>
+        <source>No route leads to the receiver %1.</source>
+        <translation>Aucune route ne mène au destinataire %1.</translation>
+    </message>
+    <message>
+        <source>No alerting rule in these files reaches the receiver %1.</source>
+        <translation>Aucune règle d&apos;alerte de ces fichiers n&apos;atteint le destinataire %1.</translation>
+    </message>
+    <message>
+        <source>%1 always fires, so it always inhibits %2.</source>
+        <translation>%1 est toujours active, et inhibe donc %2 en permanence.</translation>
+    </message>
+    <message>
+        <source>The route to the receiver %1 is muted all week.</source>
+        <translation>La route vers le destinataire %1 est muette toute la semaine.</translation>
+    </message>
+    <message>
+        <source>Alerts with severity %1, such as %2, reach nobody on %3.</source>
+        <translation>Les alertes avec severity %1, comme %2, n&apos;atteignent personne à ces moments : %3.</translation>
+    </message>
+    <message>
+        <source>Alert relabelling always drops %1.</source>
+        <translation>Le relabeling des alertes supprime toujours %1.</translation>
+    </message>
+    <message>
+        <source>Compare the route&apos;s matchers and position with the labels of your rules, or remove the receiver.</source>
+        <translation>Comparez les critères et la position de la route aux labels de vos règles, ou supprimez le destinataire.</translation>
+    </message>
+    <message>
+        <source>Exclude the heartbeat from source_matchers, or list a label in equal that tells the alerts apart.</source>
+        <translation>Excluez le signal de vie de source_matchers, ou indiquez dans equal un label qui distingue les alertes.</translation>
+    </message>
+    <message>
+        <source>Change the time intervals, or set continue: true and add a route for the other hours.</source>
+        <translation>Modifiez les intervalles de temps, ou mettez continue: true et ajoutez une route pour les autres heures.</translation>
+    </message>
+    <message>
+        <source>Narrow the drop or keep rule in alert_relabel_configs, or remove the alerting rule.</source>
+        <translation>Affinez la règle drop ou keep dans alert_relabel_configs, ou supprimez la règle d&apos;alerte.</translation>
+    </message>
+    <message>
+        <source>The template “%1” is not defined.</source>
+        <translation>Le modèle « %1 » n&apos;est pas défini.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 is at localhost, which is Alertmanager&apos;s own container.</source>
+        <translation>Le destinataire %1 est sur localhost, qui est le conteneur d&apos;Alertmanager lui-même.</translation>
+    </message>
+    <message>
+        <source>Correct the name, or define the template in a file that is listed under templates.</source>
+        <translation>Corrigez le nom, ou définissez le modèle dans un fichier listé sous templates.</translation>
+    </message>
+    <message>
+        <source>Use the name of the receiver&apos;s container, or the address of its machine.</source>
+        <translation>Utilisez le nom du conteneur du destinataire, ou l&apos;adresse de sa machine.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no scrape job stores the series that it selects.</source>
+        <translation>%1 ne peut pas se déclencher, car aucun job de collecte ne stocke les séries qu&apos;elle sélectionne.</translation>
+    </message>
+    <message>
+        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs.</source>
+        <translation>Comparez le sélecteur à job_name et metric_relabel_configs dans scrape_configs.</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy blocks the alerts from %1 to %2.</source>
+        <translation>Une NetworkPolicy bloque les alertes de %1 vers %2.</translation>
+    </message>
+    <message>
+        <source>Allow TCP port %1 from the Prometheus pods to the Alertmanager pods.</source>
+        <translation>Autorisez le port TCP %1 des pods Prometheus vers les pods Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%2 requires TLS, but %1 sends its alerts by HTTP.</source>
+        <translation>%2 exige TLS, mais %1 envoie ses alertes en HTTP.</translation>
+    </message>
+    <message>
+        <source>Set scheme: %1 in this entry.</source>
+        <translation>Mettez scheme: %1 dans cette entrée.</translation>
+    </message>
+    <message>
+        <source>%2 requires a login that %1 does not have, so it refuses all alerts.</source>
+        <translation>%2 exige des identifiants que %1 n&apos;a pas, et refuse donc toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>Give this entry a basic_auth that matches basic_auth_users in the web configuration.</source>
+        <translation>Donnez à cette entrée un basic_auth qui correspond à basic_auth_users dans la configuration web.</translation>
+    </message>
+    <message>
+        <source>Use the name, namespace and port name of the Alertmanagers&apos; Service.</source>
+        <translation>Utilisez le nom, le namespace et le nom de port du Service des Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>No file that was read declares the volume %1. Compose refuses an undeclared volume.</source>
+        <translation>Aucun fichier lu ne déclare le volume %1. Compose refuse un volume non déclaré.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of the chart prometheus 29.27, without most of its scrape jobs.</source>
+        <translation>HA Lab prend les valeurs par défaut du chart prometheus 29.27, sans la plupart de ses jobs de collecte.</translation>
+    </message>
+    <message>
+        <source>This patch matches no object that was read. kustomize refuses a patch that matches nothing.</source>
+        <translation>Ce patch ne correspond à aucun objet lu. kustomize refuse un patch qui ne correspond à rien.</translation>
+    </message>
+    <message>
+        <source>Prometheus looks for the Service %1 in the namespace %2, but it is in %3.</source>
+        <translation>Prometheus cherche le Service %1 dans le namespace %2, mais il est dans %3.</translation>
+    </message>
+    <message>
+        <source>The Service %1 has no port named %2, so Prometheus finds no Alertmanager. Its ports: %3.</source>
+        <translation>Le Service %1 n&apos;a pas de port nommé %2, donc Prometheus ne trouve aucun Alertmanager. Ses ports : %3.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not notifications, and not always alerts.</source>
+        <translation>HA Lab juge si cette politique laisse passer le gossip. Il ne le fait pas pour les notifications, et pas toujours pour les alertes.</translation>
+    </message>
+    <message>
+        <source>%1 also sends alerts. HA Lab does not check its rules, or that it sends to every Alertmanager.</source>
+        <translation>%1 envoie aussi des alertes. HA Lab ne vérifie ni ses règles, ni qu&apos;il envoie à chaque Alertmanager.</translation>
+    </message>
+    <message>
+        <source>No server uses this configuration, so it is left out. To check it, name this file.</source>
+        <translation>Aucun serveur n&apos;utilise cette configuration, elle est donc omise. Pour la vérifier, indiquez ce fichier.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Use --render, or pass the rendered files.</source>
+        <translation>HA Lab n&apos;applique pas %1. Utilisez --render, ou fournissez les fichiers générés.</translation>
+    </message>
+    <message>
+        <source>%1 NEVER: %2</source>
+        <translation>%1 JAMAIS : %2</translation>
+    </message>
+    <message>
+        <source>%1 after %3</source>
+        <translation>%1 après %3</translation>
+    </message>
+    <message>
+        <source>%1 after %3 to %4</source>
+        <translation>%1 après %3 à %4</translation>
+    </message>
+    <message>
+        <source>nobody (receiver %1)</source>
+        <translation>personne (destinataire %1)</translation>
+    </message>
+    <message>
+        <source>%1 not judged: %2</source>
+        <translation>%1 non jugé : %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule|%n rules</source>
+        <translation>
+            <numerusform>%n règle</numerusform>
+            <numerusform>%n règles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no severity</source>
+        <translation>sans severity</translation>
+    </message>
+    <message>
+        <source>any severity</source>
+        <translation>toute severity</translation>
+    </message>
+    <message>
+        <source>muted all week</source>
+        <translation>muette toute la semaine</translation>
+    </message>
+    <message>
+        <source>inhibited by an alert that always fires</source>
+        <translation>inhibée par une alerte toujours active</translation>
+    </message>
+    <message>
+        <source>nothing arrived during the test</source>
+        <translation>rien n&apos;a été reçu pendant le test</translation>
+    </message>
+    <message>
+        <source>Prometheus has no Alertmanager</source>
+        <translation>Prometheus n&apos;a pas d&apos;Alertmanager</translation>
+    </message>
+    <message>
+        <source>dropped by alert relabelling</source>
+        <translation>supprimée par le relabeling des alertes</translation>
+    </message>
+    <message>
+        <source>no test alert could be fired</source>
+        <translation>aucune alerte de test n&apos;a pu être déclenchée</translation>
+    </message>
+    <message>
+        <source>no Alertmanager receives the alert</source>
+        <translation>aucun Alertmanager ne reçoit l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>The “for” of these alerts was shortened to 2 minutes: %1. Restarts of Prometheus are also tried with a real “for” of up to 15 minutes.</source>
+        <translation>Le « for » de ces alertes a été réduit à 2 minutes : %1. Les redémarrages de Prometheus sont aussi essayés avec un vrai « for » de 15 minutes au plus.</translation>
+    </message>
+    <message>
+        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC. Each route counts as active, unless it is muted all week.</source>
+        <translation>Chaque exécution commence le jeudi 1er janvier 2026 à 00:00 UTC. Chaque route est considérée comme active, sauf si elle est muette toute la semaine.</translation>
+    </message>
+    <message>
+        <source>Rules whose metrics no stand-in exports are not evaluated.</source>
+        <translation>Les règles dont aucune doublure n&apos;exporte les métriques ne sont pas évaluées.</translation>
+    </message>
+    <message>
+        <source>All alerts are lost, such as %1 for the receiver %2.</source>
+        <translation>Toutes les alertes sont perdues, comme %1 pour le destinataire %2.</translation>
+    </message>
+    <message>
+        <source>Nobody learns that %1.</source>
+        <translation>Personne n&apos;est prévenu quand %1.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose all alerts.</source>
+        <translation>Une seule panne suffit pour perdre toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose all alerts.</source>
+        <translation>Deux pannes suffisent pour perdre toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose %2 alerts, such as %1.</source>
+        <translation>Une seule panne suffit pour perdre %2 alertes, comme %1.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose %2 alerts, such as %1.</source>
+        <translation>Deux pannes suffisent pour perdre %2 alertes, comme %1.</translation>
+    </message>
+    <message>
+        <source>The drill found nothing that a configuration can prevent.</source>
+        <translation>Le test de pannes n&apos;a rien trouvé qu&apos;une configuration puisse empêcher.</translation>
+    </message>
+    <message>
+        <source>Your alerts arrived in %1 of %2 failures.</source>
+        <translation>Vos alertes sont arrivées dans %1 cas de panne sur %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No configuration helps in the other one.|No configuration helps in the other %n.</source>
+        <translation>
+            <numerusform>Aucune configuration n&apos;aide dans le cas restant.</numerusform>
+            <numerusform>Aucune configuration n&apos;aide dans les %n autres.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This depends on the following assumptions.</source>
+        <translation>Cela dépend des hypothèses suivantes.</translation>
+    </message>
+    <message>
+        <source>Each alert reaches each receiver that your routes send it to.</source>
+        <translation>Chaque alerte atteint chaque destinataire auquel vos routes l&apos;envoient.</translation>
+    </message>
+    <message>
+        <source>Mon</source>
+        <translation>lun</translation>
+    </message>
+    <message>
+        <source>Tue</source>
+        <translation>mar</translation>
+    </message>
+    <message>
+        <source>Wed</source>
+        <translation>mer</translation>
+    </message>
+    <message>
+        <source>Thu</source>
+        <translation>jeu</translation>
+    </message>
+    <message>
+        <source>Fri</source>
+        <translation>ven</translation>
+    </message>
+    <message>
+        <source>Sat</source>
+        <translation>sam</translation>
+    </message>
+    <message>
+        <source>Sun</source>
+        <translation>dim</translation>
+    </message>
+    <message>
+        <source>The export keeps the file at this path.</source>
+        <translation>L&apos;export garde le fichier à cet emplacement.</translation>
+    </message>
+    <message>
+        <source>Without it, Helm would add the chart&apos;s value.</source>
+        <translation>Sans cela, Helm ajouterait la valeur du chart.</translation>
+    </message>
+    <message>
+        <source>With the lab&apos;s short value, a slow target would count as down.</source>
+        <translation>Avec la valeur courte du lab, une cible lente serait considérée comme down.</translation>
+    </message>
+    <message>
+        <source>The drill makes test alerts fire, so the apps keep running.</source>
+        <translation>Le test de pannes déclenche des alertes de test, les apps continuent donc de tourner.</translation>
+    </message>
+    <message>
+        <source>This trial passed.</source>
+        <translation>Cet essai a réussi.</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
+        <translation>%1 tourne de nouveau, cela ne compte donc pas. Répétez votre action et laissez-le arrêté.</translation>
     </message>
 </context>
 <context>
@@ -10727,6 +11276,11 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>Why?</source>
         <translation>Pourquoi ?</translation>
     </message>
+    <message>
+        <source>%1, this step</source>
+        <comment>a receiver</comment>
+        <translation>%1, cette étape</translation>
+    </message>
 </context>
 <context>
     <name>StepCard</name>
@@ -12287,6 +12841,10 @@ arrêté pendant %2</translation>
         <source>Assumed</source>
         <translation>Supposé</translation>
     </message>
+    <message>
+        <source>Who gets what when nothing fails</source>
+        <translation>Qui reçoit quoi sans panne</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillPage</name>
@@ -12429,6 +12987,26 @@ arrêté pendant %2</translation>
     <message>
         <source>Copy a link…</source>
         <translation>Copier un lien…</translation>
+    </message>
+    <message>
+        <source>The tab Alerts lists the others.</source>
+        <translation>L&apos;onglet Alertes liste les autres.</translation>
+    </message>
+    <message>
+        <source>Who gets what when nothing fails:</source>
+        <translation>Qui reçoit quoi sans panne :</translation>
+    </message>
+    <message>
+        <source>%1, about %2 left</source>
+        <translation>%1, reste environ %2</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertes</translation>
+    </message>
+    <message>
+        <source>Who gets what when nothing fails</source>
+        <translation>Qui reçoit quoi sans panne</translation>
     </message>
 </context>
 <context>
@@ -12816,6 +13394,10 @@ arrêté pendant %2</translation>
         <source>The files are tried before they are saved</source>
         <translation>Les fichiers sont essayés avant d&apos;être enregistrés</translation>
     </message>
+    <message>
+        <source>Do not apply these files. They have a new error: %1</source>
+        <translation>N&apos;appliquez pas ces fichiers. Ils ont une nouvelle erreur : %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSettingsForm</name>
@@ -12868,8 +13450,24 @@ arrêté pendant %2</translation>
         <translation>Utilisez un service hors de votre réseau qui vous avertit après 15 minutes sans heartbeat.</translation>
     </message>
     <message>
-        <source>Address of machine %1</source>
-        <translation>Adresse de la machine %1</translation>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Tells this export from other monitoring in the same place.</source>
+        <translation>Distingue cet export d&apos;une autre supervision au même endroit.</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>facultatif</translation>
+    </message>
+    <message>
+        <source>Address of %1</source>
+        <translation>Adresse de %1</translation>
     </message>
 </context>
 <context>
