@@ -133,7 +133,10 @@ texts:
     de: Das war die letzte Runde. Jede Maschine hat selbst benachrichtigt.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     de: Ja. Diesen Ausfall kann dein Paar nicht über denselben Webhook melden. Ein Heartbeat zeigt ihn nur, wenn er auch diesen Weg nimmt. Sonst brauchst du einen zweiten Empfänger.
-  - en: "The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
+  - en: |-
+      The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
+
+      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     de: |-
       Der Knopf *Für echte Server exportieren* schreibt dein Paar als Dateien für Compose, systemd oder Kubernetes. Lies, was er ergänzt oder ändert, und die Begründungen daneben.
 

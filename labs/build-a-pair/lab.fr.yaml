@@ -133,7 +133,10 @@ texts:
     fr: C'était le dernier tour. Chaque machine a envoyé sa propre notification.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     fr: Oui. Votre paire ne peut pas signaler cette panne par le même webhook. Un signal de vie ne la révèle que s'il prend aussi ce chemin. Sinon, il vous faut un second destinataire.
-  - en: "The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
+  - en: |-
+      The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
+
+      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     fr: |-
       Le bouton *Exporter pour de vrais serveurs* écrit votre paire sous forme de fichiers pour Compose, systemd ou Kubernetes. Lisez ce qu'il ajoute ou modifie, et les raisons à côté.
 

@@ -305,5 +305,5 @@ finish:
   text: |-
     The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
 
-    Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
+    Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
 grading: {pass: 70}

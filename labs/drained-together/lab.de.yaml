@@ -165,5 +165,21 @@ texts:
       - Ein Budget, das keinen Pod gehen lässt, blockiert jeden Drain.
 
       In einem echten Cluster zeigt `kubectl get pdb`, wie viele Räumungen ein Budget gerade erlaubt. `halab check` findet beide Lücken in deinen Manifesten.
-  - en: "Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.\n\nA second kind of rule has `required` in its long name, in place of `preferred`. Its items have neither `weight` nor `podAffinityTerm`:\n\n```\n- topologyKey: …\n  labelSelector: …\n```"
-    de: "Öffne die *Konfiguration* von **kubernetes**. `statefulset.yaml` hat schon eine Regel zur Anti-Affinität, und doch teilen sich beide Pods eine Maschine. Finde heraus, warum, und mache das unmöglich. Drücke *Anwenden*, um das Manifest anzuwenden.\n\nEine zweite Art von Regel hat `required` statt `preferred` in ihrem langen Namen. Ihre Einträge haben weder `weight` noch `podAffinityTerm`:\n\n```\n- topologyKey: …\n  labelSelector: …\n```"
+  - en: |-
+      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
+
+      The strict rule is named `requiredDuringSchedulingIgnoredDuringExecution`. Its items have neither `weight` nor `podAffinityTerm`:
+
+      ```
+      - topologyKey: …
+        labelSelector: …
+      ```
+    de: |-
+      Öffne die *Konfiguration* von **kubernetes**. `statefulset.yaml` hat schon eine Regel zur Anti-Affinität, und doch teilen sich beide Pods eine Maschine. Finde heraus, warum, und mache das unmöglich. Drücke *Anwenden*, um das Manifest anzuwenden.
+
+      Die strenge Regel heißt `requiredDuringSchedulingIgnoredDuringExecution`. Ihre Einträge haben weder `weight` noch `podAffinityTerm`:
+
+      ```
+      - topologyKey: …
+        labelSelector: …
+      ```

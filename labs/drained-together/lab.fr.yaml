@@ -165,5 +165,21 @@ texts:
       - Un budget qui ne laisse partir aucun pod bloque tout drainage.
 
       Dans un vrai cluster, `kubectl get pdb` montre combien d'évictions un budget permet. `halab check` trouve ces deux lacunes dans vos manifestes.
-  - en: "Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.\n\nA second kind of rule has `required` in its long name, in place of `preferred`. Its items have neither `weight` nor `podAffinityTerm`:\n\n```\n- topologyKey: …\n  labelSelector: …\n```"
-    fr: "Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Appliquer* pour appliquer le manifeste.\n\nUne deuxième sorte de règle a `required` au lieu de `preferred` dans son long nom. Ses éléments n'ont ni `weight` ni `podAffinityTerm` :\n\n```\n- topologyKey: …\n  labelSelector: …\n```"
+  - en: |-
+      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
+
+      The strict rule is named `requiredDuringSchedulingIgnoredDuringExecution`. Its items have neither `weight` nor `podAffinityTerm`:
+
+      ```
+      - topologyKey: …
+        labelSelector: …
+      ```
+    fr: |-
+      Ouvrez la *Configuration* de **kubernetes**. `statefulset.yaml` a déjà une règle d'anti-affinité, et pourtant les deux pods partagent une machine. Trouvez pourquoi, et rendez cela impossible. Cliquez sur *Appliquer* pour appliquer le manifeste.
+
+      La règle stricte s'appelle `requiredDuringSchedulingIgnoredDuringExecution`. Ses éléments n'ont ni `weight` ni `podAffinityTerm` :
+
+      ```
+      - topologyKey: …
+        labelSelector: …
+      ```

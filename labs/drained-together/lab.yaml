@@ -147,7 +147,7 @@ steps:
     text: |-
       Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
 
-      A second kind of rule has `required` in its long name, in place of `preferred`. Its items have neither `weight` nor `podAffinityTerm`:
+      The strict rule is named `requiredDuringSchedulingIgnoredDuringExecution`. Its items have neither `weight` nor `podAffinityTerm`:
 
       ```
       - topologyKey: …

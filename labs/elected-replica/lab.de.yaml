@@ -42,11 +42,11 @@ texts:
   - en: |-
       *Kill* the elected server, and wait until the store accepts the other one.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     de: |-
       Beende den gewählten Server mit *Abschießen* und warte, bis der Speicher den anderen annimmt.
 
-      Zeichne dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Bei einem Messwert alle 2 Sekunden bleibt sie unter 2.
+      Zeichne dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Eine Spitze über 2 Sekunden bedeutet eine Lücke.
   - en: Age of the newest sample
     de: Alter des neuesten Messwerts
   - en: The store changes to the other server

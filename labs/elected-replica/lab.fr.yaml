@@ -42,11 +42,11 @@ texts:
   - en: |-
       *Kill* the elected server, and wait until the store accepts the other one.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     fr: |-
       Choisissez *Tuer* pour le serveur élu, et attendez que le stockage accepte l'autre.
 
-      Tracez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Avec un échantillon toutes les 2 secondes, il reste sous 2.
+      Tracez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Un pic au-dessus de 2 secondes signale un trou.
   - en: Age of the newest sample
     fr: Âge du dernier échantillon
   - en: The store changes to the other server

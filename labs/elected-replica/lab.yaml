@@ -105,7 +105,7 @@ steps:
     text: |-
       *Kill* the elected server, and wait until the store accepts the other one.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     kind: do
     anchor: {kind: node.stopped, at: elected}
     charts:

@@ -39,10 +39,10 @@ texts:
     de: "**Du hast die Labels der Alarme umgeschrieben.** Beide Server senden jetzt gleiche Labels, auch für neue Regeln. Das ist die Reparatur für den Betrieb."
   - en: "**You gave the rule a label `replica`.** It wins over the external label, so both alerts are equal. That is short, but each new rule would need it, too."
     de: "**Du hast der Regel ein Label `replica` gegeben.** Es gilt vor dem externen Label, also sind beide Alarme gleich. Das ist kurz, aber jede neue Regel bräuchte es auch."
-  - en: The servers use your changes
-    de: Die Server nutzen deine Änderungen
-  - en: The drill has the files and flags that are in effect.
-    de: Der Ausfalltest hat die Dateien und Flags, die gerade gelten.
+  - en: The servers have loaded their files
+    de: Die Server haben ihre Dateien geladen
+  - en: The drill uses what the servers have loaded. Text that is only in the editor does not count.
+    de: Der Ausfalltest nutzt, was die Server geladen haben. Text, der nur im Editor steht, zählt nicht.
   - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
     de: Eine geänderte Datei muss neu geladen werden, ein geändertes Flag braucht einen Neustart. Wiederhole dann den Ausfalltest.
   - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."

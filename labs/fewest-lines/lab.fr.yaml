@@ -39,10 +39,10 @@ texts:
     fr: "**Vous avez réécrit les labels des alertes.** Les deux serveurs envoient les mêmes labels, même pour les nouvelles règles. C'est la réparation pour la production."
   - en: "**You gave the rule a label `replica`.** It wins over the external label, so both alerts are equal. That is short, but each new rule would need it, too."
     fr: "**Vous avez donné un label `replica` à la règle.** Il l'emporte sur le label externe, donc les deux alertes sont identiques. C'est court, mais chaque nouvelle règle en aurait aussi besoin."
-  - en: The servers use your changes
-    fr: Les serveurs utilisent vos modifications
-  - en: The drill has the files and flags that are in effect.
-    fr: Le test de pannes a les fichiers et les options en vigueur.
+  - en: The servers have loaded their files
+    fr: Les serveurs ont chargé leurs fichiers
+  - en: The drill uses what the servers have loaded. Text that is only in the editor does not count.
+    fr: Le test de pannes utilise ce que les serveurs ont chargé. Un texte resté dans l'éditeur ne compte pas.
   - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
     fr: Un fichier modifié demande un rechargement, une option modifiée un redémarrage. Relancez ensuite le test de pannes.
   - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."

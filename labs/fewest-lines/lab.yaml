@@ -115,7 +115,7 @@ steps:
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: receivers, equals: "http://webhook:8080/"}}}
             say: Both Alertmanagers need the address of the webhook.
       - id: loaded
-        title: The servers use your changes
+        title: The servers have loaded their files
         points: 0
         all:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, in_use: true}
@@ -124,7 +124,7 @@ steps:
           - config: {at: [prometheus-1, prometheus-2, alertmanager-1, alertmanager-2], flag: config.file, in_use: true}
         eventually: {within: 1s}
         guard: true
-        pass: The drill has the files and flags that are in effect.
+        pass: The drill uses what the servers have loaded. Text that is only in the editor does not count.
         fail:
           - say: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
       - id: drill

@@ -137,8 +137,8 @@ texts:
     de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     de: Bei drei Alertmanagern wartet der letzte zwei Peer-Timeouts. Womit hast du diese Zeit verglichen?
-  - en: From which group interval on is the ghost gone?
-    de: Ab welchem Gruppenintervall ist der Geist verschwunden?
+  - en: Which group interval prevents the ghost?
+    de: Welches Gruppenintervall verhindert den Geist?
   - en: How many notifications will arrive, “firing” and “resolved” together?
     de: Wie viele Benachrichtigungen kommen an, „firing“ und „resolved“ zusammen?
   - en: |-

@@ -137,8 +137,8 @@ texts:
     fr: Le téléphone nomme l'expéditeur de chaque notification. Dans le récit, regardez où commence l'attente de cet expéditeur.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     fr: Avec trois Alertmanagers, le dernier attend deux peer timeouts. À quoi avez-vous comparé ce temps ?
-  - en: From which group interval on is the ghost gone?
-    fr: À partir de quel intervalle de groupe le fantôme disparaît-il ?
+  - en: Which group interval prevents the ghost?
+    fr: Quel intervalle de groupe évite le fantôme ?
   - en: How many notifications will arrive, “firing” and “resolved” together?
     fr: Combien de notifications vont arriver, « firing » et « resolved » ensemble ?
   - en: |-

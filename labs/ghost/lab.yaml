@@ -219,6 +219,9 @@ steps:
         points: 20
         all:
           - notification: {receiver: webhook, status: resolved, match: {alertname: SecondGhost}}
+          # A reload can flush the “resolved” of an earlier attempt, so it must follow a new “firing”.
+          - notification: {receiver: webhook, status: firing, match: {alertname: SecondGhost}}
+          - newest: {kind: notification.received, at: webhook, match: {alertname: SecondGhost}, is: {status: resolved}}
           - any: [{lint: {rules: [flush-before-last-in-line], in_use: true}}]
           - am.cluster: {at: [alertmanager-1, alertmanager-2, alertmanager-3], members: 3}
           - not: {event: {kind: config.reloaded}}
@@ -240,7 +243,7 @@ steps:
       - {after: 60s, say: "Compare two times. The group is flushed again after `group_interval`. The last Alertmanager may notify {{last}} after a flush."}
       - {after: 180s, say: "Open *Configuration* of each Alertmanager, set `group_interval: 15s`, and press *Reload*."}
     slider:
-      title: From which group interval on is the ghost gone?
+      title: Which group interval prevents the ghost?
       at: [alertmanager-1, alertmanager-2, alertmanager-3]
       file: /etc/alertmanager/config.yml
       path: route.group_interval

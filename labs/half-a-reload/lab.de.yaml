@@ -101,7 +101,7 @@ texts:
     de: Klicke erst den einen Alertmanager an, dann den anderen. Der Name einer Gruppe ist die Liste der Labels in Klammern.
   - en: Finish the change
     de: Die Änderung abschließen
-  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. No notification may arrive in the next {{quiet}}.
+  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. The step passes if no notification arrives for {{quiet}}.
     de: Gib beiden Alertmanagern dieselbe Datei. Öffne *Konfiguration* von **alertmanager-1**, ändere sie ebenso und drücke **Neu laden**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: Both use the same configuration
     de: Beide benutzen dieselbe Konfiguration

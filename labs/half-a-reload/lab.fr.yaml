@@ -101,7 +101,7 @@ texts:
     fr: Cliquez sur un Alertmanager, puis sur l'autre. Le nom d'un groupe est la liste des labels entre accolades.
   - en: Finish the change
     fr: Terminer le changement
-  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. No notification may arrive in the next {{quiet}}.
+  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. The step passes if no notification arrives for {{quiet}}.
     fr: Donnez le même fichier aux deux Alertmanagers. Ouvrez *Configuration* d'**alertmanager-1**, faites le même changement et appuyez sur **Recharger**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: Both use the same configuration
     fr: Les deux utilisent la même configuration

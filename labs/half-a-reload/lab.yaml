@@ -194,7 +194,7 @@ steps:
     title: Finish the change
     text: >-
       Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**.
-      No notification may arrive in the next {{quiet}}.
+      The step passes if no notification arrives for {{quiet}}.
     kind: repair
     production: curl -sS --fail-with-body -X POST http://127.0.0.1:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
@@ -270,7 +270,7 @@ steps:
         fail:
           - when: {event: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}}
             say: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
-          - when: {event: {kind: config.changed, at: alertmanager-1}}
+          - when: {all: [{event: {kind: config.changed, at: alertmanager-1}}, {not: {event: {kind: config.reloaded, at: alertmanager-1}}}]}
             say: You changed the file, but alertmanager-1 has not read it yet. Press “Reload”.
           - say: The last reload of alertmanager-1 was successful.
       - id: c7

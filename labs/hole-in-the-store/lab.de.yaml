@@ -32,8 +32,8 @@ texts:
 
       Make a hole all the same:
 
-      - For **20 s**, the store has no sample from either server.
-      - One server never stops scraping for more than 8 s.
+      - The store permanently lacks **20 s** of both servers.
+      - At least one server has no gap over 8 s itself.
       - At the end, both are sending again.
 
       You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
@@ -42,8 +42,8 @@ texts:
 
       Mach trotzdem ein Loch:
 
-      - Für **20 s** hat der Speicher von keinem Server einen Messwert.
-      - Ein Server unterbricht das Scrapen nie länger als 8 s.
+      - Dem Speicher fehlen dauerhaft **20 s** beider Server.
+      - Mindestens ein Server unterbricht das Scrapen nie länger als 8 s.
       - Am Ende senden beide wieder.
 
       Du darfst Knoten stoppen, abschießen, anhalten und neu starten sowie Verbindungen stören. Lass **app**, Dateien, Platten und Uhren in Ruhe. Komm mit wenigen Aktionen aus.

@@ -32,8 +32,8 @@ texts:
 
       Make a hole all the same:
 
-      - For **20 s**, the store has no sample from either server.
-      - One server never stops scraping for more than 8 s.
+      - The store permanently lacks **20 s** of both servers.
+      - At least one server has no gap over 8 s itself.
       - At the end, both are sending again.
 
       You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
@@ -42,8 +42,8 @@ texts:
 
       Faites quand même un trou :
 
-      - Pendant **20 s**, le stockage n'a d'échantillon d'aucun serveur.
-      - Un des serveurs ne cesse jamais de collecter plus de 8 s.
+      - Il manque définitivement au stockage **20 s** des deux serveurs.
+      - Au moins un des serveurs ne cesse jamais de collecter plus de 8 s.
       - À la fin, les deux envoient de nouveau.
 
       Vous pouvez arrêter, tuer, suspendre et redémarrer des nœuds, et perturber des liaisons. Ne touchez pas à **app**, aux fichiers, aux disques ni aux horloges. Utilisez peu d'actions.

@@ -55,8 +55,8 @@ steps:
 
       Make a hole all the same:
 
-      - For **20 s**, the store has no sample from either server.
-      - One server never stops scraping for more than 8 s.
+      - The store permanently lacks **20 s** of both servers.
+      - At least one server has no gap over 8 s itself.
       - At the end, both are sending again.
 
       You may stop, kill, pause and restart nodes, and disturb links. Leave **app**, files, disks and clocks alone. Use few actions.
@@ -92,7 +92,10 @@ steps:
             say: The store is not running. What do the servers do with their samples meanwhile?
           - when: {prom.query: {at: store, expr: 'count(time() - timestamp(up) < 4) or vector(0)', op: "<", value: 2}}
             say: The store lacks the newest samples of a server. Missing samples may still arrive, so they do not count yet.
-          - when: {prom.query: {at: store, expr: 'max_over_time((time() - max(timestamp(up)))[3m:1s])', op: ">=", value: 20}}
+          - when:
+              all:
+                - prom.query: {at: store, expr: 'max_over_time((time() - max(timestamp(up)))[3m:1s])', op: ">=", value: 20}
+                - prom.query: {at: [prometheus-1, prometheus-2], expr: 'max_over_time((time() - timestamp(up{replica=""}))[4m:1s])', op: ">=", value: 9}
             say: The store has a hole, but each server has missed more than 8 s of scrapes in the last 4 minutes. Press “Try this step again”, and keep one of them scraping.
           - when: {event: {kind: move}}
             say: So far, no hole of 20 s is certain. After your last action, that can take 15 s.

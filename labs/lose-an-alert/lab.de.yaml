@@ -28,13 +28,13 @@ texts:
   - en: |-
       This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
 
-      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
+      You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). Right-click a server or a link to find these faults. Programs and files stay as they are.
 
       *Play an outage* tests your idea. The button and looking around cost no action.
     de: |-
       Dieses Paar sieht gesund aus, und ein Ausfall ergibt genau eine Benachrichtigung. Aber jemand hat seine Dateien bearbeitet. Lass einen Ausfall ohne jede Benachrichtigung vergehen.
 
-      Du hast **eine Aktion**: Verstell die Uhr eines Servers, oder sperre einen Port zwischen zwei Servern. Diese Störungen findest du per Rechtsklick auf einen Server oder eine Verbindung. Programme und Dateien bleiben, wie sie sind.
+      Du hast **eine Aktion**: Verstell die Uhr eines Servers, oder sperre einen Port zwischen zwei Servern (Prometheus oder Alertmanager). Diese Störungen findest du per Rechtsklick auf einen Server oder eine Verbindung. Programme und Dateien bleiben, wie sie sind.
 
       *Ausfall abspielen* prüft deine Idee. Der Knopf und das Umschauen kosten keine Aktion.
   - en: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."

@@ -28,13 +28,13 @@ texts:
   - en: |-
       This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
 
-      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
+      You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). Right-click a server or a link to find these faults. Programs and files stay as they are.
 
       *Play an outage* tests your idea. The button and looking around cost no action.
     fr: |-
       Cette paire semble saine, et une panne donne exactement une notification. Mais quelqu'un a modifié ses fichiers. Faites passer une panne sans aucune notification.
 
-      Vous avez **une action** : réglez l'horloge d'un serveur, ou bloquez un port entre deux serveurs. Faites un clic droit sur un serveur ou une liaison pour trouver ces pannes. Programmes et fichiers restent tels quels.
+      Vous avez **une action** : réglez l'horloge d'un serveur, ou bloquez un port entre deux serveurs (Prometheus ou Alertmanager). Faites un clic droit sur un serveur ou une liaison pour trouver ces pannes. Programmes et fichiers restent tels quels.
 
       *Jouer une panne* teste votre idée. Ce bouton et l'observation ne coûtent aucune action.
   - en: "**The clock of alertmanager-1 is ahead.** Each alert carries an end time, so it seemed to be over when it arrived."

@@ -74,7 +74,7 @@ steps:
     text: |-
       This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
 
-      You have **one action**: set the clock of one server, or block one port between two servers. Right-click a server or a link to find these faults. Programs and files stay as they are.
+      You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). Right-click a server or a link to find these faults. Programs and files stay as they are.
 
       *Play an outage* tests your idea. The button and looking around cost no action.
     kind: challenge

@@ -32,19 +32,19 @@ texts:
   - en: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     de: |-
       Klick auf *Upgrade abspielen* und beobachte die beiden Streifen.
 
-      Betrachte dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Bei einem Messwert alle 2 Sekunden bleibt sie unter 2.
+      Betrachte dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Eine Spitze über 2 Sekunden bedeutet eine Lücke.
   - en: Age in the merged series
     de: Alter in der vereinten Zeitreihe
   - en: Play the upgrade
     de: Upgrade abspielen
   - en: The longest distance between two samples
     de: Der größte Abstand zwischen zwei Messwerten
-  - en: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
-    de: Die vereinte Zeitreihe hat eine Lücke von etwa {{result}} Sekunden. Das Diagramm hat weniger Punkte, deshalb kann seine Spitze niedriger sein.
+  - en: The merged series has a gap of about {{result}} seconds. The chart is drawn in steps, so it can miss the peak.
+    de: Die vereinte Zeitreihe hat eine Lücke von etwa {{result}} Sekunden. Das Diagramm wird in Schritten gezeichnet und kann die Spitze verfehlen.
   - en: The store has not received the samples of an upgrade. Press “Try this step again”.
     de: Der Speicher hat die Messwerte eines Upgrades nicht erhalten. Klick auf „Schritt wiederholen“.
   - en: Explain the gap
@@ -159,12 +159,24 @@ texts:
     de: Diesmal bleibt die Rate im Speicher nach dem Neustart viele Sekunden lang zu niedrig. Die App hatte immer 10 Anfragen pro Sekunde.
   - en: The store shows no dip. Press “Try this step again”.
     de: Der Speicher zeigt keinen Einbruch. Klick auf „Schritt wiederholen“.
-  - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."
-    de: "Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte. Wie Thanos hält der Speicher das nicht für einen Reset. Aber `rate` verpasst die Anfragen dieses Moments.\n\nDie App führt den Zähler. Jeder Server liest ihn und ergänzt seinen eigenen Zeitstempel."
+  - en: |-
+      The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
+
+      Both servers read the same counter from the app, and each adds its own timestamp.
+    de: |-
+      Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte. Wie Thanos hält der Speicher das nicht für einen Reset. Aber durch den Abfall ist `rate` zu niedrig.
+
+      Beide Server lesen denselben Zähler der App, und jeder ergänzt seinen eigenen Zeitstempel.
   - en: Predict a wrong label
     de: "Vorhersage: ein falsches Label"
-  - en: "Thanos merges series that differ only in the label that its flag `--query.replica-label` names.\n\nA colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`."
-    de: "Thanos vereint Zeitreihen, die sich nur in dem Label unterscheiden, das sein Flag `--query.replica-label` nennt.\n\nEin Kollege kopiert `prometheus_replica` aus einem anderen Cluster in dieses Flag. Deine Server nutzen weiter das Label `replica`."
+  - en: |-
+      Thanos merges series that differ only in the label that its flag `--query.replica-label` names. This store calls the flag `--replica-label`.
+
+      A colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`.
+    de: |-
+      Thanos vereint Zeitreihen, die sich nur in dem Label unterscheiden, das sein Flag `--query.replica-label` nennt. Bei diesem Speicher heißt das Flag `--replica-label`.
+
+      Ein Kollege kopiert `prometheus_replica` aus einem anderen Cluster in dieses Flag. Deine Server nutzen weiter das Label `replica`.
   - en: The total of the past
     de: Die Summe der Vergangenheit
   - en: What will a dashboard with the total request rate show for the past?

@@ -32,19 +32,19 @@ texts:
   - en: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     fr: |-
       Cliquez sur *Jouer la mise à jour* et observez les deux bandes.
 
-      Regardez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Avec un échantillon toutes les 2 secondes, il reste sous 2.
+      Regardez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Un pic au-dessus de 2 secondes signale un trou.
   - en: Age in the merged series
     fr: Âge dans la série fusionnée
   - en: Play the upgrade
     fr: Jouer la mise à jour
   - en: The longest distance between two samples
     fr: Le plus grand écart entre deux échantillons
-  - en: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
-    fr: La série fusionnée a un trou d'environ {{result}} secondes. Le graphique a moins de points, son pic peut donc être plus bas.
+  - en: The merged series has a gap of about {{result}} seconds. The chart is drawn in steps, so it can miss the peak.
+    fr: La série fusionnée a un trou d'environ {{result}} secondes. Le graphique est tracé par pas et peut manquer le pic.
   - en: The store has not received the samples of an upgrade. Press “Try this step again”.
     fr: Le stockage n'a pas reçu les échantillons d'une mise à jour. Cliquez sur « Recommencer cette étape ».
   - en: Explain the gap
@@ -159,12 +159,24 @@ texts:
     fr: Cette fois, le taux dans le stockage reste trop bas pendant de longues secondes après le redémarrage. L'app a toujours eu 10 requêtes par seconde.
   - en: The store shows no dip. Press “Try this step again”.
     fr: Le stockage ne montre aucun creux. Cliquez sur « Recommencer cette étape ».
-  - en: "The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.\n\nThe app keeps the counter. Each server reads it, and adds its own timestamp."
-    fr: "Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b. Comme Thanos, le stockage n'y voit pas une remise à zéro. Mais `rate` manque les requêtes de ce moment.\n\nL'app tient le compteur. Chaque serveur le lit et ajoute son propre horodatage."
+  - en: |-
+      The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
+
+      Both servers read the same counter from the app, and each adds its own timestamp.
+    fr: |-
+      Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b. Comme Thanos, le stockage n'y voit pas une remise à zéro. Mais la baisse rend `rate` trop faible.
+
+      Les deux serveurs lisent le même compteur de l'app, et chacun ajoute son propre horodatage.
   - en: Predict a wrong label
     fr: Prédire l'effet d'un mauvais label
-  - en: "Thanos merges series that differ only in the label that its flag `--query.replica-label` names.\n\nA colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`."
-    fr: "Thanos fusionne les séries qui ne diffèrent que par le label nommé dans son option `--query.replica-label`.\n\nUn collègue y copie `prometheus_replica`, depuis un autre cluster. Vos serveurs utilisent toujours le label `replica`."
+  - en: |-
+      Thanos merges series that differ only in the label that its flag `--query.replica-label` names. This store calls the flag `--replica-label`.
+
+      A colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`.
+    fr: |-
+      Thanos fusionne les séries qui ne diffèrent que par le label nommé dans son option `--query.replica-label`. Ce stockage l'appelle `--replica-label`.
+
+      Un collègue y copie `prometheus_replica`, depuis un autre cluster. Vos serveurs utilisent toujours le label `replica`.
   - en: The total of the past
     fr: Le total du passé
   - en: What will a dashboard with the total request rate show for the past?

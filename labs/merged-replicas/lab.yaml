@@ -85,7 +85,7 @@ steps:
     text: |-
       Press *Play the upgrade*, and watch the two strips.
 
-      Then look at the chart. It shows how old the newest sample was at each moment. With a sample every 2 seconds, it stays below 2.
+      Then look at the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     kind: do
     anchor: {kind: node.started, at: prometheus-1}
     charts:
@@ -110,7 +110,7 @@ steps:
               op: ">="
               value: 3
         eventually: {within: 30m}
-        pass: The merged series has a gap of about {{result}} seconds. The chart has fewer points, so its peak can be lower.
+        pass: The merged series has a gap of about {{result}} seconds. The chart is drawn in steps, so it can miss the peak.
         fail:
           - say: The store has not received the samples of an upgrade. Press “Try this step again”.
 
@@ -181,9 +181,9 @@ steps:
     evidence: charts
     title: Find the cause
     text: |-
-      The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But `rate` misses the requests of that moment.
+      The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
 
-      The app keeps the counter. Each server reads it, and adds its own timestamp.
+      Both servers read the same counter from the app, and each adds its own timestamp.
     kind: diagnose
     charts:
       - {title: The merged counter, at: store, expr: app_requests_total}
@@ -215,7 +215,7 @@ steps:
   - id: past
     title: Predict a wrong label
     text: |-
-      Thanos merges series that differ only in the label that its flag `--query.replica-label` names.
+      Thanos merges series that differ only in the label that its flag `--query.replica-label` names. This store calls the flag `--replica-label`.
 
       A colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`.
     kind: predict

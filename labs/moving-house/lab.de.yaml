@@ -141,7 +141,7 @@ texts:
     de: alertmanager-1 und alertmanager-3 müssen beide laufen und bereit sein.
   - en: Stop the old Alertmanager
     de: Den alten Alertmanager stoppen
-  - en: Stop **alertmanager-2**. The alert is still firing, but no notification may arrive in the next {{quiet}}.
+  - en: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
     de: Stoppe **alertmanager-2**. Der Alarm feuert noch, aber in den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: The cluster has 2 members
     de: Das Cluster hat 2 Mitglieder

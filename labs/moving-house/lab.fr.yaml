@@ -141,7 +141,7 @@ texts:
     fr: alertmanager-1 et alertmanager-3 doivent tourner et être prêts tous les deux.
   - en: Stop the old Alertmanager
     fr: Arrêter l'ancien Alertmanager
-  - en: Stop **alertmanager-2**. The alert is still firing, but no notification may arrive in the next {{quiet}}.
+  - en: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
     fr: Arrêtez **alertmanager-2**. L'alerte est toujours firing, mais aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: The cluster has 2 members
     fr: Le cluster a 2 membres

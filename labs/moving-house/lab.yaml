@@ -287,7 +287,7 @@ steps:
 
   - id: out
     title: Stop the old Alertmanager
-    text: Stop **alertmanager-2**. The alert is still firing, but no notification may arrive in the next {{quiet}}.
+    text: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
     kind: do
     production: systemctl disable --now prometheus-alertmanager
     anchor: {kind: node.stopped, at: alertmanager-2}

@@ -109,14 +109,14 @@ texts:
     de: Der Webhook hat {{count}} Benachrichtigungen über app-1 erhalten. Klick auf „Schritt wiederholen“.
   - en: Switch off the power again
     de: Der Strom fällt noch einmal aus
-  - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.
-    de: Jetzt reparierst du das Cluster. Wie du gesehen hast, verdeckt ein Neustart nacheinander den Fehler. Schieß also **alertmanager-2** und **alertmanager-3** wieder ab, bevor du einen startest.
+  - en: Kill **alertmanager-2** and **alertmanager-3** again. You repair their flags in the next step. Both must be down first, because restarting one after the other hides the mistake.
+    de: Schieße **alertmanager-2** und **alertmanager-3** noch einmal ab. Ihre Flags reparierst du im nächsten Schritt. Erst müssen beide aus sein, denn Neustarts nacheinander verbergen den Fehler.
   - en: The flags may be right now. To prove it, both must be down at the same time. Kill both.
     de: Die Flags sind jetzt vielleicht richtig. Das zeigt sich nur, wenn beide gleichzeitig aus waren. Schieß beide ab.
   - en: Give each one all addresses
     de: Jedem alle Adressen geben
-  - en: Each one knows the other's address
-    de: Jeder kennt die Adresse des anderen
+  - en: Each one lists its peers
+    de: Jeder nennt seine Peers
   - en: Whichever starts first, the other one asks it.
     de: 'Egal, welcher zuerst startet: Der andere fragt ihn.'
   - en: One Alertmanager has its own address as a peer. It needs the address of the other one.

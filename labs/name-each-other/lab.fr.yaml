@@ -109,14 +109,14 @@ texts:
     fr: Le webhook a reçu {{count}} notifications sur app-1. Cliquez sur « Recommencer cette étape ».
   - en: Switch off the power again
     fr: Couper encore le courant
-  - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.
-    fr: Vous réparez maintenant le cluster. Vous l'avez vu, des redémarrages l'un après l'autre cachent l'erreur. Tuez donc encore **alertmanager-2** et **alertmanager-3** avant d'en redémarrer un.
+  - en: Kill **alertmanager-2** and **alertmanager-3** again. You repair their flags in the next step. Both must be down first, because restarting one after the other hides the mistake.
+    fr: Tuez de nouveau **alertmanager-2** et **alertmanager-3**. Vous réparerez leurs options à l'étape suivante. Les deux doivent être éteints, car les redémarrer l'un après l'autre cache l'erreur.
   - en: The flags may be right now. To prove it, both must be down at the same time. Kill both.
     fr: Les options sont peut-être bonnes. Pour le prouver, les deux doivent être éteints en même temps. Tuez les deux.
   - en: Give each one all addresses
     fr: Donner toutes les adresses à chacun
-  - en: Each one knows the other's address
-    fr: Chacun connaît l'adresse de l'autre
+  - en: Each one lists its peers
+    fr: Chacun liste ses pairs
   - en: Whichever starts first, the other one asks it.
     fr: Quel que soit le premier à démarrer, l'autre lui demande.
   - en: One Alertmanager has its own address as a peer. It needs the address of the other one.

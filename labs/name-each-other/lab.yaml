@@ -233,8 +233,8 @@ steps:
   - id: dark-again
     title: Switch off the power again
     text: >-
-      Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again,
-      before you start one of them.
+      Kill **alertmanager-2** and **alertmanager-3** again. You repair their flags in the next step.
+      Both must be down first, because restarting one after the other hides the mistake.
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -273,7 +273,7 @@ steps:
       - run_until: {check: c9}
     checks:
       - id: c8
-        title: Each one knows the other's address
+        title: Each one lists its peers
         points: 10
         all:
           - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}

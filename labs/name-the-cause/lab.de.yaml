@@ -141,10 +141,10 @@ texts:
   - en: Repair it
     de: Repariere es
   - en: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
+      1. Repair the cause, which may be on several nodes. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     de: |-
-      1. Repariere die Ursache auf jedem Knoten, der sie hat. Eine Datei braucht **Neu laden**, ein Flag **Neu starten** und eine getrennte Verbindung **Verbinden**.
+      1. Repariere die Ursache, die auf mehreren Knoten liegen kann. Eine Datei braucht **Neu laden**, ein Flag **Neu starten** und eine getrennte Verbindung **Verbinden**.
       2. Wenn beide Alertmanager bereit sind, klick auf *Ausfall abspielen*. Diesmal fällt **shop** aus.
   - en: Exactly one notification
     de: Genau eine Benachrichtigung

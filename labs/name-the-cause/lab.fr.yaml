@@ -141,10 +141,10 @@ texts:
   - en: Repair it
     fr: Réparer
   - en: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
+      1. Repair the cause, which may be on several nodes. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     fr: |-
-      1. Réparez la cause sur chaque nœud qui l'a. Un fichier demande **Recharger**, une option **Redémarrer** et une liaison coupée **Rétablir**.
+      1. Réparez la cause, qui peut toucher plusieurs nœuds. Un fichier demande **Recharger**, une option **Redémarrer** et une liaison coupée **Rétablir**.
       2. Quand les deux Alertmanagers sont prêts, cliquez sur *Rejouer la panne*. Cette fois, c'est **shop** qui tombe en panne.
   - en: Exactly one notification
     fr: Exactement une notification

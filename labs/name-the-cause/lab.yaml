@@ -284,7 +284,7 @@ steps:
   - id: mend
     title: Repair it
     text: |-
-      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
+      1. Repair the cause, which may be on several nodes. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     kind: repair
     anchor: {kind: node.stopped, at: shop}

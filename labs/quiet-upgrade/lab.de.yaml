@@ -18,13 +18,13 @@ texts:
   - en: |-
       **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
 
-      To upgrade one, change its flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
+      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     de: |-
       **app** ist ausgefallen, und die Rufbereitschaft weiß es. Aktualisiere die drei Alertmanager ohne jede weitere Benachrichtigung darüber.
 
-      Zum Aktualisieren änderst du unter *Konfiguration* das Flag `--like` auf `0.33` und startest neu. Du darfst auch andere Flags setzen und Silences nutzen. Dateien und alle anderen Knoten bleiben, wie sie sind.
+      Zum Aktualisieren änderst du unter *Konfiguration* das Versions-Flag `--like` auf `0.33` und startest neu. Du darfst auch andere Flags setzen und Silences nutzen. Dateien und alle anderen Knoten bleiben, wie sie sind.
 
       Klick am Ende auf *Cluster testen*. Das stoppt **canary**, und diese Benachrichtigung muss ankommen. Dann darf keine Silence übrig sein.
   - en: "{{from}} sent NoOrders, which was held back until now. What did it not know at that moment?"
@@ -47,16 +47,16 @@ texts:
     de: Der Cluster benachrichtigt noch
   - en: "{{from}} reported the canary."
     de: "{{from}} hat den Ausfall von canary gemeldet."
-  - en: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing.
-    de: Niemand hat den Ausfall von canary gemeldet. Ein Alertmanager mit einer Silence dafür, oder einer, der nach seinem Start noch wartet, sendet nichts.
+  - en: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing. Test again when that is over.
+    de: Niemand hat den Ausfall von canary gemeldet. Ein Alertmanager mit einer Silence dafür, oder einer, der nach seinem Start noch wartet, sendet nichts. Teste danach noch einmal.
   - en: Two alerts are firing, but the webhook got only one. Why? And what does a restarted Alertmanager still have, if it has no volume?
     de: Zwei Alarme sind aktiv, aber der Webhook bekam nur einen. Warum? Und was hat ein neu gestarteter Alertmanager noch, wenn er kein Volume hat?
   - en: NoOrders is held back only while an Alertmanager has AppDown. Read in `rules.yml` how often Prometheus evaluates each of them.
     de: NoOrders wird nur zurückgehalten, solange ein Alertmanager AppDown hat. Lies in `rules.yml`, wie oft Prometheus jede der beiden Regeln auswertet.
   - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
     de: "**Deine Silence hat die Lücke überbrückt.** Sie hielt NoOrders zurück, bis die Alertmanager AppDown wieder hatten."
-  - en: '**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
-    de: '**Deine Startverzögerung hat die Lücke überbrückt.** Wähle sie im Betrieb länger als das Resend-Delay plus das Intervall der langsamsten Regel. Nimm bei Standardwerten `135s`. Starte den nächsten erst nach dieser Verzögerung neu, sonst kann niemand benachrichtigen.'
+  - en: '**Your start delay held NoOrders back.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
+    de: '**Deine Startverzögerung hat NoOrders zurückgehalten.** Wähle sie im Betrieb länger als das Resend-Delay plus das Intervall der langsamsten Regel. Nimm bei Standardwerten `135s`. Starte den nächsten erst nach dieser Verzögerung neu, sonst kann niemand benachrichtigen.'
   - en: Nobody is woken, and all three run 0.33 without a silence
     de: Niemand wird geweckt, und alle drei laufen mit 0.33 ohne Silence
   - en: Each Alertmanager can notify alone

@@ -18,13 +18,13 @@ texts:
   - en: |-
       **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
 
-      To upgrade one, change its flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
+      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     fr: |-
       **app** est en panne, et l'astreinte le sait. Mettez les trois Alertmanager à niveau sans autre notification à ce sujet.
 
-      Pour en mettre un à niveau, passez son option `--like` à `0.33` sous *Configuration*, puis redémarrez-le. Vous pouvez aussi régler d'autres options et utiliser des silences. Les fichiers et les autres nœuds restent tels quels.
+      Pour en mettre un à niveau, passez son option de version `--like` à `0.33` sous *Configuration*, puis redémarrez-le. Vous pouvez aussi régler d'autres options et utiliser des silences. Les fichiers et les autres nœuds restent tels quels.
 
       À la fin, cliquez sur *Tester le cluster*. Cela arrête **canary**, et cette notification doit arriver. Aucun silence ne doit alors rester.
   - en: "{{from}} sent NoOrders, which was held back until now. What did it not know at that moment?"
@@ -47,16 +47,16 @@ texts:
     fr: Le cluster notifie encore
   - en: "{{from}} reported the canary."
     fr: "{{from}} a signalé la panne de canary."
-  - en: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing.
-    fr: Personne n'a signalé la panne de canary. Un Alertmanager sous silence, ou qui attend encore après son démarrage, n'envoie rien.
+  - en: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing. Test again when that is over.
+    fr: Personne n'a signalé la panne de canary. Un Alertmanager sous silence, ou qui attend encore après son démarrage, n'envoie rien. Testez de nouveau ensuite.
   - en: Two alerts are firing, but the webhook got only one. Why? And what does a restarted Alertmanager still have, if it has no volume?
     fr: Deux alertes sont actives, mais le webhook n'en a reçu qu'une. Pourquoi ? Et que reste-t-il à un Alertmanager redémarré s'il n'a pas de volume ?
   - en: NoOrders is held back only while an Alertmanager has AppDown. Read in `rules.yml` how often Prometheus evaluates each of them.
     fr: NoOrders n'est retenue que tant qu'un Alertmanager a AppDown. Lisez dans `rules.yml` à quel rythme Prometheus évalue chacune.
   - en: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
     fr: "**Votre silence a couvert le trou.** Il a retenu NoOrders jusqu'à ce que les Alertmanagers aient de nouveau AppDown."
-  - en: '**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
-    fr: '**Votre délai de démarrage a couvert le trou.** En production, il doit dépasser le délai de renvoi plus l''intervalle de la règle la plus lente. Avec les valeurs par défaut, prenez `135s`. Ne redémarrez le suivant qu''après ce délai, sinon personne ne peut notifier.'
+  - en: '**Your start delay held NoOrders back.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify.'
+    fr: '**Votre délai de démarrage a retenu NoOrders.** En production, il doit dépasser le délai de renvoi plus l''intervalle de la règle la plus lente. Avec les valeurs par défaut, prenez `135s`. Ne redémarrez le suivant qu''après ce délai, sinon personne ne peut notifier.'
   - en: Nobody is woken, and all three run 0.33 without a silence
     fr: Personne n'est réveillé, et les trois tournent en 0.33 sans silence
   - en: Each Alertmanager can notify alone

@@ -81,7 +81,7 @@ steps:
     text: |-
       **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
 
-      To upgrade one, change its flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
+      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     kind: challenge
@@ -121,7 +121,7 @@ steps:
       - when: {event: {kind: silence.created}}
         say: "**Your silence covered the gap.** It held NoOrders back until the Alertmanagers had AppDown again."
       - when: {config: {at: any, flag: dispatch.start-delay}}
-        say: "**Your start delay covered the gap.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify."
+        say: "**Your start delay held NoOrders back.** In production, make it longer than the resend delay plus the interval of the slowest rule. With the defaults, use `135s`. Restart the next one only after that delay, or nobody can notify."
     checks:
       - id: upgraded
         title: Nobody is woken, and all three run 0.33 without a silence
@@ -146,7 +146,7 @@ steps:
         eventually: {within: {workshop: 150s, classroom: 18s}}
         pass: "{{from}} reported the canary."
         fail:
-          - say: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing.
+          - say: Nobody reported the canary. An Alertmanager that is silenced, or still waits after its start, sends nothing. Test again when that is over.
       - id: survives
         title: Each Alertmanager can notify alone
         points: 0

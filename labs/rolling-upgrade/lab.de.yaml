@@ -63,8 +63,8 @@ texts:
     de: AppDown ist nicht angekommen. Klick auf „Schritt wiederholen“.
   - en: Restart alertmanager-2
     de: alertmanager-2 neu starten
-  - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
-    de: Das Lab hält von selbst an, sobald AppDown bei **alertmanager-2** angekommen ist. Starte **alertmanager-2** dann neu und drücke *Weiter*. Was bekommt der Webhook?
+  - en: 'Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.'
+    de: 'Warte: Das Lab hält an, sobald das nächste AppDown bei **alertmanager-2** angekommen ist. Starte **alertmanager-2** dann neu und drücke *Weiter*. Was bekommt der Webhook?'
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
@@ -179,7 +179,7 @@ texts:
     de: alertmanager-2 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     de: alertmanager-1 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. No notification may arrive in the next {{quiet}}.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. The step passes if no notification arrives for {{quiet}}.
     de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. Das genügt, denn Prometheus sendet AppDown hier alle {{slow}}. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     de: AppDown kam während der Startverzögerung zurück, also hält alertmanager-2 PageSlow zurück.

@@ -63,8 +63,8 @@ texts:
     fr: AppDown n'est pas arrivée. Cliquez sur « Recommencer cette étape ».
   - en: Restart alertmanager-2
     fr: Redémarrer alertmanager-2
-  - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
-    fr: Le lab se met en pause dès qu'AppDown est arrivée chez **alertmanager-2**. Redémarrez alors **alertmanager-2** et appuyez sur *Continuer*. Que reçoit le webhook ?
+  - en: 'Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.'
+    fr: 'Attendez : le lab se met en pause quand la prochaine AppDown arrive chez **alertmanager-2**. Redémarrez alors **alertmanager-2** et appuyez sur *Continuer*. Que reçoit le webhook ?'
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
@@ -179,7 +179,7 @@ texts:
     fr: alertmanager-2 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     fr: alertmanager-1 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. No notification may arrive in the next {{quiet}}.
+  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. The step passes if no notification arrives for {{quiet}}.
     fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. Cela suffit, car Prometheus envoie ici AppDown toutes les {{slow}}. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     fr: AppDown est revenue pendant le délai de démarrage, donc alertmanager-2 retient PageSlow.

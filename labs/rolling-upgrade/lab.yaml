@@ -158,7 +158,7 @@ steps:
   - id: restart
     title: Restart alertmanager-2
     text: >-
-      The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*.
+      Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*.
       Watch what the webhook receives.
     kind: do
     production: systemctl restart prometheus-alertmanager
@@ -247,7 +247,7 @@ steps:
     text: >-
       A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*.
       The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**.
-      No notification may arrive in the next {{quiet}}.
+      The step passes if no notification arrives for {{quiet}}.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-2}

@@ -35,7 +35,7 @@ texts:
     de: Gespeichert. Der nächste Schritt zeigt das Ergebnis.
   - en: Time between them
     de: Zeit dazwischen
-  - en: How many seconds will lie between the first and the last?
+  - en: How many seconds apart will the first and the last arrive?
     de: Wie viele Sekunden liegen zwischen der ersten und der letzten?
   - en: Cut the link, then stop an app
     de: Verbindung trennen, dann eine App stoppen
@@ -45,8 +45,8 @@ texts:
     de: Die zweite Benachrichtigung kam {{apart}} nach der ersten. Ihr Absender hatte {{turn}} gewartet und im Benachrichtigungsprotokoll keinen Eintrag seines Peers gefunden.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
     de: Die Verbindung zwischen den Alertmanagern ist nicht getrennt, also benachrichtigt nur einer. Klicke auf „Schritt wiederholen“ und trenne zuerst die Verbindung.
-  - en: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
-    de: Beide Alertmanager hatten die Trennung schon bemerkt, also wartete keiner. Klicke auf „Schritt wiederholen“ und stoppe app-1, solange das Lab angehalten ist.
+  - en: Both Alertmanagers have already noticed the cut, so neither waits for the other. Press “Try this step again”, and stop app-1 while the lab is paused.
+    de: Beide Alertmanager haben die Trennung schon bemerkt, also wartet keiner auf den anderen. Klicke auf „Schritt wiederholen“ und stoppe app-1, solange das Lab angehalten ist.
   - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
     de: Erwartet wurden 2 Benachrichtigungen über app-1, bekommen hat der Webhook {{count}}. Klick auf „Schritt wiederholen“.
   - en: You can also right-click **alertmanager-1**. Its menu lists its links.
@@ -108,11 +108,11 @@ texts:
   - en: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
     de: Richtig. Alertmanager stimmen nicht ab. Jeder Teil eines getrennten Clusters benachrichtigt, denn ein Duplikat schadet weniger als ein verpasster Alarm.
   - en: |-
-      When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that neither had noticed the split yet. Notifications at the same moment mean that both had.
+      When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that the second sender had not noticed the split yet. Notifications at the same moment mean that it had.
 
       Run each Alertmanager where it can reach your receivers, and set an alert on `alertmanager_cluster_members`.
     de: |-
-      Wenn zwei Alertmanager einander nicht erreichen, benachrichtigen beide. Liegt ein `--cluster.peer-timeout` dazwischen, hatte noch keiner die Trennung bemerkt. Kommen die Benachrichtigungen gleichzeitig, hatten es beide.
+      Wenn zwei Alertmanager einander nicht erreichen, benachrichtigen beide. Liegt ein `--cluster.peer-timeout` dazwischen, hatte der zweite Absender die Trennung noch nicht bemerkt. Kommen die Benachrichtigungen gleichzeitig, hatte er es.
 
       Betreibe jeden Alertmanager dort, wo er deine Empfänger erreicht, und richte einen Alarm auf `alertmanager_cluster_members` ein.
   - en: Only one direction is cut
@@ -131,5 +131,5 @@ texts:
     de: Jeder Alertmanager hat benachrichtigt, als er allein war. Hat er vorher jemanden gefragt?
   - en: Does a longer peer timeout help?
     de: Hilft ein längerer Peer-Timeout?
-  - en: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
+  - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     de: Diesmal betrug ihr Abstand {{apart}}. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.

@@ -35,7 +35,7 @@ texts:
     fr: Enregistré. L'étape suivante montre le résultat.
   - en: Time between them
     fr: Temps entre elles
-  - en: How many seconds will lie between the first and the last?
+  - en: How many seconds apart will the first and the last arrive?
     fr: Combien de secondes sépareront la première de la dernière ?
   - en: Cut the link, then stop an app
     fr: Couper la liaison, puis arrêter une app
@@ -45,8 +45,8 @@ texts:
     fr: La seconde notification est arrivée {{apart}} après la première. Son expéditeur avait attendu {{turn}} sans trouver d'entrée de son pair dans le journal des notifications.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
     fr: La liaison entre les Alertmanagers n'est pas coupée, un seul notifie donc. Cliquez sur « Recommencer cette étape » et coupez d'abord la liaison.
-  - en: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
-    fr: Les deux Alertmanagers avaient déjà remarqué la coupure, aucun n'a donc attendu. Cliquez sur « Recommencer cette étape » et arrêtez app-1 pendant que le lab est en pause.
+  - en: Both Alertmanagers have already noticed the cut, so neither waits for the other. Press “Try this step again”, and stop app-1 while the lab is paused.
+    fr: Les deux Alertmanagers ont déjà remarqué la coupure, aucun n'attend donc l'autre. Cliquez sur « Recommencer cette étape » et arrêtez app-1 pendant que le lab est en pause.
   - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
     fr: 2 notifications sur app-1 étaient attendues, le webhook en a reçu {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: You can also right-click **alertmanager-1**. Its menu lists its links.
@@ -108,11 +108,11 @@ texts:
   - en: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
     fr: Exact. Les Alertmanagers ne votent pas. Chaque partie d'un cluster coupé notifie, car un doublon est moins grave qu'une alerte manquée.
   - en: |-
-      When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that neither had noticed the split yet. Notifications at the same moment mean that both had.
+      When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that the second sender had not noticed the split yet. Notifications at the same moment mean that it had.
 
       Run each Alertmanager where it can reach your receivers, and set an alert on `alertmanager_cluster_members`.
     fr: |-
-      Quand deux Alertmanagers ne peuvent pas se joindre, les deux notifient. Un écart d'un `--cluster.peer-timeout` signifie qu'aucun n'avait encore remarqué la coupure. Des notifications simultanées signifient que les deux l'avaient remarquée.
+      Quand deux Alertmanagers ne peuvent pas se joindre, les deux notifient. Un écart d'un `--cluster.peer-timeout` signifie que le second expéditeur n'avait pas encore remarqué la coupure. Des notifications simultanées signifient qu'il l'avait remarquée.
 
       Placez chaque Alertmanager là où il peut joindre vos destinataires, et créez une alerte sur `alertmanager_cluster_members`.
   - en: Only one direction is cut
@@ -131,5 +131,5 @@ texts:
     fr: Chaque Alertmanager a notifié quand il était seul. A-t-il d'abord demandé à quelqu'un ?
   - en: Does a longer peer timeout help?
     fr: Un délai des pairs plus long aide-t-il ?
-  - en: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
+  - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     fr: Cette fois, leur écart était de {{apart}}. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.

@@ -94,7 +94,7 @@ steps:
       - id: q2
         title: Time between them
         points: 5
-        answer: {id: distance, ask: "How many seconds will lie between the first and the last?", range: [0, 120], truth: {apart: c1}}
+        answer: {id: distance, ask: "How many seconds apart will the first and the last arrive?", range: [0, 120], truth: {apart: c1}}
         pass: Saved. The next step shows the result.
 
   - id: cut
@@ -129,7 +129,7 @@ steps:
           - when: {all: [{node: {name: app-1, state: stopped}}, {decision: {at: any, reason: deduplicated, group: "app-1:8080"}}]}
             say: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
           - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {event: {kind: member.failed}}, {not: {event: {kind: notify.wait}}}]} # neither waited for the other
-            say: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
+            say: Both Alertmanagers have already noticed the cut, so neither waits for the other. Press “Try this step again”, and stop app-1 while the lab is paused.
           - say: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
     hints:
       - {after: 45s, say: "You can also right-click **alertmanager-1**. Its menu lists its links."}
@@ -175,7 +175,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 70s], classroom: [4s, 6s]}, apart: {min: 0s, max: 500ms}}
         tolerance: 2s
-        pass: This time the distance between them was {{apart}}. Each Alertmanager considered itself alone, so neither waited.
+        pass: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
         fail:
           - say: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
 
@@ -244,7 +244,7 @@ steps:
 
 finish:
   text: |-
-    When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that neither had noticed the split yet. Notifications at the same moment mean that both had.
+    When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that the second sender had not noticed the split yet. Notifications at the same moment mean that it had.
 
     Run each Alertmanager where it can reach your receivers, and set an alert on `alertmanager_cluster_members`.
   forks:

@@ -165,8 +165,8 @@ texts:
     de: Zwei Linien steigen. Welche hat eine Obergrenze?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
     de: Dem Speicher fehlen Messwerte, die prometheus-1 hat. Sie warteten, als der Server endete.
-  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
-    de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Verloren gehen kann nur, was prometheus-1 gescrapt und noch nicht gesendet hat. Fünf Scrapes dauern 10 Sekunden.
+  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
+    de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Nur ungesendete Messwerte können verloren gehen, und beim Stoppen versucht ein Server noch, sie zu senden. Fünf Scrapes dauern 10 Sekunden.
   - en: Wait until the store is back and the servers have caught up
     de: Warten, bis der Speicher zurück ist und die Server aufgeholt haben
   - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."

@@ -165,8 +165,8 @@ texts:
     fr: Deux lignes montent. Laquelle a un plafond ?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
     fr: Il manque au stockage des échantillons que prometheus-1 possède. Ils attendaient quand le serveur s'est arrêté.
-  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
-    fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seul ce que prometheus-1 a collecté sans l'avoir encore envoyé peut se perdre. Cinq collectes prennent 10 secondes.
+  - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
+    fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seuls les échantillons non envoyés peuvent se perdre, et un serveur qui s'arrête tente encore de les envoyer. Cinq collectes prennent 10 secondes.
   - en: Wait until the store is back and the servers have caught up
     fr: Attendre que le stockage revienne et que les serveurs rattrapent leur retard
   - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."

@@ -204,7 +204,7 @@ steps:
                 - event: {kind: node.started, at: prometheus-1}
                 - node: {name: [prometheus-1, store], state: running}
                 - prom.query: {at: store, expr: 'app:samples:count{replica="a"} - count_over_time(up[6h]) and count_over_time(up[4s]) and count_over_time(app:samples:count[3s])', op: "<", value: 5}
-            say: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only samples that prometheus-1 has scraped and not yet sent can be lost. Five scrapes take 10 seconds.
+            say: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
           - when:
               all:
                 - event: {kind: node.started, at: store}

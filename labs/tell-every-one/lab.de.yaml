@@ -80,11 +80,11 @@ texts:
   - en: Stop the second app
     de: Die zweite App stoppen
   - en: |-
-      Now prepare a crash. Click **app-2**, then **Stop**.
+      First raise an alert. In the next step, you kill the Alertmanager that receives it. Click **app-2**, then **Stop**.
 
       Watch where the new alert goes. The older alert about app-1 does not matter any more.
     de: |-
-      Bereite jetzt einen Absturz vor. Klick auf **app-2** und dann auf **Stoppen**.
+      Löse zuerst einen Alarm aus. Im nächsten Schritt schießt du den Alertmanager ab, der ihn erhält. Klick auf **app-2** und dann auf **Stoppen**.
 
       Beobachte, wohin der neue Alarm geht. Der ältere Alarm über app-1 spielt keine Rolle mehr.
   - en: Where the new alert arrives

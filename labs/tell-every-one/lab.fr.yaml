@@ -80,11 +80,11 @@ texts:
   - en: Stop the second app
     fr: Arrêter la deuxième application
   - en: |-
-      Now prepare a crash. Click **app-2**, then **Stop**.
+      First raise an alert. In the next step, you kill the Alertmanager that receives it. Click **app-2**, then **Stop**.
 
       Watch where the new alert goes. The older alert about app-1 does not matter any more.
     fr: |-
-      Préparez maintenant un plantage. Cliquez sur **app-2**, puis sur **Arrêter**.
+      Déclenchez d'abord une alerte. À l'étape suivante, vous tuerez l'Alertmanager qui la reçoit. Cliquez sur **app-2**, puis sur **Arrêter**.
 
       Observez où va la nouvelle alerte. L'ancienne alerte sur app-1 ne compte plus.
   - en: Where the new alert arrives

@@ -160,7 +160,7 @@ steps:
   - id: second
     title: Stop the second app
     text: |-
-      Now prepare a crash. Click **app-2**, then **Stop**.
+      First raise an alert. In the next step, you kill the Alertmanager that receives it. Click **app-2**, then **Stop**.
 
       Watch where the new alert goes. The older alert about app-1 does not matter any more.
     kind: do

@@ -159,8 +159,8 @@ texts:
     de: Der Cluster ist vollständig
   - en: Both Alertmanagers see each other again.
     de: Beide Alertmanager sehen einander wieder.
-  - en: The link between the Alertmanagers is still cut. Right-click it, and choose “Restore”.
-    de: Die Verbindung zwischen den Alertmanagern ist noch getrennt. Klicke mit rechts darauf und wähle „Verbinden“.
+  - en: The Alertmanagers do not see each other yet. If their link is still cut, right-click it and choose “Restore”.
+    de: Die Alertmanager sehen einander noch nicht. Ist ihre Verbindung noch getrennt, klicke mit rechts darauf und wähle „Verbinden“.
   - en: The Alertmanagers do not see each other.
     de: Die Alertmanager sehen einander nicht.
   - en: '`count_values("hash", alertmanager_config_hash)` returns one element for each different configuration. Count them.'
@@ -177,8 +177,8 @@ texts:
       Die Datei von **alertmanager-2** kannst du lassen, wie sie ist.
   - en: TooFewAddresses is firing
     de: TooFewAddresses feuert
-  - en: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
-    de: Der Alarm feuert auf beiden Servern, {{elapsed}} nach dem Neuladen. Fiele jetzt alertmanager-1 aus, erreichten die Alarme von prometheus-1 niemanden.
+  - en: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+    de: Der Alarm feuert auf beiden Servern. Fiele jetzt alertmanager-1 aus, erreichten die Alarme von prometheus-1 niemanden.
   - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
     de: prometheus-1 hat noch beide Adressen. Lösche die unter alerting, nicht die unter scrape_configs, und lade neu.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.

@@ -159,8 +159,8 @@ texts:
     fr: Le cluster est complet
   - en: Both Alertmanagers see each other again.
     fr: Les deux Alertmanagers se voient de nouveau.
-  - en: The link between the Alertmanagers is still cut. Right-click it, and choose “Restore”.
-    fr: La liaison entre les Alertmanagers est encore coupée. Faites un clic droit dessus et choisissez « Rétablir ».
+  - en: The Alertmanagers do not see each other yet. If their link is still cut, right-click it and choose “Restore”.
+    fr: Les Alertmanagers ne se voient pas encore. Si leur liaison est coupée, faites un clic droit dessus et choisissez « Rétablir ».
   - en: The Alertmanagers do not see each other.
     fr: Les Alertmanagers ne se voient pas.
   - en: '`count_values("hash", alertmanager_config_hash)` returns one element for each different configuration. Count them.'
@@ -177,8 +177,8 @@ texts:
       Vous pouvez laisser le fichier d'**alertmanager-2** tel quel.
   - en: TooFewAddresses is firing
     fr: TooFewAddresses est « firing »
-  - en: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
-    fr: L'alerte est « firing » sur les deux serveurs, {{elapsed}} après le rechargement. Si alertmanager-1 tombait maintenant, les alertes de prometheus-1 n'atteindraient personne.
+  - en: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+    fr: L'alerte est « firing » sur les deux serveurs. Si alertmanager-1 tombait maintenant, les alertes de prometheus-1 n'atteindraient personne.
   - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
     fr: prometheus-1 a encore les deux adresses. Supprimez celle sous alerting, pas celles sous scrape_configs, et rechargez.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.

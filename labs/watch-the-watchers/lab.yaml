@@ -13,10 +13,10 @@ picture: [phone]
 
 timings:
   workshop:
-    values: {quiet: 45 s}
+    values: {quiet: 45 s, steady: 35s}
     args: {prometheus: {rules.alert.resend-delay: 15s}}
   classroom:
-    values: {quiet: 10 s}
+    values: {quiet: 10 s, steady: 4s}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 2s, global.evaluation_interval: 1s}
       /etc/alertmanager/config.yml: {route.group_wait: 2s, route.group_interval: 6s}
@@ -335,7 +335,7 @@ steps:
         pass: Both Alertmanagers see each other again.
         fail:
           - when: {am.cluster: {at: any, members: 1}}
-            say: The link between the Alertmanagers is still cut. Right-click it, and choose “Restore”.
+            say: The Alertmanagers do not see each other yet. If their link is still cut, right-click it and choose “Restore”.
           - say: The Alertmanagers do not see each other.
     hints:
       - {after: 60s, say: "`count_values(\"hash\", alertmanager_config_hash)` returns one element for each different configuration. Count them."}
@@ -357,10 +357,13 @@ steps:
       - id: c9
         title: TooFewAddresses is firing
         points: 15
-        prom.alert: {at: [prometheus-1, prometheus-2], match: {alertname: TooFewAddresses, instance: "prometheus-1:9090"}, state: firing}
-        eventually: {within: {workshop: 35s, classroom: 8s}}
+        all:
+          - prom.alert: {at: [prometheus-1, prometheus-2], match: {alertname: TooFewAddresses, instance: "prometheus-1:9090"}, state: firing}
+          # The metric is 0 for a moment after a reload. A rule that fires only then does not count.
+          - prom.query: {at: [prometheus-1, prometheus-2], expr: 'min_over_time(prometheus_notifications_alertmanagers_discovered{instance="prometheus-1:9090"}[{{steady}}])', op: "==", value: 1}
+        eventually: {within: {workshop: 75s, classroom: 12s}}
         tolerance: 3s
-        pass: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+        pass: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
         fail:
           - when: {all: [{event: {kind: config.reloaded, at: prometheus-1}}, {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2"}}]}
             say: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.

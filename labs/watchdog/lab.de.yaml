@@ -192,7 +192,7 @@ texts:
   - en: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
-      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
+      - Prometheus resends a firing alert at the first evaluation after a delay of {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
     de: |-
@@ -211,7 +211,7 @@ texts:
     de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Version 3.5. Ab 3.12 entfällt diese Wartezeit.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before.'
-    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Für die ganze Lücke vergleiche auf dem Telefon seine Zeit mit der des Heartbeats davor.'
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat.'
+    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Er kommt nur zu spät, wenn du den Absender abgeschossen hast. Das Telefon zeigt die Zeit jedes Heartbeats.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     de: Ein Alertmanager, der normal stoppt, sagt es seinem Peer, also ist das kein Absturz. Klick auf „Schritt wiederholen“ und nimm „Abschießen“.

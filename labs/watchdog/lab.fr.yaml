@@ -192,7 +192,7 @@ texts:
   - en: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
-      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
+      - Prometheus resends a firing alert at the first evaluation after a delay of {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
     fr: |-
@@ -211,7 +211,7 @@ texts:
     fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a la version 3.5. À partir de 3.12, cette attente disparaît.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before.'
-    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après la disparition de son pair. Pour l''écart total, comparez son heure sur le téléphone à celle du signal précédent.'
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat.'
+    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Il n''est en retard que si vous avez tué l''expéditeur. Le téléphone montre l''heure de chaque signal.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     fr: Un Alertmanager qui s'arrête normalement prévient son pair, ce n'est donc pas un plantage. Cliquez sur « Recommencer cette étape » et utilisez « Tuer ».

@@ -104,7 +104,7 @@ steps:
     text: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
-      - Prometheus sends a firing alert again, at the first evaluation after {{resend}}. This is the *resend delay*.
+      - Prometheus resends a firing alert at the first evaluation after a delay of {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
     kind: predict
@@ -284,7 +284,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. For the whole gap, compare its time on the phone with that of the heartbeat before."
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.

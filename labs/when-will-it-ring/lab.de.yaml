@@ -85,7 +85,7 @@ texts:
     de: Keine Erinnerung ist angekommen. Klick auf „Schritt wiederholen“ und ändere nichts.
   - en: Alertmanager gives the reason
     de: Alertmanager nennt den Grund
-  - en: '“Decisions” says it, too. repeat_interval had passed.'
+  - en: “Decisions” gives the same reason. repeat_interval had passed.
     de: Unter „Entscheidungen“ steht es auch. repeat_interval war vorbei.
   - en: No Alertmanager has sent a reminder.
     de: Kein Alertmanager hat eine Erinnerung geschickt.
@@ -129,5 +129,15 @@ texts:
     de: Sieh dir die Nadeln im Verlauf unter dem Bild an. Jede Nadel ist ein Flush.
   - en: When is the second app reported with another group interval?
     de: Wann wird die zweite App bei einem anderen Gruppenintervall gemeldet?
-  - en: "Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:\n\n1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.\n2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.\n3. After that nothing changes. A reminder is due after {{repeat}}, and waits for a flush."
-    de: "Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Berechne die drei Zeiten aus dieser Liste:\n\n1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.\n2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.\n3. Danach ändert sich nichts. Eine Erinnerung ist nach {{repeat}} fällig und wartet auf einen Flush."
+  - en: |-
+      Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:
+
+      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
+      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
+      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
+    de: |-
+      Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Berechne die drei Zeiten aus dieser Liste:
+
+      1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
+      2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.
+      3. Danach ändert sich nichts. Eine Erinnerung ist nach {{repeat}} fällig und wartet auf einen Flush.

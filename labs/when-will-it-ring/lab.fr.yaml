@@ -85,8 +85,8 @@ texts:
     fr: Aucun rappel n'est arrivé. Cliquez sur « Recommencer cette étape » et ne changez rien.
   - en: Alertmanager gives the reason
     fr: Alertmanager donne la raison
-  - en: '“Decisions” says it, too. repeat_interval had passed.'
-    fr: '« Décisions » le dit aussi. repeat_interval était écoulé.'
+  - en: “Decisions” gives the same reason. repeat_interval had passed.
+    fr: « Décisions » le dit aussi. repeat_interval était écoulé.
   - en: No Alertmanager has sent a reminder.
     fr: Aucun Alertmanager n'a envoyé de rappel.
   - en: The time of the reminder
@@ -129,5 +129,15 @@ texts:
     fr: Regardez les épingles dans le récit sous l'image. Chaque épingle est un flush.
   - en: When is the second app reported with another group interval?
     fr: Quand la deuxième app est-elle signalée avec un autre intervalle de groupe ?
-  - en: "Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:\n\n1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.\n2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.\n3. After that nothing changes. A reminder is due after {{repeat}}, and waits for a flush."
-    fr: "Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Calculez les trois durées à partir de cette liste :\n\n1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.\n2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.\n3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}, et attend un flush."
+  - en: |-
+      Two apps will fail, and Alertmanager puts both alerts into one group. Work out the three times from this list:
+
+      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
+      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
+      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
+    fr: |-
+      Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Calculez les trois durées à partir de cette liste :
+
+      1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
+      2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
+      3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}, et attend un flush.

@@ -85,7 +85,7 @@ steps:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder is due after {{repeat}}, and waits for a flush.
+      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
     kind: predict
     solve:
       - answer: {id: first, value: "{{first_after}}"}
@@ -193,7 +193,7 @@ steps:
         decision: {at: any, outcome: sent, reason: repeat_interval_elapsed}
         eventually: {within: {workshop: 185s, classroom: 17s}}
         tolerance: 1s
-        pass: “Decisions” says it, too. repeat_interval had passed.
+        pass: “Decisions” gives the same reason. repeat_interval had passed.
         fail:
           - say: No Alertmanager has sent a reminder.
 

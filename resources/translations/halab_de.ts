@@ -11277,9 +11277,9 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Warum?</translation>
     </message>
     <message>
-        <source>%1, this step</source>
+        <source>%1, recently</source>
         <comment>a receiver</comment>
-        <translation>%1, dieser Schritt</translation>
+        <translation>%1, zuletzt</translation>
     </message>
 </context>
 <context>

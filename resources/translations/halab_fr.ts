@@ -11277,9 +11277,9 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Pourquoi ?</translation>
     </message>
     <message>
-        <source>%1, this step</source>
+        <source>%1, recently</source>
         <comment>a receiver</comment>
-        <translation>%1, cette étape</translation>
+        <translation>%1, récents</translation>
     </message>
 </context>
 <context>

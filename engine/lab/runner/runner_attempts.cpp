@@ -50,7 +50,7 @@ void Runner::beginPlay()
 /// Makes the current step's checks follow the present state after an action:
 /// - A goal is judged again from now.
 /// - An edit reopens the checks of a repair that it has made false, and any check that needs a drill.
-/// - After an edit, a challenge has to be tested again.
+/// - An edit clears the verdicts of a challenge's finished test. A running test fails and says why.
 /// - Windows that only wait for the student start again.
 void Runner::applyStudentAction()
 {
@@ -66,7 +66,9 @@ void Runner::applyStudentAction()
             m_stopped = role("survivor").value_or(m_stopped);
         return restartNow(progress, StepAttempt::RestartCause::GoalAction);
     }
-    if (isEdited && m_moves && progress.step->anchor && !progress.step->play.empty())
+    const bool isTestOver =
+        attempt.isLost() && std::ranges::count(attempt.judges(), ExerciseVerdict::Unknown, &Judge::verdict) == 0;
+    if (isEdited && isTestOver && m_moves && progress.step->anchor && !progress.step->play.empty())
         return attempt.restart(StepAttempt::RestartCause::Edited, edit);
     for (auto& judge : attempt.judges()) {
         if (isEdited && judge.check().predicate->requiredDrill())

@@ -36,7 +36,7 @@
   do: [{stop: prometheus-1}, {stop: prometheus-2}, {wait: 21s}, {start: prometheus-1}, {start: prometheus-2}]
   for: 15s
   not: [hole]
-  says: each server has a long gap of its own
+  says: each server has missed more than 8 s
 - step: goal
   name: the disk of the store is wiped
   do: [{stop: store}, {wait: 1s}, {wipe: store}, {start: store}]

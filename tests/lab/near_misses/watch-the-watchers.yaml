@@ -62,3 +62,13 @@
     - reload: {node: prometheus-1}
   for: 12s
   ticks: [c1, c2]
+- step: forget
+  name: the rule fires only while no Alertmanager is known
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, value: prometheus_notifications_alertmanagers_discovered < 1}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, value: prometheus_notifications_alertmanagers_discovered < 1}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-one-address.yml}
+    - reload: {node: prometheus-2}
+    - reload: {node: prometheus-1}
+  for: 20s
+  not: [c9]

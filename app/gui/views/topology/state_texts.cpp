@@ -140,7 +140,7 @@ QString StateText::resolvedCount(int count) { return tr("%1 resolved", "notifica
 QString StateText::phoneTitle(const lab::NodeView& node, const PhoneState& phone)
 {
     const auto name = sanitizeLine(node.shownName());
-    return phone.receivedCount > phone.firingCount + phone.resolvedCount ? tr("%1, this step", "a receiver").arg(name)
+    return phone.receivedCount > phone.firingCount + phone.resolvedCount ? tr("%1, recently", "a receiver").arg(name)
                                                                          : name;
 }
 
