@@ -29,6 +29,7 @@ enum class Loop {
 };
 
 struct Subcommand {
+    std::string_view group; ///< The heading under which the help lists the command.
     const char* name;
     const char* about;
     int (*run)(const Arguments&);
@@ -37,25 +38,25 @@ struct Subcommand {
 
 // One line a subcommand, in the order of the help page.
 constexpr Subcommand subcommands[] = {
-    {"run", "play a lab on the command line", halab::app::runLab, Loop::Plain},
-    {"grade", "check labs by playing their own solution, or grade recorded runs", halab::app::gradeLabs, Loop::Plain},
-    {"replay", "show what happened in a recorded run, or compare two runs", halab::app::replayRun, Loop::Plain},
-    {"report", "write a report of a recorded run, as PDF and as a web page", halab::app::reportRuns, Loop::None},
-    {"new", "write a small lab that works, to begin one of your own", halab::app::newLab, Loop::Plain},
-    {"lint", "find mistakes and risky values in a lab's files", halab::app::adviseOnLabs, Loop::Plain},
-    {"check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
-    {"drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},
-    {"watch", "show what happens in a running cluster", halab::app::watchCluster, Loop::Plain},
-    {"export", "write a lab as files for real servers", halab::app::exportLab, Loop::Plain},
-    {"draw", "draw a lab or a deployment as SVG or PNG", [](const Arguments& words) { return halab::app::drawDiagram(words, {}); }, Loop::Plain},
-    {"labs", "list the labs", halab::app::listLabs, Loop::Plain},
-    {"explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
-    {"prometheus", "run one Prometheus with the real program's flags", halab::app::runPrometheus, Loop::Plain},
-    {"alertmanager", "run one Alertmanager with the real program's flags", halab::app::runAlertmanager, Loop::Plain},
-    {"receiver", "run one webhook receiver, which stores and shows notifications", halab::app::runReceiver, Loop::Plain},
-    {"serve", "give HA Lab to browsers, as a web page", halab::app::servePage, Loop::Plain},
-    {"pack", "write the web page with the exercises you choose, as a folder or a SCORM package", halab::app::packPage, Loop::Plain},
-    {"test", "run unit tests: test rules FILE..., as promtool does, or test notifications FILE...", halab::app::testRules, Loop::Plain},
+    {"Learn", "labs", "list the labs", halab::app::listLabs, Loop::Plain},
+    {"Learn", "run", "play a lab on the command line", halab::app::runLab, Loop::Plain},
+    {"Learn", "replay", "show what happened in a recorded run, or compare two runs", halab::app::replayRun, Loop::Plain},
+    {"Learn", "report", "write a report of a recorded run, as PDF and as a web page", halab::app::reportRuns, Loop::None},
+    {"Teach", "new", "write a small lab that works, to begin one of your own", halab::app::newLab, Loop::Plain},
+    {"Teach", "lint", "find mistakes and risky values in a lab's files", halab::app::adviseOnLabs, Loop::Plain},
+    {"Teach", "grade", "check labs by playing their own solution, or grade recorded runs", halab::app::gradeLabs, Loop::Plain},
+    {"Teach", "serve", "give HA Lab to browsers, as a web page", halab::app::servePage, Loop::Plain},
+    {"Teach", "pack", "write the web page with the exercises you choose, as a folder or a SCORM package", halab::app::packPage, Loop::Plain},
+    {"Operate", "check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
+    {"Operate", "drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},
+    {"Operate", "test", "run unit tests: test rules FILE..., as promtool does, or test notifications FILE...", halab::app::testRules, Loop::Plain},
+    {"Operate", "explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
+    {"Operate", "watch", "show what happens in a running cluster", halab::app::watchCluster, Loop::Plain},
+    {"Operate", "export", "write a lab as files for real servers", halab::app::exportLab, Loop::Plain},
+    {"Operate", "draw", "draw a lab or a deployment as SVG or PNG", [](const Arguments& words) { return halab::app::drawDiagram(words, {}); }, Loop::Plain},
+    {"Run a server", "prometheus", "run one Prometheus with the real program's flags", halab::app::runPrometheus, Loop::Plain},
+    {"Run a server", "alertmanager", "run one Alertmanager with the real program's flags", halab::app::runAlertmanager, Loop::Plain},
+    {"Run a server", "receiver", "run one webhook receiver, which stores and shows notifications", halab::app::runReceiver, Loop::Plain},
 };
 
 bool isSubcommand(std::string_view word)
@@ -66,15 +67,20 @@ bool isSubcommand(std::string_view word)
 std::string helpPage()
 {
     std::string out = "usage: halab [LAB] [flags]           open the window, and the lab if you name one\n"
-                      "       halab FILE|FOLDER... [flags]  open the cluster that your own files describe: configurations,\n"
+                      "       halab FILE|FOLDER... [flags]  open the cluster that your files describe: configurations,\n"
                       "                                     a compose file, scripts, systemd units, Kubernetes manifests\n"
-                      "       halab http://SERVER... [flags]  copy running servers into a cluster of your own, to rehearse\n"
+                      "       halab http://SERVER... [flags]  copy running servers into your own cluster, to rehearse\n"
                       "                                     a failure. They are only read\n"
                       "       halab 'LINK' [flags]          open a link that somebody has copied in HA Lab\n"
-                      "       halab SUBCOMMAND [flags]      work on the command line\n\n"
-                      "HA Lab: learn how Prometheus and Alertmanager stay available.\n\nSubcommands:\n";
-    for (const auto& subcommand : subcommands)
+                      "       halab SUBCOMMAND [flags]      work on the command line\n"
+                      "       halab help SUBCOMMAND         show what a subcommand does, and its flags\n\n"
+                      "HA Lab: learn how Prometheus and Alertmanager stay available.\n";
+    std::string_view group;
+    for (const auto& subcommand : subcommands) {
+        if (std::exchange(group, subcommand.group) != subcommand.group)
+            out += "\n" + std::string(group) + ":\n";
         out += "  " + std::string(subcommand.name).append(15 - std::string_view(subcommand.name).size(), ' ') + subcommand.about + "\n";
+    }
     return out + "\nFlags:\n  -h, --help     show this help; after a subcommand, show its flags\n"
                  "      --version  show the version\n\n"
                  "Flags of the window:\n"
@@ -109,14 +115,26 @@ bool asksForVersion(const Arguments& arguments)
         std::find(arguments.begin(), flagsEnd, "--version") != flagsEnd;
 }
 
+/// Prints the shell completions for a subcommand that starts with `prefix`.
+void completeSubcommand(const std::string& prefix)
+{
+    for (const auto& subcommand : subcommands)
+        if (std::string_view(subcommand.name).starts_with(prefix))
+            halab::app::terminal::page(std::string(subcommand.name) + "\t" + subcommand.about + "\n");
+}
+
 /// A shell completes the first word: a subcommand, or what the window takes.
 int completeFirstWord(const Arguments& arguments)
 {
-    std::string page;
-    for (const auto& subcommand : subcommands)
-        if (arguments.size() == 2 && std::string_view(subcommand.name).starts_with(arguments[1]))
-            page += std::string(subcommand.name) + "\t" + subcommand.about + "\n";
-    halab::app::terminal::page(page);
+    if (arguments.size() == 3 && arguments[1] == "help") {
+        completeSubcommand(arguments[2]);
+        return 0;
+    }
+    if (arguments.size() == 2) {
+        completeSubcommand(arguments[1]);
+        if (std::string_view("help").starts_with(arguments[1]))
+            halab::app::terminal::page("help\tshow what a subcommand does, and its flags\n");
+    }
     return halab::app::openWindow(arguments);
 }
 
@@ -134,6 +152,10 @@ int dispatch(int argc, char** argv)
     // `--complete SUBCOMMAND WORD…`: the subcommand knows what may follow.
     if (arguments.size() > 2 && arguments[0] == "--complete" && isSubcommand(arguments[1]))
         std::swap(arguments[0], arguments[1]);
+    if (arguments.size() > 1 && arguments[0] == "help" && isSubcommand(arguments[1])) {
+        arguments.erase(arguments.begin());
+        arguments.emplace_back("--help");
+    }
     const auto& first = arguments.front();
     if (first == "--complete")
         return completeFirstWord(arguments);

@@ -4,6 +4,7 @@
 
 #include "analysis/lab_folder.h"
 #include "base/flags.h"
+#include "base/word_wrap.h"
 #include "check/accepted.h"
 #include "check/formats.h"
 #include "check/linter.h"
@@ -43,31 +44,15 @@ constexpr char checkDescription[] =
     "reads "
     "from them, a few requests a second. Exit code: 0 no errors, 1 errors or a broken file, 2 nothing could be read.";
 
-/// Returns `prefix` and `text`, wrapped at 100 columns, with continuation lines indented.
-std::string wrapRuleParagraph(std::string_view prefix, std::string_view text)
-{
-    constexpr std::size_t columns = 100;
-    std::string out;
-    std::string line(prefix);
-    while (!text.empty()) {
-        const auto word = text.substr(0, text.find(' '));
-        text.remove_prefix(std::min(word.size() + 1, text.size()));
-        if (line.size() + word.size() + 1 > columns) {
-            out += line + "\n";
-            line = "   ";
-        }
-        line += " " + std::string(word);
-    }
-    return out + line + "\n";
-}
+constexpr std::size_t explanationIndent = 4;
 
 std::string formatRuleExplanation(const deploy::lint::LintRule& rule)
 {
     std::string out = std::string(rule.id) + " (" + std::string(deploy::lint::severityName(rule.severity)) + ")\n";
-    out += wrapRuleParagraph("   ", rule.description);
-    out +=
-        wrapRuleParagraph(rule.isMeasured ? "    What happens, as measured:" : "    What happens:", rule.consequence);
-    out += wrapRuleParagraph("    How to fix it:", rule.fix);
+    out += wrapWithPrefix("    ", rule.description);
+    out += wrapWithPrefix(rule.isMeasured ? "    What happens, as measured: " : "    What happens: ", rule.consequence,
+        explanationIndent);
+    out += wrapWithPrefix("    How to fix it: ", rule.fix, explanationIndent);
     for (const auto& link : deploy::lint::evidenceUrls(rule))
         out += "    " + link + "\n";
     return out;
@@ -97,7 +82,7 @@ int printExplanations(std::vector<std::string> names)
         const auto description = describeCause(name);
         if (description.empty())
             return reportCheckError("there is no rule " + name + "; halab check --explain lists all rules");
-        page += (page.empty() ? "" : "\n") + name + " (cause)\n" + wrapRuleParagraph("   ", description);
+        page += (page.empty() ? "" : "\n") + name + " (cause)\n" + wrapWithPrefix("    ", description);
     }
     terminal::page(page);
     return 0;

@@ -11,6 +11,7 @@
 #include "cli/server_query.h"
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
+#include "common/lab_names.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
@@ -281,6 +282,7 @@ int drillDeployment(const Arguments& arguments)
     flags.arguments("PATH", request.inputs,
         "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
         "Without a path: the current folder.");
+    addLabCompletions(flags, request.inputs);
     if (const auto status = flags.parse(arguments); !status)
         return reportDrillError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {

@@ -4,6 +4,7 @@
 #include "base/edit/annotated_line.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "base/word_wrap.h"
 #include "check/formats.h"
 #include "cli/lab_play.h"
 #include "explain/cause_catalog.h"
@@ -48,7 +49,7 @@ std::string formatMinutesSeconds(Duration at)
 
 std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view text)
 {
-    return deploy::lint::wrapWithPrefix(prefix, escapeLineForDisplay(text));
+    return wrapWithPrefix(prefix, escapeLineForDisplay(text));
 }
 
 /// Returns a sentence such as "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."

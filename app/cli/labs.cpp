@@ -78,13 +78,15 @@ void addLabCompletions(Flags& flags, const std::vector<std::string>& given)
     const auto isGiven = [&given](const std::string& name) {
         return std::find(given.begin(), given.end(), name) != given.end();
     };
-    flags.offer("LAB", [isGiven] {
+    const auto offerLabs = [isGiven] {
         std::vector<Flags::Offer> offers;
         for (const auto& summary : allLabs())
             if (!isGiven(summary.id))
                 offers.push_back({summary.id, escapeLineForDisplay(summary.title)});
         return offers;
-    });
+    };
+    flags.offer("LAB", offerLabs);
+    flags.offer("PATH", offerLabs);
     flags.offer("timing", [isGiven, &given] {
         std::vector<Flags::Offer> offers;
         for (const auto& summary : allLabs()) {

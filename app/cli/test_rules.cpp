@@ -76,6 +76,12 @@ Status checkTestFilesExist(const Arguments& files)
 
 int testRules(const Arguments& arguments)
 {
+    if (arguments == Arguments{"--help"} || arguments == Arguments{"-h"}) {
+        terminal::page("usage: halab test rules [<flags>] FILE...          test Prometheus rules, as promtool does\n"
+                       "       halab test notifications [<flags>] FILE...  test routes, inhibitions and templates\n\n"
+                       "For the flags, see halab help test rules and halab help test notifications.\n");
+        return 0;
+    }
     const auto kind = std::ranges::find_if(arguments, [](const std::string& word) { return !word.starts_with('-'); });
     if (kind != arguments.end() && *kind == "notifications" &&
         // Do not dispatch while the shell is still completing the word "notifications".

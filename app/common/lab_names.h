@@ -9,9 +9,9 @@
 
 namespace halab::app {
 
-/// Registers shell completion for the LAB argument and the --timing flag. `given` holds the labs already named on the
-/// command line, and must live as long as `flags`. --timing offers the timings of those labs, or of all labs if `given`
-/// is empty.
+/// Registers shell completion for the LAB or PATH argument and the --timing flag. `given` holds the labs already named
+/// on the command line, and must live as long as `flags`. --timing offers the timings of those labs, or of all labs if
+/// `given` is empty.
 void addLabCompletions(Flags& flags, const std::vector<std::string>& given);
 
 } // namespace halab::app

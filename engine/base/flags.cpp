@@ -5,45 +5,13 @@
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/text.h"
+#include "base/word_wrap.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 
 namespace halab {
-
-namespace {
-
-    constexpr std::size_t helpColumns = 100;
-    constexpr std::size_t helpIndent = 34;
-
-    /// The words of `text` in lines behind the column of the flags.
-    void appendHelpText(std::string& out, std::size_t column, std::string_view text)
-    {
-        if (column >= helpIndent) {
-            out += '\n';
-            column = 0;
-        }
-        out.append(helpIndent - column, ' ');
-        column = helpIndent;
-        while (!text.empty()) {
-            const auto word = text.substr(0, text.find(' '));
-            text.remove_prefix(std::min(word.size() + 1, text.size()));
-            if (column > helpIndent && column + 1 + word.size() > helpColumns) {
-                out += '\n';
-                out.append(helpIndent, ' ');
-                column = helpIndent;
-            } else if (column > helpIndent) {
-                out += ' ';
-                ++column;
-            }
-            out += word;
-            column += word.size();
-        }
-        out += '\n';
-    }
-
-} // namespace
 
 Flags::Flags(std::string program, std::string about)
     : m_program(std::move(program))
@@ -301,11 +269,15 @@ std::string Flags::help() const
         out += " [<" + m_argumentsName + ">...]";
     out += "\n\n";
     if (!m_about.empty())
-        out += m_about + "\n\n";
+        out += wrapWithPrefix({}, m_about) + "\n";
     out += "Flags:\n";
     const auto line = [&](const std::string& head, std::string_view text) {
-        out += head;
-        appendHelpText(out, head.size(), text);
+        constexpr std::size_t indent = 34;
+        auto prefix = head;
+        if (head.size() >= indent || text.empty())
+            out += std::exchange(prefix, {}) + "\n";
+        prefix.resize(indent, ' ');
+        out += wrapWithPrefix(prefix, text);
     };
     line("  -h, --help", "Show this help.");
     line("      --version", "Show the version.");

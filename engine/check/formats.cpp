@@ -4,6 +4,7 @@
 #include "base/html.h"
 #include "base/json.h"
 #include "base/url.h"
+#include "base/word_wrap.h"
 
 #include <algorithm>
 #include <map>
@@ -227,22 +228,6 @@ std::string formatCompilerLocation(const SourceLocation& location)
     if (location.line > 0 && location.column > 0)
         out += ":" + std::to_string(location.column);
     return out;
-}
-
-std::string wrapWithPrefix(const std::string& prefix, std::string_view text)
-{
-    constexpr std::size_t columns = 100;
-    std::string out, line, indent = prefix;
-    while (!text.empty()) {
-        const auto word = text.substr(0, text.find(' '));
-        text.remove_prefix(std::min(word.size() + 1, text.size()));
-        if (!line.empty() && prefix.size() + line.size() + word.size() >= columns) {
-            out += indent + std::exchange(line, {}) + "\n";
-            indent.assign(prefix.size(), ' ');
-        }
-        line += (line.empty() ? "" : " ") + std::string(word);
-    }
-    return line.empty() ? out : out + indent + line + "\n";
 }
 
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)

@@ -66,8 +66,5 @@ std::string renderJunit(const CiReport& report);
 
 /// Formats a location as "conf/rules.yml:9:3".
 std::string formatCompilerLocation(const SourceLocation& location);
-/// Wraps `text` into lines of at most 100 columns, unless a word is longer. The first line starts with `prefix`, and
-/// the others are indented by its length.
-std::string wrapWithPrefix(const std::string& prefix, std::string_view text);
 
 } // namespace halab::deploy::lint

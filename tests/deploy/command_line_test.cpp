@@ -1,0 +1,53 @@
+// Tests the conventions that all subcommands share, by running the program.
+
+#include "deploy/export_support.h"
+#include "oracle/processes.h"
+#include "support/registry.h"
+
+#include <QRegularExpression>
+#include <QTemporaryDir>
+
+using namespace halab::test;
+
+class CommandLineTest : public QObject {
+    Q_OBJECT
+
+    /// Runs halab. "@" in `arguments` stands for the test's folder.
+    Ran runHalab(QString arguments) const
+    {
+        return run(ourProgram(), arguments.replace('@', m_folder.path() + '/').split(' '));
+    }
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+    void everyCommandHasWrappedHelp()
+    {
+        const auto overview = QString::fromUtf8(runHalab("help").out);
+        QVERIFY(overview.contains("\nOperate:\n  check "));
+        QStringList commands{"test rules", "test notifications"};
+        for (const auto& match : QRegularExpression("\n  ([a-z]+) ").globalMatch(overview))
+            commands << match.captured(1);
+        QVERIFY(commands.contains("labs") && commands.contains("receiver"));
+        auto pages = overview;
+        for (const auto& command : commands) {
+            const auto help = runHalab("help " + command);
+            QVERIFY2(help.code == 0 && help.out.startsWith("usage: halab " + command.toUtf8()), qPrintable(command));
+            pages += QString::fromUtf8(help.out);
+        }
+        // A flag with its default value is one word, which cannot be wrapped.
+        pages.remove(QRegularExpression("--\\S{90,}"));
+        for (const auto& line : pages.split('\n'))
+            QVERIFY2(line.size() <= 100, qPrintable(line));
+    }
+
+    void completesCommandsAndLabs()
+    {
+        QVERIFY(runHalab("--complete help dri").out.startsWith("drill\t"));
+        QVERIFY(runHalab("--complete drill silence-s").out.startsWith("silence-sync\t"));
+        QVERIFY(runHalab("--complete draw silence-s").out.startsWith("silence-sync\t"));
+    }
+};
+
+HALAB_TEST(CommandLineTest, "command_line")
+#include "command_line_test.moc"
