@@ -5,7 +5,9 @@
 #include "cli/draw.h"
 #include "cli/lab_play.h"
 #include "commit.h"
+#include "common/closest_word.h"
 #include "common/data_folder.h"
+#include "common/lab_names.h"
 #include "common/link_file.h"
 #include "common/terminal.h"
 
@@ -100,10 +102,11 @@ bool isLab(const std::string& word)
 
 bool isThere(const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); }
 
+constexpr std::string_view windowFlags[] = {"--timing", "--speed", "--theme", "--class", "--language", "--allow-network", "--open-to-pages"};
+
 bool isWindowFlag(const std::string& word)
 {
-    static constexpr std::string_view flags[] = {"--timing", "--speed", "--theme", "--class", "--language", "--allow-network", "--open-to-pages"};
-    return std::any_of(std::begin(flags), std::end(flags), [&](std::string_view flag) { return word.starts_with(flag); });
+    return std::any_of(std::begin(windowFlags), std::end(windowFlags), [&](std::string_view flag) { return word.starts_with(flag); });
 }
 
 /// Every command's help offers --version. Single nodes answer it themselves, as the originals do.
@@ -138,6 +141,17 @@ int completeFirstWord(const Arguments& arguments)
     return halab::app::openWindow(arguments);
 }
 
+/// Returns a suggestion for a mistyped first argument, or an empty string.
+std::string suggestFirstWord(const std::string& word)
+{
+    QStringList known{QStringLiteral("help"), QStringLiteral("--help"), QStringLiteral("--version")};
+    for (const auto& subcommand : subcommands)
+        known << QString::fromLatin1(subcommand.name);
+    for (const auto flag : windowFlags)
+        known << QString::fromStdString(std::string(flag));
+    return halab::app::formatSuggestion(word.substr(0, word.find('=')), known + halab::app::listLabNames());
+}
+
 int wrongUse(const std::string& message)
 {
     halab::app::terminal::error("halab", message + ", try --help");
@@ -161,6 +175,8 @@ int dispatch(int argc, char** argv)
         return completeFirstWord(arguments);
     if (first == "--help" || first == "-h" || first == "help") {
         halab::app::terminal::page(helpPage());
+        if (first == "help" && arguments.size() > 1)
+            halab::app::terminal::line("There is no help on '" + arguments[1] + "'" + suggestFirstWord(arguments[1]));
         return 0;
     }
     if (asksForVersion(arguments)) {
@@ -189,8 +205,8 @@ int dispatch(int argc, char** argv)
     if (isWindowFlag(first) || isLab(first) || (!first.starts_with('-') && isThere(first)))
         return halab::app::openWindow(arguments);
     return wrongUse(first.starts_with('-')
-            ? "unknown flag '" + first + "'"
-            : "unknown subcommand '" + first + "', and there is no lab or file with this name");
+            ? "unknown flag '" + first + "'" + suggestFirstWord(first)
+            : "unknown subcommand '" + first + "', and there is no lab or file with this name" + suggestFirstWord(first));
 }
 
 } // namespace

@@ -15,6 +15,7 @@
 #include "cli/check_running.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
 #include "common/terminal.h"
@@ -128,6 +129,9 @@ int checkDeploymentFiles(
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
+    // promtool has the subcommands "check config" and "check rules".
+    if (names.size() > 1 && (names[0] == "config" || names[0] == "rules") && !disk.follow(names[0]))
+        return reportCheckError("there is no file '" + names[0] + "' (did you mean 'halab check " + names[1] + "'?)");
     const auto readResult = readCheckInput(disk, names, fileOptions);
     if (!readResult)
         return reportCheckError(readResult.error().toString());
@@ -211,7 +215,7 @@ int checkDeployment(const Arguments& arguments)
                     std::string(rule.description.substr(0, rule.description.find_first_of(".:,")))});
         return out;
     });
-    if (const auto status = flags.parse(splitExplainFlag(arguments)); !status)
+    if (const auto status = parseCommandLine(flags, splitExplainFlag(arguments)); !status)
         return reportCheckError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

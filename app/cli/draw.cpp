@@ -5,6 +5,7 @@
 #include "base/flags.h"
 #include "cli/lab_play.h"
 #include "cluster/picture/svg.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/language.h"
@@ -61,7 +62,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
     addLabCompletions(flags, paths);
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportDrawError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

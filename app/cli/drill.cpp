@@ -9,6 +9,7 @@
 #include "cli/drill_output.h"
 #include "cli/lab_play.h"
 #include "cli/server_query.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
 #include "common/lab_names.h"
@@ -283,7 +284,7 @@ int drillDeployment(const Arguments& arguments)
         "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
         "Without a path: the current folder.");
     addLabCompletions(flags, request.inputs);
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportDrillError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

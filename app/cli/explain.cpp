@@ -3,6 +3,7 @@
 #include "base/flags.h"
 #include "base/rfc3339.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/terminal.h"
 #include "explain/files.h"
 #include "explain/report.h"
@@ -57,7 +58,7 @@ int explainMessages(const Arguments& arguments)
     registerTimeFlag(flags, "since", range.since,
         "Read only the lines from this time on, such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00.");
     registerTimeFlag(flags, "until", range.until, "Read only the lines up to this time.");
-    if (const auto status = flags.parse(arguments); !status) {
+    if (const auto status = parseCommandLine(flags, arguments); !status) {
         terminal::error("halab explain", status.error().toString() + ", try --help");
         return 2;
     }

@@ -9,6 +9,7 @@
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
 #include "common/export_folder.h"
@@ -186,7 +187,7 @@ int exportLab(const Arguments& arguments)
             offers.push_back({std::string(candidate.name), std::string(candidate.description)});
         return offers;
     });
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportExportUsageError(status.error().toString());
     if (flags.helpWanted()) {
         terminal::page(flags.help());

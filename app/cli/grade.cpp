@@ -3,6 +3,7 @@
 #include "base/flags.h"
 #include "base/html.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
@@ -227,7 +228,7 @@ int gradeLabs(const Arguments& arguments)
     opening.registerFlags(flags);
     flags.arguments("LAB", names, "Names of labs, their folders or their lab.yaml files.");
     addLabCompletions(flags, names);
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return grade_detail::complain(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

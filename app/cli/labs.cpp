@@ -2,6 +2,7 @@
 
 #include "base/display_escape.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
@@ -103,7 +104,7 @@ void addLabCompletions(Flags& flags, const std::vector<std::string>& given)
 int listLabs(const Arguments& arguments)
 {
     Flags flags("halab labs", "Lists the labs with their names and titles. Other commands take the name.");
-    if (const auto status = flags.parse(arguments); !status) {
+    if (const auto status = parseCommandLine(flags, arguments); !status) {
         terminal::error("halab labs", status.error().toString() + ", try --help");
         return 2;
     }

@@ -11,6 +11,7 @@
 #include "cli/lab_play.h"
 #include "cli/translation_lint.h"
 #include "cluster/nodes/faults.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
@@ -142,7 +143,7 @@ int adviseOnLabs(const Arguments& arguments)
         "Print the texts that are not translated into this language yet (de, fr, ...). The output has the format of "
         "the lab's translation file.");
     addLabCompletions(flags, names);
-    if (const auto status = flags.parse(arguments); !status) {
+    if (const auto status = parseCommandLine(flags, arguments); !status) {
         terminal::error("halab lint", status.error().toString() + ", try --help");
         return 2;
     }

@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/new_lab.h"
 #include "common/terminal.h"
 
@@ -37,7 +38,7 @@ int newLab(const Arguments& arguments)
     flags.arguments("NAME", names,
         "The name of the lab, such as first-steps. It is written to your folder of own labs, and appears on the start "
         "page. To write it somewhere else, give a path with a slash: ./first-steps.");
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportNewLabError(status.error().toString() + ", try --help", 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());

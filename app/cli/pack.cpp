@@ -4,6 +4,7 @@
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lint.h"
+#include "common/command_line.h"
 #include "common/course_pack.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
@@ -159,7 +160,7 @@ int packPage(const Arguments& arguments)
     flags.string("folder", pageFolder, "Folder with the page. Default: the page that came with HA Lab.");
     flags.arguments("LAB", names, "Names of labs, or the folders of your own.");
     addLabCompletions(flags, names);
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportPackError(status.error().toString(), 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());

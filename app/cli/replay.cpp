@@ -4,6 +4,7 @@
 #include "base/human_duration.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
+#include "common/command_line.h"
 #include "common/recording_file.h"
 #include "common/terminal.h"
 #include "lab/checks/judge.h"
@@ -127,7 +128,7 @@ int replayRun(const Arguments& arguments)
     Flags flags("halab replay", replayDescription);
     flags.arguments("FILE", files, "A recording, saved by the window or by halab run --record.");
     flags.string("compare", comparePath, "Another recording of the same lab.");
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportReplayError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

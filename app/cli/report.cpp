@@ -3,6 +3,7 @@
 #include "base/flags.h"
 #include "cli/lab_play.h"
 #include "cli/report_options.h"
+#include "common/command_line.h"
 #include "common/language.h"
 #include "common/terminal.h"
 
@@ -35,7 +36,7 @@ std::optional<ReportOptions> parseReportOptions(const Arguments& arguments, int&
     flags.string(
         "output", out.output, "Write only this file, which must end with .pdf or .html. For a single recording.");
     exitCode = exitUnknown;
-    if (const auto status = flags.parse(arguments); !status) {
+    if (const auto status = parseCommandLine(flags, arguments); !status) {
         printReportUsageError(status.error().toString() + ", try --help");
     } else if (flags.helpWanted()) {
         terminal::page(flags.help());

@@ -8,6 +8,7 @@
 #include "cli/progress.h"
 #include "cli/server_query.h"
 #include "cli/verify_link.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
@@ -183,7 +184,7 @@ int runLab(const Arguments& arguments)
         "a "
         "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different.");
     addLabCompletions(flags, labs);
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportRunError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

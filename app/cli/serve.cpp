@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/page_folder.h"
 #include "common/terminal.h"
 #include "host/http/listen_address.h"
@@ -83,7 +84,7 @@ int servePage(const Arguments& arguments)
     flags.string("folder", folderFlag,
         "Folder with the page. Default: the page that came with HA Lab, or the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
-    if (const auto parsed = flags.parse(arguments); !parsed)
+    if (const auto parsed = parseCommandLine(flags, arguments); !parsed)
         return reportServeError(parsed.error().toString() + ", try --help", 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());

@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "host/world.h"
@@ -40,7 +41,7 @@ int testNotifications(const Arguments& arguments)
     flags.strings("run", runPatterns, "Run only cases whose name matches this regular expression. Can be repeated.");
     flags.string("junit", junitFile, "Write the results as JUnit XML to this file.");
     flags.arguments("FILE", files, "A test file.");
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportError(status.error().message + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

@@ -2,6 +2,8 @@
 
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "common/closest_word.h"
+#include "common/command_line.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "host/world.h"
@@ -111,7 +113,7 @@ int testRules(const Arguments& arguments)
                                         {"notifications", "unit tests of routes and notifications"}}
                                   : std::vector<Flags::Offer>{};
     });
-    if (const auto status = flags.parse(arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportUsageError(status.error().message);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
@@ -121,7 +123,8 @@ int testRules(const Arguments& arguments)
         return reportUsageError(positional.empty()
                 ? "the word rules or notifications is missing: halab test rules FILE..."
                 : positional.front() == "notifications" ? "the word notifications must stand before the flags"
-                                                        : "unexpected " + positional.front());
+                                                        : "unexpected " + positional.front() +
+                    formatSuggestion(positional.front(), {QStringLiteral("rules"), QStringLiteral("notifications")}));
     const Arguments files(positional.begin() + 1, positional.end());
     if (const auto status = checkTestFilesExist(files); !status)
         return reportUsageError(status.error().message);

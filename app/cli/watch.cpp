@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "common/command_line.h"
 #include "common/observe_cluster.h"
 #include "common/terminal.h"
 #include "explain/report.h"
@@ -267,7 +268,7 @@ int watchCluster(const Arguments& arguments)
         "File with users, tokens, certificates and proxies for the requests, as promtool and amtool take it.");
     flags.arguments("ADDRESS", parsed.addresses,
         "Addresses of running servers, such as http://prometheus-1:9090 or http://alertmanager-1:9093.");
-    if (const auto status = flags.parse(normalized); !status)
+    if (const auto status = parseCommandLine(flags, normalized); !status)
         return reportWatchError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());

@@ -1,6 +1,8 @@
 #include "common/data_folder.h"
 
 #include "base/unzip.h"
+#include "common/closest_word.h"
+#include "common/lab_names.h"
 #include "common/user_labs.h"
 #include "common/zipped_lab.h"
 
@@ -55,14 +57,21 @@ Result<std::string> findLab(const std::string& name)
     const QString folder = QString::fromStdString(builtInFolder) + QStringLiteral("/") + text;
     if (!builtInFolder.empty() && !name.empty() && QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
         return folder.toStdString();
-    auto names = QDir(QString::fromStdString(builtInFolder)).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    for (const auto& userLab : listUserLabs()) {
+    for (const auto& userLab : listUserLabs())
         if (text == userLabId(userLab) || text == QFileInfo(userLab).fileName())
             return userLab.toStdString();
-        names << userLabName(userLab);
-    }
+    if (text.contains(u'/') && !given.exists())
+        return fail(ErrorKind::NotFound, "there is no lab '" + name + "', and no such file or folder");
     return fail(ErrorKind::NotFound,
-        "there is no lab '" + name + "'; the labs are: " + names.join(QStringLiteral(", ")).toStdString());
+        "there is no lab '" + name + "'" + formatSuggestion(name, listLabNames()) + "; halab labs lists all labs");
+}
+
+QStringList listLabNames()
+{
+    auto names = QDir(QString::fromStdString(labsFolder())).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    for (const auto& userLab : listUserLabs())
+        names << userLabName(userLab);
+    return names;
 }
 
 } // namespace halab::app

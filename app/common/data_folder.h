@@ -23,8 +23,8 @@ std::string webFolder();
 /// executable, then in the system's data folders. Most installations bundle no fonts, and the result is then empty.
 std::string fontsFolder();
 
-/// Returns the folder of a lab given by ID, folder, lab.yaml path or zip file. For an unknown name, the error lists the
-/// available labs.
+/// Returns the folder of a lab given by ID, folder, lab.yaml path or zip file. For an unknown name, the error suggests
+/// the closest one.
 Result<std::string> findLab(const std::string& name);
 
 } // namespace halab::app

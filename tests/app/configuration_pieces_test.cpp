@@ -1,6 +1,6 @@
 // Tests the logic behind the configuration page, without a window: diffs, validation, completion and drafts.
 
-#include "gui/inspector/configuration/closest_word.h"
+#include "common/closest_word.h"
 #include "gui/inspector/configuration/file_completions.h"
 #include "gui/inspector/configuration/findings.h"
 #include "gui/inspector/configuration/line_difference.h"

@@ -21,6 +21,33 @@ class CommandLineTest : public QObject {
     QTemporaryDir m_folder;
 
 private Q_SLOTS:
+    void suggestsCorrection_data()
+    {
+        QTest::addColumn<int>("code");
+        QTest::addColumn<QString>("suggestion");
+        const auto row = [](const char* command, int code, const char* suggestion) {
+            QTest::newRow(command) << code << suggestion;
+        };
+        row("dirll", 2, "drill");
+        row("help expotr", 0, "export");
+        row("split-brian", 2, "split-brain");
+        row("run split-brian", 2, "split-brain");
+        row("--tehme=dark", 2, "--theme");
+        row("drill --bugdet=1m", 2, "--budget");
+        row("export --no-trail", 2, "--no-trial");
+        row("test rulse a.yml", 1, "rules");
+        row("check rules a.yml", 2, "halab check a.yml");
+        row("quagga", 2, "");
+        row("alertmanager --config.fiel=a", 1, "");
+    }
+    void suggestsCorrection()
+    {
+        const auto result = runHalab(QTest::currentDataTag());
+        const auto text = QString::fromUtf8(result.out + result.err);
+        QTEST(result.code, "code");
+        QTEST(QRegularExpression("did you mean '(.*)'").match(text).captured(1), "suggestion");
+    }
+
     void everyCommandHasWrappedHelp()
     {
         const auto overview = QString::fromUtf8(runHalab("help").out);

@@ -4,6 +4,7 @@
 
 #include "base/flags.h"
 #include "cli/lab_play.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
@@ -62,7 +63,7 @@ int runWindow(const Arguments& arguments)
         "alertmanager.yml, a folder with configurations). Then their cluster starts. Or a link from Copy a link, or "
         "its file.");
     addLabCompletions(flags, labs);
-    if (const auto parsed = flags.parse(arguments); !parsed) {
+    if (const auto parsed = parseCommandLine(flags, arguments); !parsed) {
         terminal::error("halab", parsed.error().toString() + ", try --help");
         return 2;
     }

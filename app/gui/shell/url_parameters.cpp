@@ -1,7 +1,7 @@
 #include "gui/shell/url_parameters.h"
 
 #include "classroom/join_code.h"
-#include "gui/inspector/configuration/closest_word.h"
+#include "common/closest_word.h"
 #include "gui/kit/widgets/display_text.h"
 #include "lab/session.h"
 

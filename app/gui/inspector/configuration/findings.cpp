@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "base/yaml.h"
 #include "cluster/nodes/kubernetes/manifests.h"
-#include "gui/inspector/configuration/closest_word.h"
+#include "common/closest_word.h"
 #include "gui/inspector/configuration/error_explanation.h"
 #include "gui/inspector/configuration/known_keys.h"
 #include "gui/inspector/configuration/yaml_cursor_context.h"
