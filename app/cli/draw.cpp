@@ -1,4 +1,4 @@
-// halab draw PATH --to=FILE: draws the topology of a lab or a deployment, for a runbook or a slide.
+// halab draw PATH --output=FILE: draws the topology of a lab or a deployment, for a runbook or a slide.
 
 #include "cli/draw.h"
 
@@ -53,7 +53,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     std::vector<std::string> paths;
     std::string outputPath, title, theme = "light", language = "en";
     Flags flags("halab draw", drawDescription);
-    flags.string("to", outputPath, "The file to write. Its name must end with .svg or .png.");
+    flags.string("output", outputPath, "The file to write. Its name must end with .svg or .png. Alias: --to.");
     flags.string("title", title, "A heading above the picture.");
     flags.choice("theme", theme, {"light", "dark"}, "The colours.");
     flags.choice("language", language, languageCodes(), "Language of the words in the picture.");
@@ -62,7 +62,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
     addLabCompletions(flags, paths);
-    if (const auto status = parseCommandLine(flags, arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}}); !status)
         return reportDrawError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
@@ -74,7 +74,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     if (paths.empty())
         return reportDrawError("name a PATH, try --help");
     if (!endsWith(".svg") && !endsWith(".png"))
-        return reportDrawError("--to must name a file that ends with .svg or .png");
+        return reportDrawError("--output must name a file that ends with .svg or .png");
     if (const auto status = checkReportFile(outputPath); !status)
         return reportDrawError(status.error().toString());
     if (endsWith(".png") && !renderPng) {
@@ -86,7 +86,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     }
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    fileOptions.command = "halab draw --to=" + deploy::quotedForShell(outputPath);
+    fileOptions.command = "halab draw --output=" + deploy::quotedForShell(outputPath);
     const auto exercise = loadLabOrDeployment(paths, fileOptions);
     if (!exercise)
         return reportDrawError(exercise.error().toString());

@@ -158,10 +158,11 @@ int exportLab(const Arguments& arguments)
         targetNames.emplace_back(candidate.name);
     Flags flags("halab export", exportDescription);
     flags.choice("target", target, targetNames, "How the servers will run. --list describes the targets.");
-    flags.string("to", folder, "The folder to write to. It must be new or empty.");
+    flags.string("output", folder, "The folder to write to. It must be new or empty. Alias: --to.");
     flags.boolean(
         "replace", mayReplace, "Overwrite an older export. A folder with anything else in it is never overwritten.");
-    flags.choice("timings", timings, {"production", "lab"}, "Use production intervals, or keep those in the files.");
+    flags.choice("timing", timings, {"production", "lab"},
+        "Use production intervals, or keep those in the files. Alias: --timings.");
     flags.strings("machine", options.machineAddresses,
         "The IPv4 or IPv6 address of a machine. Give one for each machine, with the targets debian and "
         "compose-two-machines.");
@@ -181,13 +182,15 @@ int exportLab(const Arguments& arguments)
     fileOptions.registerFlags(flags);
     flags.arguments("LAB", names, "A lab's name or folder, or a folder that holds a deployment.");
     addLabCompletions(flags, names);
+    flags.offer("timing", [] { return std::vector<Flags::Offer>(); }); // Only the choices apply, not the lab's timings.
     flags.offer("target", [] {
         std::vector<Flags::Offer> offers;
         for (const deploy::ExportTarget& candidate : deploy::exportTargets())
             offers.push_back({std::string(candidate.name), std::string(candidate.description)});
         return offers;
     });
-    if (const auto status = parseCommandLine(flags, arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}, {"--timings", "--timing"}});
+        !status)
         return reportExportUsageError(status.error().toString());
     if (flags.helpWanted()) {
         terminal::page(flags.help());
@@ -200,7 +203,7 @@ int exportLab(const Arguments& arguments)
     if (names.size() != 1)
         return reportExportUsageError("one lab or folder is needed");
     if (folder.empty())
-        return reportExportUsageError("--to=FOLDER is needed");
+        return reportExportUsageError("--output=FOLDER is needed");
     if (const auto status = validateExportOptions(options); !status)
         return reportExportUsageError(status.error().message);
     options.keepLabTimings = timings == "lab";
@@ -209,7 +212,7 @@ int exportLab(const Arguments& arguments)
         terminal::error("halab export", error.toString() + suffix);
         return 1;
     };
-    fileOptions.command = "halab export --target=" + target + " --to=" + deploy::quotedForShell(folder);
+    fileOptions.command = "halab export --target=" + target + " --output=" + deploy::quotedForShell(folder);
     const auto deployment = readExportSource(names.front(), fileOptions);
     if (!deployment)
         return reportError(deployment.error());

@@ -19,6 +19,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <functional>
 #include <utility>
 
 namespace halab::app {
@@ -119,24 +120,25 @@ std::string quickTiming(const lab::Exercise& exercise)
     return std::find(all.begin(), all.end(), "classroom") != all.end() ? "classroom" : all.front();
 }
 
-void gradeLab(const std::string& folder, const std::string& runtime, const lab::SessionOptions& asked, std::vector<Run>& runs)
+void gradeLab(const std::string& folder, const std::string& runtime, const lab::SessionOptions& asked, std::vector<Run>& runs,
+    const std::function<void(const Run&)>& onGraded)
 {
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), folder, asked.timing);
     if (!exercise) {
         runs.push_back({.lab = folder, .runtime = {}, .timing = {}, .result = {.why = exercise.error().toString(), .guide = {}}});
-        return print(runs.back());
+        return onGraded(runs.back());
     }
     if (exercise->isCluster()) {
         const auto why = "this lab is a cluster without steps, so there is nothing to grade";
         runs.push_back({.lab = exercise->id, .runtime = {}, .timing = {}, .result = {.why = why, .guide = {}}});
-        return print(runs.back());
+        return onGraded(runs.back());
     }
     const auto& all = exercise->runtimes;
     if (runtime != "each" && !all.empty() && !lab::runsOn(all, runtime)) {
         const auto why = "the lab runs on " + all.front() + " only, not on " + runtime;
         runs.push_back({.lab = exercise->id, .runtime = {}, .timing = {}, .result = {.why = why, .guide = {}}});
-        return print(runs.back());
+        return onGraded(runs.back());
     }
     for (const auto& one : runtime == "each" ? all : std::vector{runtime}) {
         auto options = asked;
@@ -145,7 +147,7 @@ void gradeLab(const std::string& folder, const std::string& runtime, const lab::
         if (options.timing.empty())
             options.timing = quickTiming(*exercise);
         runs.push_back({.lab = exercise->id, .runtime = one, .timing = options.timing, .result = playOnce(options)});
-        print(runs.back());
+        onGraded(runs.back());
         if (wasInterrupted())
             return;
     }
@@ -221,6 +223,8 @@ int gradeLabs(const Arguments& arguments)
     flags.number("speed", options.speed, lab::speedMin, lab::speedMax,
         "How fast lab time runs on the loopback runtime, 0.1 to 50.");
     flags.integer("seed", seed, 0, lab::seedMax, "Seed for random choices in a simulated run. 0: the lab's own seed.");
+    std::string format = "text";
+    flags.choice("format", format, {"text", "junit"}, "Format of the results on standard output.");
     flags.string("junit", junit, "Write the results to this file, in JUnit format.");
     flags.string("recording", recording,
         "Grade this recorded run instead of playing a lab. You can name more recordings after it.");
@@ -243,11 +247,15 @@ int gradeLabs(const Arguments& arguments)
 
     watchInterrupt();
     std::vector<grade_detail::Run> runs;
+    const auto onGraded = [&format](const grade_detail::Run& run) {
+        if (format == "text")
+            grade_detail::print(run);
+    };
     if (!recording.empty()) {
         names.insert(names.begin(), recording);
         for (const auto& name : std::exchange(names, {})) {
             runs.push_back(grade_detail::judgeRecording(name));
-            grade_detail::print(runs.back());
+            onGraded(runs.back());
         }
     }
     for (const auto& name : names) {
@@ -256,10 +264,12 @@ int gradeLabs(const Arguments& arguments)
             return grade_detail::complain(folder.error().message);
         options.labFolder = *folder;
         printLabAccessNotice(options);
-        grade_detail::gradeLab(*folder, runtime, options, runs);
+        grade_detail::gradeLab(*folder, runtime, options, runs, onGraded);
         if (wasInterrupted())
             break;
     }
+    if (format == "junit")
+        terminal::page(grade_detail::junitText(runs));
     if (!junit.empty()) {
         if (const auto status = writeReportFile(junit, grade_detail::junitText(runs)); !status)
             return grade_detail::complain(status.error().toString());

@@ -40,6 +40,8 @@ int testNotifications(const Arguments& arguments)
         "The release of Prometheus that evaluates rule_files.", prometheus::isFutureReleaseName);
     flags.strings("run", runPatterns, "Run only cases whose name matches this regular expression. Can be repeated.");
     flags.string("junit", junitFile, "Write the results as JUnit XML to this file.");
+    std::string format = "text";
+    flags.choice("format", format, {"text", "junit"}, "Format of the results on standard output.");
     flags.arguments("FILE", files, "A test file.");
     if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportError(status.error().message + ", try --help");
@@ -52,14 +54,16 @@ int testNotifications(const Arguments& arguments)
     if (const auto status = junitFile.empty() ? Status() : checkReportFile(junitFile); !status)
         return reportError(status.error().message);
     const auto machine = makeMachineHost();
-    const auto suites =
-        deploy::routetest::runTests(machine->host(), files, {.out = terminal::page, .error = terminal::errorPage},
-            {.configFile = configFile,
-                .casePatterns = runPatterns,
-                .alertmanagerTraits = alertmanager::releaseFor(like),
-                .prometheusOptions = options});
+    const auto suites = deploy::routetest::runTests(machine->host(), files,
+        {.out = format == "text" ? terminal::page : terminal::errorPage, .error = terminal::errorPage},
+        {.configFile = configFile,
+            .casePatterns = runPatterns,
+            .alertmanagerTraits = alertmanager::releaseFor(like),
+            .prometheusOptions = options});
     if (!suites)
         return reportError("--run: " + suites.error().message);
+    if (format == "junit")
+        terminal::page(prometheus::junitReport(*suites));
     if (const auto status = junitFile.empty() ? Status() : writeReportFile(junitFile, prometheus::junitReport(*suites));
         !status)
         return reportError(status.error().message);

@@ -107,6 +107,8 @@ int testRules(const Arguments& arguments)
     flags.strings("enable-feature", options.features,
         "Comma separated feature names to enable: promql-experimental-functions, promql-duration-expr.");
     registerRuleTestFlags(flags, testOptions, junitFile);
+    std::string format = "text";
+    flags.choice("format", format, {"text", "junit"}, "Format of the results on standard output.");
     flags.arguments("FILE", positional, "A test file.");
     flags.offer("FILE", [&positional] {
         return positional.empty() ? std::vector<Flags::Offer>{{"rules", "unit tests of Prometheus rules"},
@@ -134,11 +136,13 @@ int testRules(const Arguments& arguments)
         return reportUsageError(status.error().message);
     const auto machine = makeMachineHost();
     const auto suites = prometheus::runRuleTests(machine->host(), files,
-        {.out = [](std::string_view text) { terminal::page(text); },
+        {.out = format == "text" ? terminal::page : terminal::errorPage,
             .error = testOptions.showsDifference ? terminal::colouredErrorPage : terminal::errorPage},
         options, testOptions);
     if (!suites)
         return reportUsageError("--run: " + suites.error().message);
+    if (format == "junit")
+        terminal::page(prometheus::junitReport(*suites));
     if (!junitFile.empty())
         if (const auto written = writeReportFile(junitFile, prometheus::junitReport(*suites)); !written) {
             terminal::error("halab test", written.error().message);

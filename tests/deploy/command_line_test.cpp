@@ -68,6 +68,30 @@ private Q_SLOTS:
             QVERIFY2(line.size() <= 100, qPrintable(line));
     }
 
+    void acceptsCurrentAndReleasedSpellings()
+    {
+        for (const char* command : {"draw ghost --output=@new.svg", "draw ghost --to @old.svg",
+                 "export silence-sync --no-trial --timing=lab --output @new",
+                 "export silence-sync --no-trial --timings lab --to=@old"})
+            QVERIFY2(runHalab(command).code == 0, command);
+        for (const char* file : {"new.svg", "old.svg", "new/README.md", "old/README.md"})
+            QVERIFY2(QFile::exists(m_folder.filePath(file)), file);
+        QVERIFY(runHalab("draw ghost --to=@a.svg --output=@b.svg").err.contains("cannot be repeated"));
+        QCOMPARE(runHalab("--complete export --timing ").out, QByteArray("production\t\nlab\t\n"));
+    }
+
+    void printsOnlyXmlInJunitFormat()
+    {
+        writeTexts({{"broken.yml", "tests: [\n"}}, m_folder.path());
+        for (const QString command :
+            {"grade silence-sync --runtime=simulated", "test rules @broken.yml", "test notifications @broken.yml"}) {
+            const auto result = runHalab(command + " --format=junit");
+            QCOMPARE(result.code, command.startsWith("grade") ? 0 : 1);
+            QVERIFY2(
+                result.out.startsWith('<') && result.out.trimmed().endsWith("</testsuites>"), result.out.constData());
+        }
+    }
+
     void completesCommandsAndLabs()
     {
         QVERIFY(runHalab("--complete help dri").out.startsWith("drill\t"));

@@ -42,7 +42,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("--to=@x.svg") << "name a PATH";
-        QTest::newRow("ghost") << "--to must name a file";
+        QTest::newRow("ghost") << "--output must name a file";
         QTest::newRow("ghost --to=@x.gif") << "ends with .svg or .png";
         QTest::newRow("ghost --to=@no/x.svg") << "no/x.svg";
         QTest::newRow("no-such-lab --to=@x.svg") << "there is no lab 'no-such-lab'";

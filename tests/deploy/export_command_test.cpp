@@ -22,7 +22,7 @@ private Q_SLOTS:
             QTest::newRow(arguments) << QString(arguments) << code << QString(says);
         };
         row("", 2, "one lab or folder is needed");
-        row("silence-sync", 2, "--to=FOLDER is needed");
+        row("silence-sync", 2, "--output=FOLDER is needed");
         row("no-such-lab --to=x", 1, "there is no lab 'no-such-lab'");
         row("silence-sync --to=x --target=nomad", 2, "must be one of docker,compose");
         row("silence-sync --to=x --target=debian --machine=pager", 2, "--machine takes an IP address");

@@ -247,7 +247,7 @@ private Q_SLOTS:
         QTest::newRow("halab drill . --deployment=c") << "a/compose.yaml, b/compose.yaml.\n    Try: halab drill .\n";
         QTest::newRow("halab drill a --render") << "not installed\n    Try: halab drill a\n";
         QTest::newRow("halab drill - </dev/null") << "standard input is empty";
-        QTest::newRow("halab draw . --to=x.svg") << "halab draw --to=x.svg . --deployment=b/compose.yaml";
+        QTest::newRow("halab draw . --to=x.svg") << "halab draw --output=x.svg . --deployment=b/compose.yaml";
         QTest::newRow("cd a; halab check - <compose.yaml") << "eye/rules.yml:1";
         QTest::newRow("halab check a/eye b/eye b/horn") << "more. --verbose lists all";
         QTest::newRow("halab check a/eye") << "Set `for` to at least two";
