@@ -1,5 +1,6 @@
 #include "cli/check_output.h"
 
+#include "base/text.h"
 #include "check/formats.h"
 #include "check/server_facts.h"
 #include "common/terminal.h"
@@ -58,6 +59,21 @@ std::string formatFindingCounts(const std::vector<deploy::lint::CheckFinding>& f
             out.push_back(formatCountWithNoun(static_cast<std::size_t>(count), name, name + "s"));
     }
     return deploy::lint::joinWithAnd(out);
+}
+
+/// Prints the findings as text, the most severe first.
+void printTextFindings(
+    std::vector<deploy::lint::CheckFinding> findings, const deploy::lint::CheckCoverage& coverage, bool isVerbose)
+{
+    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
+    auto text = isVerbose ? deploy::lint::formatAsText(findings, coverage)
+                          : deploy::lint::formatAsBriefText(findings, coverage);
+    if (!terminal::supportsColour())
+        return terminal::page(text);
+    // The formatter has escaped all control characters of the user's text.
+    replaceAll(text, ": error: ", ": \033[0;31merror\033[0m: ");
+    replaceAll(text, ": warning: ", ": \033[0;33mwarning\033[0m: ");
+    terminal::colouredPage(text);
 }
 
 } // namespace
@@ -131,8 +147,10 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<d
     if (findings.empty() && input.errors.empty() && isText)
         terminal::line((suppressed.accepted.empty() ? "No problems found in " : "No other problems found in ") +
             formatServerCounts(deployment) + (coverage.gaps.empty() ? "." : ", but not everything could be checked."));
-    terminal::page(isText && !output.isVerbose ? deploy::lint::formatAsBriefText(findings, coverage)
-                                               : formatter->print(findings, coverage));
+    if (isText)
+        printTextFindings(findings, coverage, output.isVerbose);
+    else
+        terminal::page(formatter->print(findings, coverage));
     if (!suppressed.accepted.empty() && isText)
         terminal::line("Accepted in " + std::string(deploy::lint::acceptFileName) + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)

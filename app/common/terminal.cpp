@@ -3,6 +3,8 @@
 #include "base/display_escape.h"
 #include "redact/messages.h"
 
+#include <QByteArray>
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -46,6 +48,20 @@ std::string prefixLines(std::string_view firstPrefix, std::string_view otherPref
         out += at == 0 ? firstPrefix : otherPrefix;
         out += escapeLineForDisplay(text.substr(at, end - at)) + "\n";
         at = end + 1;
+    }
+    return out;
+}
+
+std::string escapeExceptColours(std::string_view text)
+{
+    static constexpr std::array<std::string_view, 4> colours{"\033[0m", "\033[0;31m", "\033[0;32m", "\033[0;33m"};
+    std::string out;
+    while (!text.empty()) {
+        const auto* colour =
+            std::ranges::find_if(colours, [text](auto sequence) { return text.starts_with(sequence); });
+        const auto length = colour != colours.end() ? colour->size() : std::min(text.find('\033', 1), text.size());
+        out += colour != colours.end() ? std::string(*colour) : escapeForDisplay(text.substr(0, length));
+        text.remove_prefix(length);
     }
     return out;
 }
@@ -104,18 +120,17 @@ void errorPage(std::string_view text)
     write(stderr, escapeForDisplay(text));
 }
 
-void colouredErrorPage(std::string_view text)
+void colouredErrorPage(std::string_view text) { write(stderr, escapeExceptColours(text)); }
+
+void colouredPage(std::string_view text)
 {
-    static constexpr std::array<std::string_view, 4> colours{"\033[0m", "\033[0;31m", "\033[0;32m", "\033[0;33m"};
-    std::string out;
-    while (!text.empty()) {
-        const auto* colour =
-            std::ranges::find_if(colours, [text](auto sequence) { return text.starts_with(sequence); });
-        const auto length = colour != colours.end() ? colour->size() : std::min(text.find('\033', 1), text.size());
-        out += colour != colours.end() ? std::string(*colour) : escapeForDisplay(text.substr(0, length));
-        text.remove_prefix(length);
-    }
-    write(stderr, out);
+    clearStatusLine();
+    write(stdout, escapeExceptColours(text));
+}
+
+bool supportsColour()
+{
+    return ::isatty(STDOUT_FILENO) == 1 && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != "dumb";
 }
 
 bool hasOutputFailed() { return stdoutErrno != 0; }

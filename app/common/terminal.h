@@ -36,6 +36,10 @@ void errorPage(std::string_view text);
 /// Prints preformatted multi-line text to standard error. Keeps the ANSI colour codes of alert_texts.h (red, green,
 /// yellow and reset), and escapes all other control sequences.
 void colouredErrorPage(std::string_view text);
+/// Prints like colouredErrorPage(), but to standard output.
+void colouredPage(std::string_view text);
+/// Returns true if standard output is a terminal with colours, and NO_COLOR is unset or empty.
+bool supportsColour();
 
 /// Returns true if a write to standard output has failed, for example on a closed pipe or a full disk.
 bool hasOutputFailed();

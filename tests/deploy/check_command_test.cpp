@@ -15,6 +15,26 @@ class CheckCommandTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void listsErrorsFirstAndColoursOnlyTerminals()
+    {
+        const QTemporaryDir folder;
+        writeTexts({{"alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
+                       {"prometheus.yml", "rule_files: [gone.yml]\n"}},
+            folder.path());
+        const auto piped = run(ourProgram(), {"check", folder.path()}).out;
+        QVERIFY2(piped.contains(": error: ") && piped.lastIndexOf(": error: ") < piped.indexOf(": warning: "),
+            piped.constData());
+        const auto onTerminal = [&](const QString& variable) {
+            const auto command = QString("'%1' check '%2'").arg(ourProgram(), folder.path());
+            return run(
+                "env", {"TERM=xterm", "NO_COLOR=", "SHELL=/bin/sh", variable, "script", "-qc", command, "/dev/null"})
+                .out;
+        };
+        QVERIFY(onTerminal("NO_COLOR=").contains("\033[0;31merror\033[0m"));
+        for (const auto& plain : {piped, onTerminal("NO_COLOR=1"), onTerminal("TERM=dumb")})
+            QVERIFY2(plain.contains(": warning: ") && !plain.contains('\033'), plain.constData());
+    }
+
     void printsFindingsAndExplanations_data()
     {
         QTest::addColumn<QByteArray>("file");
