@@ -1,6 +1,7 @@
 #include "cli/check_output.h"
 
 #include "base/text.h"
+#include "base/text_file.h"
 #include "check/formats.h"
 #include "check/server_facts.h"
 #include "common/terminal.h"
@@ -8,11 +9,15 @@
 #include "running/address.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 namespace halab::app {
 
 namespace {
+
+/// In order of precedence.
+constexpr std::array<const char*, 2> acceptFileNames{deploy::lint::acceptFileName, ".halab.yml"};
 
 /// Searches for .halab.yaml from the path `name` upwards, as far as the repository root. Returns its path, or an empty
 /// string.
@@ -21,9 +26,9 @@ std::string findAcceptedFile(const Disk& disk, const std::string& name)
     const auto start = disk.follow(name);
     std::string folder = !start ? std::string() : start->isRegular ? folderOf(start->path) : start->path;
     while (!folder.empty()) {
-        std::string file = (folder == "/" ? "" : folder) + "/" + deploy::lint::acceptFileName;
-        if (disk.follow(file))
-            return file;
+        for (const char* fileName : acceptFileNames)
+            if (std::string file = (folder == "/" ? "" : folder) + "/" + fileName; disk.follow(file))
+                return file;
         if (folder == "/" || disk.follow(folder + "/.git"))
             break;
         folder = folderOf(folder);
@@ -103,7 +108,8 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
         workingFolder ? deploy::relativeToFolder(workingFolder->path, file) : std::string_view();
     const auto text = disk.read(file);
     HALAB_TRY(text);
-    auto entries = deploy::lint::parseAcceptEntries(*text, relative.empty() ? file : std::string(relative));
+    auto entries =
+        deploy::lint::parseAcceptEntries(decodeTextFile(*text), relative.empty() ? file : std::string(relative));
     HALAB_TRY(entries);
     return AcceptedFindingsFile{.folder = folderOf(file), .entries = std::move(*entries)};
 }

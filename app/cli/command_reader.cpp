@@ -1,5 +1,8 @@
 #include "cli/command_reader.h"
 
+#include "base/text.h"
+#include "base/text_file.h"
+
 #include <QFile>
 
 #include <array>
@@ -20,6 +23,7 @@ Result<CommandReader> CommandReader::fromScript(const std::string& path)
     out.m_buffer = file.read(static_cast<qint64>(scriptBytesMax) + 1).toStdString();
     if (out.m_buffer.size() > scriptBytesMax)
         return fail(ErrorKind::Limit, "the script " + path + " is larger than 1 MiB");
+    out.m_buffer = decodeTextFile(out.m_buffer);
     return out;
 }
 
@@ -44,6 +48,27 @@ std::optional<std::string> CommandReader::next(bool blocking)
     m_buffer.erase(0, end == std::string::npos ? end : end + 1);
     ++m_lineNumber;
     return line;
+}
+
+std::string stripCommandComment(const std::string& line)
+{
+    auto command = trimSpace(line);
+    const auto isBlank = [&](std::size_t at) {
+        return at == command.size() || command[at] == ' ' || command[at] == '\t';
+    };
+    char quote = 0;
+    for (std::size_t i = 0; i < command.size(); ++i) {
+        const char c = command[i];
+        if (quote == 0 && c == '#' && (i == 0 || (isBlank(i - 1) && isBlank(i + 1))))
+            return trimSpace(command.substr(0, i));
+        if (quote == 0 && (c == '"' || c == '\''))
+            quote = c;
+        else if (c == quote)
+            quote = 0;
+        else if (c == '\\')
+            ++i;
+    }
+    return command;
 }
 
 std::vector<std::string> splitCommandWords(const std::string& line)

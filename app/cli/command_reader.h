@@ -32,6 +32,10 @@ private:
     bool m_isStdinOpen = true;
 };
 
+/// Returns `line` without its comment and surrounding whitespace. After a command, only an unquoted "#" between blanks
+/// starts a comment, so that "#alerts" remains a value.
+std::string stripCommandComment(const std::string& line);
+
 /// Splits `line` at spaces and tabs, except within double quotes. Removes the quotes.
 std::vector<std::string> splitCommandWords(const std::string& line);
 

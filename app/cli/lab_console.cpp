@@ -399,8 +399,8 @@ bool LabConsole::processInput()
             m_hasQuit = isLockstep && m_lines.atEnd();
             break;
         }
-        const auto command = trimSpace(*line);
-        if (command.empty() || command.starts_with('#'))
+        const auto command = stripCommandComment(*line);
+        if (command.empty())
             continue;
         if (m_lines.isScript() || (isLockstep && isatty(STDIN_FILENO) == 0))
             terminal::line("> " + command);

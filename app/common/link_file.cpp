@@ -1,5 +1,6 @@
 #include "common/link_file.h"
 
+#include "base/text_file.h"
 #include "share/link_text.h"
 
 #include <QFile>
@@ -9,13 +10,13 @@ namespace halab::app {
 
 std::optional<std::string> readLinkFile(const std::string& path)
 {
-    constexpr qint64 prefixBytes = 1024, bytesMax = 2 * links::linkFileLengthMax; // Allows for added line breaks.
+    constexpr qint64 prefixBytes = 1024, bytesMax = 4 * links::linkFileLengthMax; // Allows for UTF-16 and wrapping.
     QFile file(QString::fromStdString(path));
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly))
         return std::nullopt;
-    const auto prefix = file.peek(prefixBytes).trimmed();
+    const auto prefix = QByteArray::fromStdString(decodeTextFile(file.peek(prefixBytes).toStdString())).trimmed();
     if (path.ends_with(linkFileSuffix) || (!prefix.contains(' ') && links::containsLink(prefix.toStdString())))
-        return file.read(bytesMax).toStdString();
+        return decodeTextFile(file.read(bytesMax).toStdString());
     return std::nullopt;
 }
 

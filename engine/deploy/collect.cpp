@@ -2,7 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/i18n.h"
-#include "base/letters.h"
+#include "base/text_file.h"
 #include "base/unzip.h"
 #include "deploy/paths.h"
 #include "deploy/sources/rendering.h"
@@ -44,16 +44,6 @@ bool isBinary(std::string_view bytes)
 {
     const bool isUtf16 = bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff");
     return !isUtf16 && bytes.substr(0, 8192).find('\0') != std::string_view::npos;
-}
-
-std::string withUnixLineEndings(std::string text)
-{
-    std::size_t to = 0;
-    for (std::size_t from = 0; from < text.size(); ++from)
-        if (text[from] != '\r' || from + 1 == text.size() || text[from + 1] != '\n')
-            text[to++] = text[from];
-    text.resize(to);
-    return text;
 }
 
 bool isWithin(const std::string& root, const std::string& path)
@@ -187,7 +177,7 @@ private:
             return fail(ErrorKind::Limit,
                 "the files in " + pathOrDot(m_requestedPath) +
                     " are larger than 256 MiB: name only the folder with the configuration");
-        m_files.texts[name] = withUnixLineEndings(toUtf8(bytes));
+        m_files.texts[name] = decodeTextFile(bytes);
         return {};
     }
 

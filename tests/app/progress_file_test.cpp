@@ -13,6 +13,7 @@
 
 #include <QMessageBox>
 #include <QPushButton>
+#include <QStringEncoder>
 
 using namespace halab;
 using namespace halab::app;
@@ -109,6 +110,18 @@ private Q_SLOTS:
         const auto read = parseCourseProgress(text.toStdString());
         QVERIFY(!read);
         QVERIFY2(QString::fromStdString(read.error().message).contains(expectedError), read.error().message.c_str());
+    }
+
+    void opensReorderedUtf16File()
+    {
+        const UserConfigFolder folder;
+        QStringEncoder encode(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
+        const QString text =
+            "{\"labs\": {\"silence-sync\": {\"finished\": true, \"score\": 85}},\r\n\"halab_progress\": 1}";
+        const QByteArray bytes = encode(text);
+        LabWindow lab;
+        lab.window().fileOpener().open({folder.write("sorted.json", bytes)});
+        QVERIFY(takeMessage(lab.window()).contains("85 of 100"));
     }
 
     void exportsAndImportsProgress()

@@ -1,6 +1,7 @@
 #include "gui/shell/progress_file.h"
 
 #include "base/i18n.h"
+#include "base/text_file.h"
 #include "common/report_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/display_text.h"
@@ -27,10 +28,9 @@ ProgressFile::ProgressFile(WindowPages& pages, const LabList& labs)
 
 bool ProgressFile::isProgressFile(const QString& path)
 {
-    constexpr qint64 headerBytes = 64;
     QFile file(path);
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-        looksLikeProgress(file.read(headerBytes).toStdString());
+        looksLikeProgress(decodeTextFile(file.read(qint64{CourseProgress::bytesMax}).toStdString()));
 }
 
 void ProgressFile::save()

@@ -2,6 +2,7 @@
 
 #include "base/letters.h"
 #include "base/text.h"
+#include "base/text_file.h"
 
 #include <algorithm>
 #include <optional>
@@ -62,9 +63,7 @@ Result<YamlEditor> YamlEditor::openVerbatim(std::string_view text, std::string f
 
 Result<YamlEditor> YamlEditor::open(std::string_view text, std::string file)
 {
-    std::string normalized = toUtf8(text);
-    for (auto at = normalized.find('\r'); at != std::string::npos; at = normalized.find('\r', at))
-        normalized.replace(at, normalized.compare(at, 2, "\r\n") == 0 ? 2 : 1, "\n");
+    const auto normalized = decodeTextFile(text);
     auto original = openVerbatim(normalized, file);
     HALAB_TRY(original);
     auto trimmed = openVerbatim(joinWithoutTrailingSpace(splitLines(normalized)), std::move(file));

@@ -372,7 +372,7 @@ void FileEditor::loadDroppedFile(const QList<QUrl>& files)
         return Q_EMIT dropRejected(
             tr("Could not read %1: %2.")
                 .arg(sanitizeLine(QFileInfo(path).fileName()), sanitizeText(text.error().message)));
-    replaceText(sanitizeText(QString::fromStdString(*text).replace(QStringLiteral("\r\n"), QStringLiteral("\n"))));
+    replaceText(sanitizeText(QString::fromStdString(*text)));
     showAllFindings();
 }
 

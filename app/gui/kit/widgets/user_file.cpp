@@ -1,6 +1,7 @@
 #include "gui/kit/widgets/user_file.h"
 
 #include "base/i18n.h"
+#include "base/text_file.h"
 #include "host/world.h"
 
 #include <QStringDecoder>
@@ -25,7 +26,7 @@ Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax)
 
 Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
 {
-    auto text = readUserBytes(path, bytesMax);
+    auto text = readUserBytes(path, bytesMax).map(decodeTextFile);
     HALAB_TRY(text);
     QStringDecoder utf8(QStringDecoder::Utf8);
     const QString decoded = utf8(QByteArrayView(text->data(), qsizetype(text->size())));

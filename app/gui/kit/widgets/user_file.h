@@ -11,7 +11,8 @@
 
 namespace halab::app {
 
-/// Reads a text file. Returns an error if it is not a regular file, is larger than `bytesMax`, or is not UTF-8 text.
+/// Reads and decodes a text file. Returns an error if it is not a regular file, is larger than `bytesMax`, or is
+/// binary.
 Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax);
 /// Reads a text or binary file. Returns an error if it is not a regular file or is larger than `bytesMax`.
 Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax);

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/learn/course/saved_runs.h"
 
@@ -103,7 +104,8 @@ Result<CourseProgress> parseCourseProgress(std::string_view text)
 
 bool looksLikeProgress(std::string_view text)
 {
-    return text.find('"' + std::string(progressMarkerKey) + '"') != std::string_view::npos;
+    return trimmed(text, asciiSpace).starts_with('{') &&
+        text.find('"' + std::string(progressMarkerKey) + '"') != std::string_view::npos;
 }
 
 std::optional<CourseProgress::LabEntry> mergeLabProgress(

@@ -1,0 +1,50 @@
+// Tests that the command line reads files the same way, however they were saved.
+
+#include "deploy/export_support.h"
+#include "oracle/processes.h"
+#include "support/registry.h"
+
+#include <QStringEncoder>
+#include <QTemporaryDir>
+
+using namespace halab::test;
+
+class SavedFilesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void readsAnyEncodingAndLineEnding_data()
+    {
+        QTest::addColumn<int>("encoding");
+        QTest::addColumn<QString>("lineEnding");
+        for (const auto encoding : {QStringEncoder::Utf8, QStringEncoder::Utf16LE, QStringEncoder::Utf16BE})
+            for (const char* ending : {"\n", "\r\n", "\r"})
+                QTest::addRow(
+                    "%s %s", QStringEncoder::nameForEncoding(encoding), QByteArray(ending).toHex().constData())
+                    << int(encoding) << ending;
+    }
+    void readsAnyEncodingAndLineEnding()
+    {
+        QFETCH(const int, encoding);
+        QFETCH(const QString, lineEnding);
+        const auto saved = [&](QString text) {
+            QStringEncoder encode(QStringEncoder::Encoding(encoding), QStringEncoder::Flag::WriteBom);
+            const QByteArray bytes = encode(text.replace("\n", lineEnding));
+            return bytes.toStdString();
+        };
+        const QTemporaryDir folder;
+        writeTexts({{"script", saved("# first\nwait 1s # why\nfire A room=\"ä # 1\"\njump #high\n")},
+                       {"in/alertmanager.yml", saved("route: {receiver: pager}\nreceivers: [{name: pager}]\n")},
+                       {"in/.halab.yml", saved("# ours\naccept:\n- rule: nobody-is-told\n  reason: a test\n")}},
+            folder.path());
+        const auto played =
+            run(ourProgram(), {"run", "silence-sync", "--runtime=simulated", "--script", folder.filePath("script")});
+        for (const char* line : {"> wait 1s\n", "> fire A room=\"ä # 1\"\n", "> jump #high\n", "script:4: "})
+            QVERIFY2((played.out + played.err).contains(line), played.err.constData());
+        const auto checked = run(ourProgram(), {"check", folder.filePath("in")});
+        QVERIFY2(checked.out.contains("Accepted in"), (checked.out + checked.err).constData());
+    }
+};
+
+HALAB_TEST(SavedFilesTest, "saved_files")
+#include "saved_files_test.moc"
