@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "base/text_file.h"
+#include "base/unzip.h"
 #include "check/formats.h"
 #include "check/server_facts.h"
 #include "common/terminal.h"
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 
 namespace halab::app {
@@ -34,6 +36,25 @@ std::string findAcceptedFile(const Disk& disk, const std::string& name)
         folder = folderOf(folder);
     }
     return {};
+}
+
+/// Returns the real path of `name`, which may be a file inside a zip: "cluster.zip/compose.yaml".
+std::optional<std::string> resolveInputPath(const Disk& disk, const std::string& name)
+{
+    if (const auto resolved = disk.follow(name))
+        return resolved->path;
+    for (auto zip = folderOf(name); zip.size() > 1; zip = folderOf(zip))
+        if (const auto resolved = disk.follow(zip); resolved && hasZipExtension(zip))
+            return resolved->path + name.substr(zip.size());
+    return std::nullopt;
+}
+
+Result<AcceptedFindingsFile> parseAcceptedFile(
+    const std::string& bytes, const std::string& name, const std::string& folder)
+{
+    auto entries = deploy::lint::parseAcceptEntries(decodeTextFile(bytes), name);
+    HALAB_TRY(entries);
+    return AcceptedFindingsFile{.folder = folder, .entries = std::move(*entries)};
 }
 
 std::string formatCountWithNoun(std::size_t count, std::string_view singular, std::string_view plural)
@@ -91,14 +112,22 @@ int reportCheckError(const std::string& message)
 
 std::string AcceptedFindingsFile::relativePath(const Disk& disk, const std::string& name) const
 {
-    const auto resolved = disk.follow(name);
-    const std::string_view relative = resolved ? deploy::relativeToFolder(folder, resolved->path) : std::string_view();
+    const auto resolved = resolveInputPath(disk, name);
+    const std::string_view relative = resolved ? deploy::relativeToFolder(folder, *resolved) : std::string_view();
     // `name` may be an address rather than a file.
     return relative.empty() ? deploy::normalizePath(name) : std::string(relative);
 }
 
 Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names)
 {
+    if (!names.empty() && hasZipExtension(names.front())) {
+        const auto& name = names.front();
+        const auto zip = disk.read(name).and_then(unzip); // The deployment reader reports a broken zip.
+        for (const char* fileName : acceptFileNames)
+            if (zip && zip->files.contains(fileName))
+                return parseAcceptedFile(
+                    zip->files.at(fileName), name + "/" + fileName, resolveInputPath(disk, name).value_or(name));
+    }
     const std::string file = findAcceptedFile(
         disk, names.empty() || names.front() == "-" || running::hasHttpScheme(names.front()) ? "." : names.front());
     if (file.empty())
@@ -108,10 +137,7 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
         workingFolder ? deploy::relativeToFolder(workingFolder->path, file) : std::string_view();
     const auto text = disk.read(file);
     HALAB_TRY(text);
-    auto entries =
-        deploy::lint::parseAcceptEntries(decodeTextFile(*text), relative.empty() ? file : std::string(relative));
-    HALAB_TRY(entries);
-    return AcceptedFindingsFile{.folder = folderOf(file), .entries = std::move(*entries)};
+    return parseAcceptedFile(*text, relative.empty() ? file : std::string(relative), folderOf(file));
 }
 
 Result<std::string> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,

@@ -2,11 +2,13 @@
 
 #include "base/hash.h"
 #include "base/i18n.h"
+#include "base/text_file.h"
 #include "base/unzip.h"
 #include "host/world.h"
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 #include <vector>
@@ -20,6 +22,13 @@ constexpr std::size_t zipFilesMax = 1000, unpackedBytesMax = 16UL * 1024 * 1024;
 constexpr qsizetype unpackedLabsMax = 24;
 constexpr std::string_view labFileSuffix = "/lab.yaml";
 
+/// Returns true if the file has the key "halab". It is not parsed, so that a lab with a syntax error is still a lab.
+bool hasLabFormatKey(const std::string& bytes)
+{
+    static const QRegularExpression key(QStringLiteral(R"((^|[\n{,]) *["']?halab["']? *: *\d)"));
+    return QString::fromStdString(decodeTextFile(bytes)).contains(key);
+}
+
 /// Returns the lab's folder within the zip, such as "/labs/first", or an empty string for the root.
 Result<std::string> findLabInZip(const ZipContents& zip)
 {
@@ -27,7 +36,8 @@ Result<std::string> findLabInZip(const ZipContents& zip)
     std::size_t bytes = 0;
     for (const auto& [path, content] : zip.files) {
         bytes += content.size();
-        if (const auto rootedPath = '/' + path; rootedPath.ends_with(labFileSuffix))
+        if (const auto rootedPath = '/' + path;
+            rootedPath.ends_with(labFileSuffix) && (path == "lab.yaml" || hasLabFormatKey(content)))
             labPaths.push_back(rootedPath.substr(0, rootedPath.size() - labFileSuffix.size()));
     }
     if (labPaths.empty())

@@ -24,11 +24,11 @@ struct ZipContents {
     std::string rootFolder;
     /// File contents by path.
     std::map<std::string, std::string> files;
-    std::set<std::string> symlinks; ///< Paths of symbolic links, which are not followed.
+    std::set<std::string> symlinks; ///< Symbolic links that could not be resolved. The others are in `files`.
 };
 
 /// Extracts `archive`. Fails with Limit if it exceeds a limit of ZipContents, and with InvalidInput if it is damaged or
-/// has unsafe paths. Fails with Unsupported for features that only other programs handle, such as encryption and zip64.
+/// has unsafe paths. Fails with Unsupported for features that only other programs handle, such as encryption.
 /// The messages are complete sentences without the archive's name.
 Result<ZipContents> unzip(std::string_view archive);
 

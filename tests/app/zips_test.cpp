@@ -113,11 +113,11 @@ private Q_SLOTS:
         QFETCH(const QString, expectedSuffix);
         const UserConfigFolder folder, downloads;
         for (const auto& name : names)
-            folder.write(name, "text");
+            folder.write(name, "halab: 2");
         const auto lab = findLab(downloads.write("sent.zip", zipOfFolder(folder.path(), {})).toStdString());
         const auto text = QString::fromStdString(lab ? *lab : lab.error().message);
         QVERIFY2(text.endsWith(expectedSuffix), qPrintable(text));
-        QVERIFY(!lab || UserConfigFolder::read(text + "/lab.yaml") == "text");
+        QVERIFY(!lab || UserConfigFolder::read(text + "/lab.yaml") == "halab: 2");
     }
 
     void listsMissingFiles_data()

@@ -39,6 +39,26 @@ private Q_SLOTS:
         QTest::newRow("two folders") << zipWith({"top/a", "top2/b"}) << ": top/a top2/b";
         QTest::newRow("of macOS") << zipWith({"top/a", "__MACOSX/top/._a", ".DS_Store"}) << "top: a";
         QTest::newRow("of Windows") << zipWith({"top\\", "top\\conf\\a"}) << "top: conf/a";
+        QTest::newRow("code page 437") << zipWith({"cafQ"}).replace("cafQ", "caf\x82") << ": café";
+        QTest::newRow("decomposed") << zipWith({"cafe\u0301"}) << ": café";
+        QTest::newRow("folder icon") << zipWith({"top/a", "top/Icon\r", "__MACOSX/top/._Icon\r", "._top"}) << "top: a";
+        QTest::newRow("many folders") << zipWith(QStringList(10'001, "top/") << "top/a") << "top: a";
+        // Written by Python's zipfile with ZIP64_LIMIT = 1.
+        QTest::newRow("zip64 and Unicode path field")
+            << QByteArray::fromBase64(
+                   "UEsDBC0AAAAIAAAAIQDwcRrE//////////8BAB8AX3VwBwAB6KPWKdC2AQAQACgAAAAAAAAABgAAAAAAAACrqCAOAABQ"
+                   "SwECLQMtAAAACAAAACEA8HEaxP//////////AQAfAAAAAAAAAAAAgAEAAAAAXwEAEAAoAAAAAAAAAAYAAAAAAAAAdXAH"
+                   "AAHoo9Yp0LZQSwYGLAAAAAAAAAAtAC0AAAAAAAAAAAABAAAAAAAAAAEAAAAAAAAATgAAAAAAAABEAAAAAAAAAFBLBgcA"
+                   "AAAAkgAAAAAAAAABAAAAUEsFBgAAAAABAAEATgAAAEQAAAAAAA==")
+            << ": ж";
+        const auto linkTo = [](const char* target) {
+            const auto zip = makeZipArchive({{.name = "a/link", .bytes = target}, {.name = "b/c", .bytes = "x"}});
+            return patchRecord(QByteArray::fromStdString(zip), 40, "\xff\xa1");
+        };
+        QTest::newRow("link to a file") << linkTo("../b/c") << ": a/link b/c";
+        QTest::newRow("link to a folder") << linkTo("../b") << ": a/link/c b/c";
+        for (const char* target : {".", "..", "link", "/b/c", "../../b/c"})
+            QTest::addRow("link to %s", target) << linkTo(target) << ": b/c @a/link";
         QTest::newRow("with dots") << zipWith({"./", "./a", "./b//c"}) << ": a b/c";
         QTest::newRow("with a comment") << patchRecord(zipWith({"a"}), 20, "\3", "PK\5\6") + "abc"
                                         << ": a";
@@ -68,11 +88,12 @@ private Q_SLOTS:
         QTest::newRow("larger than it says") << patchRecord(good, 24, "\1") << "damaged";
         QTest::newRow("encrypted") << patchRecord(good, 8, "\1") << "encrypted";
         QTest::newRow("bzip2") << patchRecord(good, 10, "\x0c") << "deflate";
-        QTest::newRow("zip64") << patchRecord(good, 24, "\xff\xff\xff\xff") << "zip64";
+        QTest::newRow("zip64 without its field") << patchRecord(good, 24, "\xff\xff\xff\xff") << "damaged";
         QTest::newRow("a later part") << patchRecord(good, 4, "\1", "PK\5\6") << "several parts";
-        QTest::newRow("too many") << patchRecord(good, 11, "\x7f", "PK\5\6") << "more than 10000 files";
+        QTest::newRow("too many") << zipWith(QStringList(10'001, "a")) << "more than 10000 files";
+        QTest::newRow("wrong count") << patchRecord(good, 11, "\x7f", "PK\5\6") << "damaged";
         QTest::newRow("twice") << zipWith({"a", "./a"}) << "has a twice";
-        QTest::newRow("deep") << zipWith({QString("a/").repeated(33) + "b"}) << "too long";
+        QTest::newRow("deep") << zipWith({QString("a/").repeated(33) + "b"}) << "1024 bytes and 32 levels";
         for (const char* name : {"../a", "a/../../b", "/a", "..\\a", "C:/a", "a\nb"})
             QTest::newRow(QByteArray(name).toPercentEncoding().constData()) << zipWith({name}) << "leads out";
         const auto zeros =

@@ -1,5 +1,6 @@
 // Tests that the command line reads files the same way, however they were saved.
 
+#include "base/zip.h"
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
@@ -13,6 +14,21 @@ class SavedFilesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void checksZipLikeItsFolder()
+    {
+        const std::vector<halab::ZipEntry> entries{
+            {.name = "in/conf/alertmanager.yml", .bytes = "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
+            {.name = "in/hosts/lab.yaml", .bytes = "hosts: [bench]\n"},
+            {.name = "in/.halab.yaml", .bytes = "accept: [{rule: nobody-is-told, path: conf, reason: a test}]\n"}};
+        const QTemporaryDir folder;
+        for (const auto& entry : entries)
+            writeTexts({{entry.name, entry.bytes}}, folder.path());
+        writeTexts({{"in.zip", halab::makeZipArchive(entries)}}, folder.path());
+        auto zipped = run(ourProgram(), {"check", folder.filePath("in.zip")});
+        QVERIFY2(zipped.out.contains("Accepted in"), (zipped.out + zipped.err).constData());
+        QCOMPARE(zipped.out.replace("in.zip", "in"), run(ourProgram(), {"check", folder.filePath("in")}).out);
+    }
+
     void readsAnyEncodingAndLineEnding_data()
     {
         QTest::addColumn<int>("encoding");
