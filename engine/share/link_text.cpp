@@ -13,6 +13,7 @@
 #include <array>
 #include <charconv>
 #include <utility>
+#include <vector>
 
 namespace halab::links {
 
@@ -51,16 +52,20 @@ tl::unexpected<Error> linkTooLargeError(const std::string& reason)
     return fail(ErrorKind::Limit, formatText(I18n::tr("This is too much for a link: %1."), {reason}));
 }
 
-/// Finds an HA Lab share link in `input` and returns the text that follows the link's prefix, starting with the version
-/// number. The result contains only letters, digits, "-" and "#". Returns an empty string if there is no share link.
-std::string findTextAfterLinkPrefix(std::string_view input)
+/// Finds the possible share links in `input`. Returns for each the text that follows its prefix, starting with the
+/// version number. The results contain only letters, digits, "-" and "#".
+std::vector<std::string> findLinkCandidates(std::string_view input)
 {
+    constexpr std::size_t candidatesMax = 8;
     constexpr int encodingsMax = 3; // Mail scanners nest the URL in the query of their own URL.
     std::string text(input.substr(0, inputLengthMax));
     std::erase_if(text, [](char c) { return c == '>' || asciiSpace.find(c) != std::string_view::npos; });
     for (int i = 0; i < encodingsMax; ++i)
         text = percentDecode(text);
+    for (const char* hyphen : {"\u2010", "\u2011", "\u2013"}) // Word processors substitute these.
+        replaceAll(text, hyphen, "-  "); // The same length avoids moving the rest of the text.
     std::erase_if(text, [](char c) { return !isLetterOrDigit(c) && c != '-' && c != '#'; });
+    std::vector<std::string> candidates;
     for (auto at = text.find(linkPrefix); at != std::string::npos; at = text.find(linkPrefix, at + 1)) {
         const auto rest = std::string_view(text).substr(at + linkPrefix.size());
         const auto dash = std::min(rest.find_first_not_of(digits), rest.size());
@@ -68,9 +73,11 @@ std::string findTextAfterLinkPrefix(std::string_view input)
         const bool followsHash = at > 0 && text[at - 1] == '#' && (dash == rest.size() || rest[dash] == '-');
         if (dash > 0 &&
             (followsHash || (secondDash != std::string::npos && rest.substr(secondDash).starts_with("-H4s"))))
-            return std::string(rest);
+            candidates.emplace_back(rest);
+        if (candidates.size() == candidatesMax)
+            break;
     }
-    return {};
+    return candidates;
 }
 
 void writeFinding(json::Writer& out, const lab::drill::DrillFinding& finding)
@@ -173,6 +180,47 @@ Result<ShareLink> parsePayload(std::string_view payload)
     return out;
 }
 
+/// Returns the link at the start of `found`, a result of findLinkCandidates().
+Result<std::string> parseFragment(const std::string& found)
+{
+    const auto firstDash = found.find('-');
+    const auto secondDash = firstDash == std::string::npos ? firstDash : found.find('-', firstDash + 1);
+    if (secondDash == std::string::npos)
+        return incompleteLinkError();
+    if (found.substr(0, firstDash) != formatVersion)
+        return fail(ErrorKind::Unsupported, I18n::tr("This link was made by a later version of HA Lab."));
+    std::uint64_t length = 0;
+    std::from_chars(found.data() + firstDash + 1, found.data() + secondDash, length);
+    if (length > linkFileLengthMax)
+        return linkTooLargeError(formatText(I18n::tr("more than %1 characters"), {std::to_string(linkFileLengthMax)}));
+    auto encoded = found.substr(secondDash + 1);
+    std::erase_if(encoded, [](char c) { return !isLetterOrDigit(c); });
+    if (encoded.size() < length)
+        return incompleteLinkError();
+    encoded.resize(static_cast<std::size_t>(length));
+    return std::string(linkPrefix).append(formatVersion) + "-" + std::to_string(length) + "-" + encoded;
+}
+
+Result<std::string> unpackFragment(const std::string& fragment)
+{
+    std::string encoded;
+    for (auto at = fragment.rfind('-') + 1; at < fragment.size(); ++at) {
+        const char c = fragment[at];
+        const auto escapeIndex = c == 'Z' ? escapeCodes.find(fragment[++at]) : 0;
+        if (escapeIndex == std::string_view::npos)
+            return incompleteLinkError();
+        encoded += c == 'Z' ? escapedCharacters[escapeIndex] : c;
+    }
+    encoded.append((4 - encoded.size() % 4) % 4, '=');
+    auto payload = gunzip(base64Decode(encoded).value_or(""), unpackedBytesMax); // gunzip() verifies a checksum.
+    if (!payload && payload.error().kind == ErrorKind::Limit)
+        return linkTooLargeError(
+            formatText(I18n::tr("more than %1 MiB of text"), {std::to_string(unpackedBytesMax >> 20U)}));
+    if (!payload)
+        return incompleteLinkError();
+    return payload;
+}
+
 } // namespace
 
 std::string formatDigest(std::uint64_t digest)
@@ -220,49 +268,23 @@ std::string encodePayload(std::string_view payload)
     return std::string(linkPrefix).append(formatVersion) + "-" + std::to_string(encoded.size()) + "-" + encoded;
 }
 
-bool containsLink(std::string_view text) { return !findTextAfterLinkPrefix(text).empty(); }
+bool containsLink(std::string_view text) { return !findLinkCandidates(text).empty(); }
 
 Result<std::string> extractFragment(std::string_view text)
 {
-    const auto found = findTextAfterLinkPrefix(text);
-    if (found.empty())
+    const auto candidates = findLinkCandidates(text);
+    if (candidates.empty())
         return fail(ErrorKind::InvalidInput, I18n::tr("This is not a link of HA Lab. Such a link contains “halab1-”."));
-    const auto firstDash = found.find('-');
-    const auto secondDash = firstDash == std::string::npos ? firstDash : found.find('-', firstDash + 1);
-    if (secondDash == std::string::npos)
-        return incompleteLinkError();
-    if (found.substr(0, firstDash) != formatVersion)
-        return fail(ErrorKind::Unsupported, I18n::tr("This link was made by a later version of HA Lab."));
-    std::uint64_t length = 0;
-    std::from_chars(found.data() + firstDash + 1, found.data() + secondDash, length);
-    if (length > linkFileLengthMax)
-        return linkTooLargeError(formatText(I18n::tr("more than %1 characters"), {std::to_string(linkFileLengthMax)}));
-    auto encoded = found.substr(secondDash + 1);
-    std::erase_if(encoded, [](char c) { return !isLetterOrDigit(c); });
-    if (encoded.size() < length)
-        return incompleteLinkError();
-    encoded.resize(static_cast<std::size_t>(length));
-    return std::string(linkPrefix).append(formatVersion) + "-" + std::to_string(length) + "-" + encoded;
+    // A mail may show a shortened link before the whole one. Only the checksum tells them apart.
+    for (const auto& candidate : candidates)
+        if (auto fragment = parseFragment(candidate); fragment && unpackFragment(*fragment))
+            return fragment;
+    return parseFragment(candidates.front());
 }
 
 Result<ShareLink> decodeLink(std::string_view text)
 {
-    const auto fragment = extractFragment(text);
-    HALAB_TRY(fragment);
-    std::string encoded;
-    for (auto at = fragment->rfind('-') + 1; at < fragment->size(); ++at) {
-        const char c = (*fragment)[at];
-        const auto escapeIndex = c == 'Z' ? escapeCodes.find((*fragment)[++at]) : 0;
-        if (escapeIndex == std::string_view::npos)
-            return incompleteLinkError();
-        encoded += c == 'Z' ? escapedCharacters[escapeIndex] : c;
-    }
-    encoded.append((4 - encoded.size() % 4) % 4, '=');
-    const auto payload = gunzip(base64Decode(encoded).value_or(""), unpackedBytesMax); // gunzip() verifies a checksum.
-    if (!payload && payload.error().kind == ErrorKind::Limit)
-        return linkTooLargeError(
-            formatText(I18n::tr("more than %1 MiB of text"), {std::to_string(unpackedBytesMax >> 20U)}));
-    return payload ? parsePayload(*payload) : incompleteLinkError();
+    return extractFragment(text).and_then(unpackFragment).and_then(parsePayload);
 }
 
 } // namespace halab::links

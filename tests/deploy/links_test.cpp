@@ -75,6 +75,8 @@ private Q_SLOTS:
         QTest::newRow("whole") << fullLink;
         QTest::newRow("in a sentence") << QString("Look (" + fullLink + "). Thanks");
         QTest::newRow("bare in a sentence") << QString("run halab '" + bare + "', please");
+        QTest::newRow("after its short form") << QString(bare.left(30) + "… <" + fullLink + ">");
+        QTest::newRow("non-breaking hyphens") << QString(fullLink).replace("-", "\u2011");
         QTest::newRow("Markdown") << QString("[this](<" + fullLink + ">)");
         QTest::newRow("a quoted mail") << wrapped(50, "\r\n> > ");
         QTest::newRow("quoted-printable") << wrapped(7, "=\n");
