@@ -81,12 +81,14 @@ std::string toJson(const CoursePack& pack)
 Result<CoursePack> parseCoursePack(std::string_view text)
 {
     if (text.size() > CoursePack::bytesMax)
-        return fail(ErrorKind::Limit, "the list of exercises is too large");
+        return fail(ErrorKind::Limit,
+            "the list of exercises is too large (limit: " + std::to_string(CoursePack::bytesMax >> 20U) + " MiB)");
     const auto value = json::parse(text);
     HALAB_TRY(value);
     const auto& labs = (*value)["labs"];
     if (labs.size() == 0 || labs.size() > CoursePack::labsMax)
-        return fail(ErrorKind::InvalidInput, "the list has no exercises, or too many");
+        return fail(ErrorKind::InvalidInput,
+            "the list has no exercises, or too many (limit: " + std::to_string(CoursePack::labsMax) + ")");
     CoursePack pack{.title = (*value)["title"].text(), .isScorm = (*value)["scorm"].boolOr(false), .labs = {}};
     for (std::size_t i = 0; i < labs.size(); ++i) {
         CoursePack::Lab lab{.name = labs.at(i)["name"].text()};

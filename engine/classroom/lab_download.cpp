@@ -18,7 +18,8 @@ LabDownload::LabDownload(ClassTransport transport, std::string ticket, ClassTask
 void LabDownload::requestNextChunk()
 {
     if (m_task.labSizeBytes > labBytesMax)
-        return finish(fail(ErrorKind::Limit, "the exercise is too large"));
+        return finish(fail(
+            ErrorKind::Limit, "the exercise is too large (limit: " + std::to_string(labBytesMax >> 20U) + " MiB)"));
     const LabChunkRequest request{.ticket = m_ticket, .labDigest = m_task.labDigest, .offset = m_receivedBytes.size()};
     m_pendingRequest =
         m_transport.post(labPath, toJson(request), [this](const Result<ClassTransport::Response>& response) {

@@ -65,7 +65,7 @@ std::string parseDigest(const json::Value& value)
 Result<json::Value> parseMessageObject(std::string_view text)
 {
     if (text.size() > bodyBytesMax)
-        return fail(ErrorKind::Limit, "the message is too long");
+        return fail(ErrorKind::Limit, "the message is too long (limit: " + std::to_string(bodyBytesMax) + " bytes)");
     auto value = json::parse(text);
     HALAB_TRY(value);
     if (!value->object())

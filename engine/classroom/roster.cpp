@@ -119,7 +119,7 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
         return JoinResponse{.ticket = found->first, .seat = seat.number, .task = m_task};
     }
     if (m_seats.size() >= seatsMax)
-        return fail(ErrorKind::Limit, "this class is full");
+        return fail(ErrorKind::Limit, "this class is full (limit: " + std::to_string(seatsMax) + " students)");
     Seat seat;
     seat.number = ++m_lastSeatNumber;
     rename(seat, request.name);

@@ -90,7 +90,8 @@ std::string serializeClass(const Roster& roster, Time now)
 Result<SavedClass> parseSavedClass(std::string_view json)
 {
     if (json.size() > savedClassBytesMax)
-        return fail(ErrorKind::Limit, "the class is too large");
+        return fail(
+            ErrorKind::Limit, "the class is too large (limit: " + std::to_string(savedClassBytesMax >> 20U) + " MiB)");
     const auto value = json::parse(json);
     HALAB_TRY(value);
     SavedClass out{.savedAt = parseUnixMilliseconds((*value)["at"]),

@@ -106,7 +106,9 @@ std::string toJson(const SavedRun& run)
 Result<SavedRun> parseSavedRun(const std::string& text)
 {
     if (text.size() > savedRunBytesMax)
-        return fail(ErrorKind::Limit, "a saved run of " + std::to_string(text.size()) + " bytes is too long");
+        return fail(ErrorKind::Limit,
+            "a saved run of " + std::to_string(text.size()) +
+                " bytes is too long (limit: " + std::to_string(savedRunBytesMax) + ")");
     const auto value = json::parse(text);
     HALAB_TRY(value);
     SavedRun out;

@@ -130,8 +130,10 @@ public:
                     makeAlert(alert, m_test), [&] { return formatLocationPrefix(m_context.file.name, alert.line); });
         HALAB_TRY(evaluateRules());
         if (!advanceTo(m_test.duration))
-            return fail(
-                ErrorKind::InvalidInput, "the case is too large to play; use a shorter duration or fewer alerts");
+            return fail(ErrorKind::InvalidInput,
+                "the case is too large to play (limit: " + std::to_string(workMax) + " operations and " +
+                    std::to_string(draftBytesMax >> 20U) +
+                    " MiB of notifications); use a shorter duration or fewer alerts");
         recordFiringGroups(dispatcher);
         return std::move(m_result);
     }

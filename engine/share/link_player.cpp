@@ -59,7 +59,11 @@ std::optional<Result<LinkReplayResult>> LinkPlayer::advance()
     m_computeBudgetLeft -= steadyTime() - sliceStart;
     const auto position = m_session->position();
     if (m_computeBudgetLeft < Duration::zero() || position.event > eventsMax || position.at > labTimeMax)
-        return fail(ErrorKind::Limit, I18n::tr("The run of this link takes too long to compute."));
+        return fail(ErrorKind::Limit,
+            formatText(I18n::tr("The run of this link takes too long to compute. The limits are %1 seconds, %2 events "
+                                "and %3 hours of lab time."),
+                {std::to_string(computeTimeMax.count()), std::to_string(eventsMax),
+                    std::to_string(labTimeMax.count())}));
     return std::nullopt;
 }
 

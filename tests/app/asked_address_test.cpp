@@ -59,8 +59,8 @@ private Q_SLOTS:
         addRow("theme=dark&theme=light", "theme=dark", {"“theme=light” in the address was ignored. This parameter is"});
         addRow("theme=purple&theme=light", "theme=light", {"theme=purple"});
         addRow("lab=&speed", "", {"“lab=” in the address was ignored. It has no value.", "“speed=”"});
-        addRow(
-            "lab=" + QString(urlParameterLengthMax + 1, u'a'), "", {"a…” in the address was ignored. It is too long."});
+        addRow("lab=" + QString(urlParameterLengthMax + 1, u'a'), "",
+            {"a…” in the address was ignored. It is longer than 300 characters."});
         addRow("theme=%3Cb%3Ex%0Ay%E2%80%AE", "", {"theme=<b>x\\ny\\u202e"});
     }
     void parsesQuery()

@@ -95,7 +95,7 @@ private Q_SLOTS:
         QTest::newRow("later") << "{\"halab_progress\":2}"
                                << "newer HA Lab";
         QTest::newRow("long") << begin + QString(CourseProgress::bytesMax, u' ') + "{}}"
-                              << "too large";
+                              << "1 MiB and 500 exercises";
         QTest::newRow("too many points") << begin + "{\"a\":{\"score\":101}}}"
                                          << "entry for a";
         QTest::newRow("no points") << begin + "{\"a\":7}}"

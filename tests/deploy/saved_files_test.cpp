@@ -60,6 +60,15 @@ private Q_SLOTS:
         const auto checked = run(ourProgram(), {"check", folder.filePath("in")});
         QVERIFY2(checked.out.contains("Accepted in"), (checked.out + checked.err).constData());
     }
+
+    void namesLimitOfOversizedFile()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("large.zip"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.resize(65 << 20));
+        const auto result = run(ourProgram(), {"check", file.fileName()});
+        QVERIFY2(result.code == 2 && result.err.contains("64 MiB"), result.err.constData());
+    }
 };
 
 HALAB_TEST(SavedFilesTest, "saved_files")

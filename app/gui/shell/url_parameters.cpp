@@ -123,7 +123,7 @@ QString applyParameter(
     UrlParameters& parameters, const QString& name, const QString& value, const UrlParameterChoices& choices)
 {
     if (value.size() > urlParameterLengthMax)
-        return AddressText::tr("It is too long.");
+        return AddressText::tr("It is longer than %1 characters.").arg(urlParameterLengthMax);
     if (value.isEmpty() && name != u"embed")
         return AddressText::tr("It has no value.");
     const auto validated = validateParameter(name, value, choices, parameters.lab);

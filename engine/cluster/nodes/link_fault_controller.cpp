@@ -51,7 +51,8 @@ Status LinkFaultController::block(
         else
             faults.blocksUdp = true;
         if (faults.blockedPorts.size() > portsMax)
-            return fail(ErrorKind::Limit, "too many ports of this link are blocked; restore it first");
+            return fail(ErrorKind::Limit,
+                "too many ports of this link are blocked (limit: " + std::to_string(portsMax) + "); restore it first");
         HALAB_TRY(set(from, to, faults, by));
     }
     return {};

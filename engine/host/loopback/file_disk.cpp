@@ -65,7 +65,7 @@ Result<std::string> FileDisk::read(const std::string& path) const
             return out;
         out.append(chunk, static_cast<std::size_t>(got));
         if (out.size() > fileBytesMax)
-            return fail(ErrorKind::Limit, "read " + path + ": file too large");
+            return fail(ErrorKind::Limit, "read " + path + ": file too large (limit: " + std::to_string(fileBytesMax >> 20U) + " MiB)");
     }
 }
 

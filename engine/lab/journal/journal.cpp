@@ -340,7 +340,9 @@ std::string toJson(const Journal& journal)
 Result<Journal> parseJournal(std::string_view json)
 {
     if (json.size() > journalBytesMax)
-        return fail(ErrorKind::Limit, "the journal is too long: " + std::to_string(json.size()) + " bytes");
+        return fail(ErrorKind::Limit,
+            "the journal is too long: " + std::to_string(json.size()) +
+                " bytes (limit: " + std::to_string(journalBytesMax) + ")");
     const auto value = json::parse(json);
     HALAB_TRY(value);
     if ((*value)["halab_journal"].numberOr(0) != journalFormatVersion)

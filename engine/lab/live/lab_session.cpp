@@ -423,7 +423,7 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
     const auto* spec = m_exercise.node(node);
     if (!spec || m_calls.size() >= callsMax) {
         const auto why = !spec ? fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab")
-                               : fail(ErrorKind::Limit, "too many requests at once");
+                               : fail(ErrorKind::Limit, "too many requests at once (limit: " + std::to_string(callsMax) + ")");
         answer(why);
         return 0;
     }
@@ -456,7 +456,7 @@ Result<std::uint64_t> LabSession::fire(const PostedAlert& alert, std::function<v
     if (alert.nodes.empty())
         return fail(ErrorKind::InvalidInput, "choose at least one Alertmanager for the alert");
     if (m_fired->repeating().size() >= firedMax)
-        return fail(ErrorKind::Limit, "too many alerts are firing; resolve some first");
+        return fail(ErrorKind::Limit, "too many alerts are firing (limit: " + std::to_string(firedMax) + "); resolve some first");
     auto repeated = alert;
     repeated.resendInterval = resendEvery;
     return m_fired->post(std::move(repeated), std::move(done));

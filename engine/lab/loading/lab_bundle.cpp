@@ -139,7 +139,9 @@ Result<LabBundle> LabBundle::fromBytes(std::string_view bytes)
     const auto damaged = [] { return fail(ErrorKind::InvalidInput, "the files of the lab are damaged"); };
     const auto plain = gunzip(bytes, packedBytesMax);
     if (!plain)
-        return plain.error().kind == ErrorKind::Limit ? fail(ErrorKind::Limit, "the lab is too large") : damaged();
+        return plain.error().kind == ErrorKind::Limit
+            ? fail(ErrorKind::Limit, "the lab is too large (limit: " + std::to_string(bytesMax >> 20U) + " MiB)")
+            : damaged();
     std::string_view rest = *plain;
     if (!rest.starts_with(bundleHeader))
         return fail(ErrorKind::Unsupported, "this is not a lab, or it needs a later version of HA Lab");

@@ -100,7 +100,9 @@ Result<bool> VariationRun::advance()
     if (!m_session->solveError().empty())
         return fail(ErrorKind::InvalidInput, m_session->solveError());
     if (world.now() - m_session->startedAt() > variationTimeMax || m_result.events.size() > eventsMax)
-        return fail(ErrorKind::Limit, "the simulation takes too long");
+        return fail(ErrorKind::Limit,
+            "the simulation takes too long (limit: " + std::to_string(variationTimeMax / std::chrono::hours{1}) +
+                " hours of lab time and " + std::to_string(eventsMax) + " events)");
     if (isZero(m_end)) {
         HALAB_TRY(advanceToFork());
         return false;

@@ -63,7 +63,9 @@ public:
             return damagedRecordingError("there is more text after its end");
         m_estimatedMemory += line.size() + sizeof(RecordedEntry);
         if (m_recording.entries.size() >= recordingEntriesMax || m_estimatedMemory > recordingMemoryMax)
-            return fail(ErrorKind::Limit, "this recording is too long to open");
+            return fail(ErrorKind::Limit,
+                "this recording is too long to open (limit: " + std::to_string(recordingEntriesMax) + " entries and " +
+                    std::to_string(recordingMemoryMax >> 20U) + " MiB of memory)");
         const auto& start = m_recording.lab.startedAt;
         if ((*value)["file"].string())
             return parseFileLine(*value);
@@ -176,7 +178,8 @@ Result<Recording> readRecordingFile(const Disk& disk, const std::string& path)
     HALAB_TRY(size);
     if (*size > Recording::fileBytesMax)
         return withPath({.kind = ErrorKind::Limit,
-            .message = "this is not a recording of HA Lab: the file is too large",
+            .message = "this is not a recording of HA Lab: the file is too large (limit: " +
+                std::to_string(Recording::fileBytesMax >> 20U) + " MiB)",
             .file = {}});
     const auto bytes = disk.read(path);
     HALAB_TRY(bytes);

@@ -79,7 +79,11 @@ std::string toJson(const CourseProgress& progress)
 
 Result<CourseProgress> parseCourseProgress(std::string_view text)
 {
-    const auto tooLarge = [] { return fail(ErrorKind::Limit, I18n::tr("It is too large for a file of progress.")); };
+    const auto tooLarge = [] {
+        return fail(ErrorKind::Limit,
+            formatText(I18n::tr("It is too large for a progress file. The limits are %1 MiB and %2 exercises."),
+                {std::to_string(CourseProgress::bytesMax >> 20U), std::to_string(CourseProgress::labsMax)}));
+    };
     if (text.size() > CourseProgress::bytesMax)
         return tooLarge();
     const auto file = QJsonDocument::fromJson(QByteArray(text.data(), qsizetype(text.size())));
