@@ -228,7 +228,7 @@ private Q_SLOTS:
         QTest::newRow("begun") << QList{-45} << "incomplete 22";
         QTest::newRow("one of two") << QList{100} << "incomplete 50";
         QTest::newRow("points, and not at the end") << QList{100, -90} << "incomplete 95";
-        QTest::newRow("one has too few") << QList{100, 69} << "completed 84";
+        QTest::newRow("one has too few") << QList{100, 69} << "incomplete 84";
         QTest::newRow("just enough") << QList{70, 70} << "passed 70";
     }
     void computesScormStatusAndScore()

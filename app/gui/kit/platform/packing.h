@@ -13,7 +13,7 @@ namespace halab::app {
 struct LearningRecord {
     static constexpr qsizetype dataLengthMax = 4096; ///< The SCORM 1.2 limit for cmi.suspend_data, in characters.
 
-    QString status; ///< The learner's SCORM status: "incomplete", "completed" or "passed".
+    QString status; ///< The learner's SCORM status: "incomplete" or "passed".
     int score = 0; ///< The learner's average score over the course's labs, from 0 to 100.
     QString location; ///< The ID of the lab last worked on.
     QString data; ///< The learner's serialized progress, from which the course can be resumed.

@@ -50,11 +50,10 @@ LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& las
 {
     std::vector<StartedLab> started;
     int points = 0;
-    bool isFinished = !labs.isEmpty(), isPassed = isFinished;
+    bool isPassed = !labs.isEmpty();
     for (const auto& lab : labs) {
         const auto progress = LabProgress::load(lab.id);
         points += std::clamp(progress.score, 0, LabInfo::pointsMax);
-        isFinished = isFinished && progress.finished;
         isPassed = isPassed && progress.isPassed(lab.passPoints);
         if (progress.score >= 0)
             started.insert(lab.id == lastLabId ? started.begin() : started.end(), {.lab = lab, .progress = progress});
@@ -64,9 +63,7 @@ LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& las
         if (entry.run && encodeRecordData(started).isEmpty())
             entry.run.reset();
     }
-    return {.status = QString::fromLatin1(isPassed ? "passed"
-                    : isFinished                   ? "completed"
-                                                   : "incomplete"),
+    return {.status = QString::fromLatin1(isPassed ? "passed" : "incomplete"),
         .score = labs.isEmpty() ? 0 : points / int(labs.size()),
         .location = lastLabId,
         .data = encodeRecordData(started)};

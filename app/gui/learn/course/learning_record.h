@@ -9,7 +9,8 @@
 namespace halab::app {
 
 /// Builds the record for the learning platform from the student's stored progress. The score is the mean of the labs'
-/// scores. The course is "completed" when all labs are finished, and "passed" when all are passed.
+/// scores. The course is "incomplete" until all labs are passed. It is never "completed", because Moodle reopens a
+/// completed attempt in review mode, in which the student cannot improve the score.
 /// The record always holds the labs' scores. It also holds as many saved runs as fit, starting with the run of
 /// `lastLabId`.
 LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& lastLabId);
