@@ -3,6 +3,7 @@
 #include "base/display_escape.h"
 #include "base/html.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "base/word_wrap.h"
 
@@ -13,6 +14,15 @@
 namespace halab::deploy::lint {
 
 namespace {
+
+/// Doubles the braces of a message, because single ones mark placeholders (SARIF 2.1.0, section 3.11.5).
+std::string escapeSarifMessage(std::string_view message)
+{
+    std::string text(message);
+    replaceAll(text, "{", "{{");
+    replaceAll(text, "}", "}}");
+    return text;
+}
 
 void writeSarifRegion(json::Writer& out, const SourceLocation& location, std::string_view text)
 {
@@ -31,7 +41,7 @@ void writeSarifArtifactLocation(json::Writer& out, const SourceLocation& locatio
 void writeSarifFix(json::Writer& out, const CheckFinding& finding)
 {
     out.key("fixes").beginArray().beginObject();
-    out.key("description").beginObject().field("text", finding.fix).endObject();
+    out.key("description").beginObject().field("text", escapeSarifMessage(finding.fix)).endObject();
     out.key("artifactChanges").beginArray().beginObject();
     writeSarifArtifactLocation(out, finding.repair->location);
     out.key("replacements").beginArray().beginObject().key("deletedRegion");
@@ -48,9 +58,9 @@ void writeSarifRules(json::Writer& out, const std::vector<const LintRule*>& used
     for (const LintRule* rule : usedRules) {
         const auto evidence = evidenceUrls(*rule);
         out.beginObject().field("id", rule->id);
-        out.key("shortDescription").beginObject().field("text", rule->description).endObject();
-        out.key("fullDescription").beginObject().field("text", rule->consequence).endObject();
-        out.key("help").beginObject().field("text", rule->fix).endObject();
+        out.key("shortDescription").beginObject().field("text", escapeSarifMessage(rule->description)).endObject();
+        out.key("fullDescription").beginObject().field("text", escapeSarifMessage(rule->consequence)).endObject();
+        out.key("help").beginObject().field("text", escapeSarifMessage(rule->fix)).endObject();
         if (!evidence.empty())
             out.field("helpUri", evidence.front());
         out.key("defaultConfiguration")
@@ -184,7 +194,12 @@ void writeSarifInvocation(json::Writer& out, const CiReport& report)
     out.key("invocations").beginArray().beginObject().field("executionSuccessful", report.hasVerdict);
     out.key("toolExecutionNotifications").beginArray();
     const auto begin = [&](const char* level, const std::string& text) {
-        out.beginObject().field("level", level).key("message").beginObject().field("text", text).endObject();
+        out.beginObject()
+            .field("level", level)
+            .key("message")
+            .beginObject()
+            .field("text", escapeSarifMessage(text))
+            .endObject();
     };
     for (const std::string& sentence : report.notes) {
         begin("note", sentence);
@@ -294,7 +309,10 @@ std::string renderSarif(const CiReport& report)
         const auto index = std::ranges::find(usedRules, report.lookUpRule(finding.rule)) - usedRules.begin();
         out.beginObject().field("ruleId", finding.rule).field("ruleIndex", static_cast<std::int64_t>(index));
         out.field("level", sarifLevel(finding.severity));
-        out.key("message").beginObject().field("text", finding.message + " " + finding.fix).endObject();
+        out.key("message")
+            .beginObject()
+            .field("text", escapeSarifMessage(finding.message + " " + finding.fix))
+            .endObject();
         out.key("locations").beginArray().beginObject().key("physicalLocation").beginObject();
         writeSarifArtifactLocation(out, finding.location);
         out.key("region").beginObject().field("startLine", std::max(finding.location.line, 1));

@@ -83,6 +83,17 @@ private Q_SLOTS:
         QVERIFY((*document)["findings"].at(1)["repair"].isNull());
     }
 
+    void sarifDoublesBracesOnlyInMessages()
+    {
+        auto finding = sampleFindings().front();
+        finding.message = "up{0}";
+        finding.fix = "Use {}.";
+        finding.repair.emplace().after = "{a: b}";
+        const auto sarif = QString::fromStdString(deploy::lint::formatAsSarif({finding}, {}));
+        for (const char* text : {R"("up{{0}} Use {{}}.")", R"("Use {{}}.")", R"("{a: b}")"})
+            QVERIFY2(sarif.contains(text), text);
+    }
+
     void sarifIncludesRuleLocationAndFix()
     {
         const auto document = json::parse(deploy::lint::formatAsSarif(sampleFindings(), {}));
