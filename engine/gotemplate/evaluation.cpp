@@ -291,6 +291,9 @@ Result<Value> Executor::fitting(Value value, const std::string& type) const
 {
     if (takesAnything(type) || value.typeName() == type)
         return value;
+    // Go can assign a named slice type to the unnamed slice type with the same elements.
+    if (value.kind() == Kind::List && value.type()->element != nullptr && type == "[]" + value.type()->element->name)
+        return value;
     if (value.isNil()) {
         if (canBeNil(type))
             return value;

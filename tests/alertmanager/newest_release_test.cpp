@@ -67,6 +67,11 @@ private Q_SLOTS:
             "labels: {a: root, b: 'to {{ routeLabels \"a\" }}{{ routeLabels \"none\" }}'}, routes: [{labels: {a: '{{ 1 "
             "}}'}}]",
             "{\"a\":\"1\",\"b\":\"to 1\"}");
+        row("Join",
+            "labels: {a: '{{ .CommonLabels.Values.Join \":\" }} {{ .CommonLabels.SortedPairs.Names.Join \"/\" }}'}",
+            "{\"a\":\"Down:east alertname/shop\"}");
+        row("Strings as []string", "labels: {a: '{{ (.CommonLabels.Remove .GroupLabels.Names).Values | join \"-\" }}'}",
+            "{\"a\":\"Down-east\"}");
         row("a cycle", "labels: {a: '{{ routeLabels \"b\" }}', b: '{{ routeLabels \"a\" }}', c: ok}", "{\"c\":\"ok\"}",
             true);
         row("no template", "labels: {a: '{{ .', c: ok}", "{\"c\":\"ok\"}", true);

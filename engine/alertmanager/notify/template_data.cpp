@@ -1,5 +1,6 @@
 #include "alertmanager/notify/message_data.h"
 #include "alertmanager/notify/templates.h"
+#include "base/text.h"
 
 // The data of notifications. Source: Alertmanager 0.25 template/template.go (type Data and what is in it).
 
@@ -14,7 +15,7 @@ using gotemplate::Value;
 using gotemplate::ValueList;
 using gotemplate::ValueMap;
 
-extern const Type pairType, pairsType, shownPairsType, alertListType;
+extern const Type pairType, pairsType, shownPairsType, joinablePairsType, joinableKvType, stringsType, alertListType;
 
 Value text(const std::string& s) { return Value(s); }
 
@@ -33,6 +34,8 @@ Value sortedPairs(const Value& kv)
     for (const auto& entry : entries)
         if (entry.first != alertName)
             add(entry);
+    if (kv.type() == &joinableKvType)
+        return {joinablePairsType, std::move(pairs)};
     return {kv.type()->text ? shownPairsType : pairsType, std::move(pairs)};
 }
 
@@ -43,7 +46,7 @@ Value column(const Value& pairs)
     ValueList list;
     for (const auto& pair : pairs.list()->items)
         list.push_back(pair.structure()->fields[part]);
-    return {gotemplate::types::stringList, std::move(list)};
+    return {pairs.type() == &joinablePairsType ? stringsType : gotemplate::types::stringList, std::move(list)};
 }
 
 Value without(const Value& kv, const Value& names)
@@ -78,6 +81,12 @@ Value withStatus(const Value& alerts, std::string_view status)
 
 using Answer = Result<Value>;
 
+Answer joinStrings(const Value& strings, const ValueList& arguments)
+{
+    const auto textOf = [](const Value& value) { return *value.as<std::string>(); };
+    return text(joined(strings.list()->items, textOf(arguments[0]), textOf));
+}
+
 constexpr std::ptrdiff_t reasonPlace = 3; ///< of NotificationReason, behind the alerts
 
 using Text = std::string (*)(const Value&);
@@ -110,6 +119,11 @@ const Type kvType = makeKvType(nullptr);
 // Since 0.26 they have a text of their own.
 const Type shownPairsType = makePairsType(pairType, pairsText);
 const Type shownKvType = makeKvType(kvText);
+// Since 0.34 their Names and Values are template.Strings, which has the method Join.
+const Type joinablePairsType = makePairsType(pairType, pairsText);
+const Type joinableKvType = makeKvType(kvText);
+const Type stringsType{.name = "template.Strings", .kind = Kind::List, .element = &gotemplate::types::string,
+    .methods = {{"Join", {joinStrings, {"string"}}}}};
 
 const Type alertType{.name = "template.Alert", .kind = Kind::Struct,
     .fields = {"Status", "Labels", "Annotations", "StartsAt", "EndsAt", "GeneratorURL", "Fingerprint"},
@@ -152,6 +166,8 @@ Value keyValues(const Pairs& pairs, const Traits& traits)
     ValueMap map;
     for (const auto& [name, value] : pairs)
         map.emplace_hint(map.end(), name, Value(std::string(value)));
+    if (traits.isAtLeast(v0_34))
+        return Value::map(joinableKvType, std::move(map));
     return Value::map(traits.printsLabelsAsPairs ? shownKvType : kvType, std::move(map));
 }
 
