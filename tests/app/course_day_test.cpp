@@ -136,6 +136,10 @@ private Q_SLOTS:
         plan.begin(QStringLiteral("c"), 5, courseDayAt(10, 0)); // not in the plan
         plan.begin(QStringLiteral("c"), 5, courseDayAt(10, 1)); // the same class, opened again
         QCOMPARE(formatSchedule(plan, courseDayAt(10, 0)), QStringLiteral("09:40 a, 10:00 c, 10:05 b, 10:35 -"));
+        plan.begin(QStringLiteral("c"), 5, courseDayAt(10, 20)); // opened again during an overrun
+        QCOMPARE(plan.currentEnd(), courseDayAt(10, 5));
+        plan.begin(QStringLiteral("c"), 5, courseDayAt(14, 8)); // another class, hours later
+        QCOMPARE(plan.currentEnd(), courseDayAt(14, 13));
 
         plan.course = QStringLiteral("A course, “for us”");
         QVERIFY(!DayPlan::hasSavedPlan());

@@ -84,8 +84,13 @@ void DayPlan::beginNext(const QDateTime& now)
 void DayPlan::begin(const QString& lab, int minutes, const QDateTime& now)
 {
     const int index = next();
-    if (index > 0 && m_items[index - 1].lab == lab)
-        return; // the class was opened again
+    if (index > 0 && m_items[index - 1].lab == lab) {
+        // The class was opened again. Long after the planned end, the earlier start was a rehearsal or another class.
+        constexpr int resumeSecondsMax = 30 * 60;
+        if (currentEnd().secsTo(now) > resumeSecondsMax)
+            m_items[index - 1].begunAt = now;
+        return;
+    }
     const auto planned = std::ranges::find(m_items.begin() + index, m_items.end(), lab, &PlanItem::lab);
     if (planned != m_items.end())
         m_items.move(planned - m_items.begin(), index);
