@@ -3,11 +3,13 @@
 #include "app/course_folder.h"
 #include "common/new_lab.h"
 #include "common/user_labs.h"
+#include "exercise/score.h"
 #include "gui/learn/course/exercise_row.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/saved_runs.h"
 #include "gui/shell/lab_consent_dialog.h"
 #include "gui/teach/classroom/plan_dialog.h"
+#include "gui/teach/classroom/progress.h"
 #include "lab/loading/lab_bundle.h"
 #include "support/registry.h"
 
@@ -110,6 +112,16 @@ private Q_SLOTS:
         QVERIFY(student.find("lab:own.zebra") == nullptr && student.find("lab:silence-sync") == nullptr);
         student.click(student.find("lab:own.silence-sync"));
         QVERIFY2(student.hurriesTo("why"), student.story()); // resumed, without stopping the app again
+    }
+
+    void passMarkLeavesOutUnjudgedChecks()
+    {
+        halab::lab::GuideView guide;
+        guide.ready = guide.finished = true;
+        guide.scoreMax = 75;
+        QCOMPARE(halab::lab::pointsToPass(guide), 53);
+        for (guide.score = 0; guide.score <= guide.scoreMax; ++guide.score)
+            QCOMPARE(progressOf(guide).points >= guide.passPoints, guide.score >= 53);
     }
 
     void resultShowsCustomPassMark()

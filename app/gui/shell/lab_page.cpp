@@ -1,6 +1,7 @@
 #include "gui/shell/lab_page.h"
 
 #include "base/durations.h"
+#include "exercise/score.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/query/query_page.h"
@@ -361,7 +362,7 @@ void LabPage::saveProgress(const lab::GuideView& guide)
 {
     if (links::isFromLink(m_controller.options()))
         return;
-    LabProgress progress{.score = guide.score, .finished = guide.finished, .step = {}};
+    LabProgress progress{.score = lab::normalizedScore(guide), .finished = guide.finished, .step = {}};
     const int step = guide.currentStep;
     if (step >= 0 && step < int(guide.steps.size()))
         progress.step = sanitizeText(guide.steps[std::size_t(step)].title);

@@ -1,5 +1,6 @@
 #include "gui/learn/guide/finish_card.h"
 
+#include "exercise/score.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
@@ -168,7 +169,7 @@ void FinishCard::show(const lab::GuideView& guide)
             .arg(guide.score)
             .arg(guide.scoreMax));
     if (guide.verdict == lab::ExerciseVerdict::Fail)
-        m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(guide.passPoints));
+        m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(lab::pointsToPass(guide)));
     const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
     const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
     if (isWon)

@@ -1,5 +1,6 @@
 #include "gui/teach/classroom/progress.h"
 
+#include "exercise/score.h"
 #include "gui/learn/guide/prediction_view.h"
 
 #include <algorithm>
@@ -31,7 +32,7 @@ classroom::StudentProgress progressOf(const lab::GuideView& guide)
     progress.stepCount = int(guide.steps.size());
     // A lab that is replaying finished steps is reported as starting (-1).
     progress.step = guide.isCatchingUp() ? -1 : guide.finished ? progress.stepCount : guide.currentStep;
-    progress.points = guide.score;
+    progress.points = lab::normalizedScore(guide);
     progress.isWaiting = guide.mode != lab::LabMode::Student;
     for (std::size_t i = 0; i < guide.steps.size(); ++i) {
         const auto& step = guide.steps[i];
