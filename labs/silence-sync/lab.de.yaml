@@ -37,8 +37,6 @@ texts:
     de: Du hast diese Silence auf alertmanager-1 angelegt. Beende sie dort und leg sie auf alertmanager-2 an.
   - en: This silence starts later. Create one that starts now.
     de: Diese Silence beginnt erst später. Leg eine an, die sofort beginnt.
-  - en: This silence is older than the exercise. Expire it and create a new one.
-    de: Diese Silence gab es schon vor der Übung. Beende sie und leg eine neue an.
   - en: 'alertmanager-2 has a silence, but not for alertname="InstanceDown". Check its matcher.'
     de: 'alertmanager-2 hat eine Silence, aber nicht für alertname="InstanceDown". Prüfe ihren Matcher.'
   - en: 'alertmanager-2 has no active silence for alertname="InstanceDown".'

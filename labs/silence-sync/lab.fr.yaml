@@ -37,8 +37,6 @@ texts:
     fr: Vous avez créé ce silence sur alertmanager-1. Terminez-le là-bas, puis créez-le sur alertmanager-2.
   - en: This silence starts later. Create one that starts now.
     fr: Ce silence commence plus tard. Créez-en un qui commence maintenant.
-  - en: This silence is older than the exercise. Expire it and create a new one.
-    fr: Ce silence date d'avant l'exercice. Terminez-le et créez-en un nouveau.
   - en: 'alertmanager-2 has a silence, but not for alertname="InstanceDown". Check its matcher.'
     fr: 'alertmanager-2 a un silence, mais pas pour alertname="InstanceDown". Vérifiez son critère.'
   - en: 'alertmanager-2 has no active silence for alertname="InstanceDown".'

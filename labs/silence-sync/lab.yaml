@@ -92,8 +92,6 @@ steps:
             say: You created this silence on alertmanager-1. Expire it there, then create it on alertmanager-2.
           - when: {am.silence: {at: alertmanager-2, state: pending}}
             say: This silence starts later. Create one that starts now.
-          - when: {am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2}}
-            say: This silence is older than the exercise. Expire it and create a new one.
           - when: {am.silence: {at: alertmanager-2, state: active}}
             say: alertmanager-2 has a silence, but not for alertname="InstanceDown". Check its matcher.
           - say: alertmanager-2 has no active silence for alertname="InstanceDown".

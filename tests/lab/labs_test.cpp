@@ -191,6 +191,21 @@ private Q_SLOTS:
         }
     }
 
+    void countsSilenceCreatedBeforeFirstStep()
+    {
+        for (const char* timing : {"classroom", "workshop"}) {
+            auto session = open(options("silence-sync", "simulated", timing));
+            QVERIFY(session);
+            pass(*session, 100ms);
+            send(*session, "alertmanager-2", "InstanceDown", 0s);
+            QVERIFY(!session->runner().isReady());
+            QVERIFY(untilReady(*session));
+            pass(*session, 6s);
+            QCOMPARE(session->runner().currentStep(), 1);
+            QCOMPARE(session->runner().score(), 45);
+        }
+    }
+
     void aSilenceOnTheWrongNodeIsTold()
     {
         auto session = open(options("silence-sync", "simulated", "classroom"));

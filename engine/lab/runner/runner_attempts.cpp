@@ -38,6 +38,14 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
 /// are never retried.
 bool retriesAutomatically(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
+/// Returns true if the first step asks for a silence that the student may create while the lab is still starting. Such
+/// a silence persists, so it need not be created again. With a setup, an early silence could be the lab's own.
+bool acceptsEarlySilence(const Exercise& exercise)
+{
+    const auto& anchor = exercise.steps.front().anchor;
+    return anchor && anchor->kind == kind::silenceCreated && exercise.setup.empty() && !exercise.usesLegacyGrading;
+}
+
 } // namespace
 
 void Runner::beginPlay()
@@ -90,14 +98,14 @@ void Runner::updateAnchors()
         const auto& attempt = m_steps[i].attempt;
         if (!pattern) // its clock starts when the guide reaches the step
             continue;
-        const auto from = attempt.anchorSearchStart(earliest);
+        const auto from = attempt.anchorSearchStart(i == 0 && acceptsEarlySilence(m_exercise) ? 1 : earliest);
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);
         const bool isOpenGoal = m_steps[i].step->kind == "goal" && static_cast<int>(i) >= m_current;
         if (!attempt.anchor().set || isOpenGoal)
             return; // later steps build on this one
-        earliest = attempt.anchor().event + 1;
+        earliest = std::max(attempt.anchor().event, m_readyEvent) + 1;
     }
 }
 
@@ -112,7 +120,8 @@ void Runner::setAnchor(std::size_t index, const Event& event)
 
 void Runner::restart(std::size_t index, StepAttempt::RestartCause cause, const Event& event)
 {
-    m_steps[index].attempt.restart(cause, event.id, event.at, event.node);
+    const auto at = event.id < m_readyEvent ? m_steps.front().currentSince : event.at; // No clock runs before step 1.
+    m_steps[index].attempt.restart(cause, event.id, at, event.node);
     for (auto i = index + 1; i < m_steps.size(); ++i) {
         if (m_steps[i].step->anchor)
             m_steps[i].attempt.restart(StepAttempt::RestartCause::EarlierStep);
