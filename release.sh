@@ -42,7 +42,7 @@ install_packages "${build_packages[@]}" "${bundle_packages[@]}" dpkg-dev file
 web/build.sh
 mkdir -p build/release
 cmake --preset release -D HALAB_PORTABLE=ON -D HALAB_PAGE="$PWD/build/web/page" \
-    -D HALAB_MAINTAINER="${HALAB_MAINTAINER:-$(git log -1 --format='%cn <%ce>')}" >/dev/null
+    -D HALAB_MAINTAINER="${HALAB_MAINTAINER:-}" >/dev/null
 build_preset release product
 version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/release/CMakeCache.txt)
 stage=$(mktemp -d)

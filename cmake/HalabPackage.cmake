@@ -5,8 +5,15 @@
 
 set(CPACK_PACKAGE_NAME halab)
 set(CPACK_PACKAGE_VENDOR "HA Lab maintainers")
-set(HALAB_MAINTAINER "HA Lab maintainers <root@localhost>" CACHE STRING "Name and address that the package gives as its contact")
+set(HALAB_MAINTAINER "" CACHE STRING "The package's contact, as 'Name <address>'. Default: the committer of HEAD")
 set(CPACK_PACKAGE_CONTACT "${HALAB_MAINTAINER}")
+if(NOT CPACK_PACKAGE_CONTACT AND EXISTS ${CMAKE_SOURCE_DIR}/.git)
+    execute_process(COMMAND git log -1 "--format=%cn <%ce>" WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+        OUTPUT_VARIABLE CPACK_PACKAGE_CONTACT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+endif()
+if(NOT CPACK_PACKAGE_CONTACT) # a source archive has no commits
+    set(CPACK_PACKAGE_CONTACT "${CPACK_PACKAGE_VENDOR}")
+endif()
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "learn how Prometheus and Alertmanager stay available")
 set(CPACK_PACKAGE_DESCRIPTION "HA Lab runs Prometheus servers and a cluster of Alertmanagers inside its
 own process, over real sockets on this machine, and lets you stop them, cut
