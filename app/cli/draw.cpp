@@ -61,7 +61,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     fileOptions.registerFlags(flags);
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
-    addLabCompletions(flags, paths);
+    addLabCompletions(flags, paths, arguments);
     if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}}); !status)
         return reportDrawError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {

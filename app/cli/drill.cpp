@@ -283,7 +283,7 @@ int drillDeployment(const Arguments& arguments)
     flags.arguments("PATH", request.inputs,
         "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
         "Without a path: the current folder.");
-    addLabCompletions(flags, request.inputs);
+    addLabCompletions(flags, request.inputs, arguments);
     if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportDrillError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {

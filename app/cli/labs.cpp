@@ -12,6 +12,7 @@
 #include "lab/loading/course.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -74,7 +75,7 @@ void printLabs(const std::vector<lab::ExerciseSummary>& labs, std::size_t width,
 
 } // namespace
 
-void addLabCompletions(Flags& flags, const std::vector<std::string>& given)
+void addLabCompletions(Flags& flags, const std::vector<std::string>& given, const std::vector<std::string>& arguments)
 {
     const auto isGiven = [&given](const std::string& name) {
         return std::find(given.begin(), given.end(), name) != given.end();
@@ -87,7 +88,13 @@ void addLabCompletions(Flags& flags, const std::vector<std::string>& given)
         return offers;
     };
     flags.offer("LAB", offerLabs);
-    flags.offer("PATH", offerLabs);
+    flags.offer("PATH", [offerLabs, arguments] {
+        // Shells complete file names only if nothing is offered.
+        const auto pattern = QString::fromStdString(arguments.empty() ? "*" : arguments.back() + "*");
+        return QDir().entryList({pattern}, QDir::AllEntries | QDir::NoDotAndDotDot).isEmpty()
+            ? offerLabs()
+            : std::vector<Flags::Offer>();
+    });
     flags.offer("timing", [isGiven, &given] {
         std::vector<Flags::Offer> offers;
         for (const auto& summary : allLabs()) {

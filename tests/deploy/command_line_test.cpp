@@ -96,6 +96,8 @@ private Q_SLOTS:
     {
         QVERIFY(runHalab("--complete help dri").out.startsWith("drill\t"));
         QVERIFY(runHalab("--complete drill silence-s").out.startsWith("silence-sync\t"));
+        writeTexts({{"monitoring/a.yml", ""}}, m_folder.path());
+        QCOMPARE(run("env", {"-C", m_folder.path(), ourProgram(), "--complete", "drill", "mo"}).out, QByteArray());
         QVERIFY(runHalab("--complete draw silence-s").out.startsWith("silence-sync\t"));
     }
 };
