@@ -51,6 +51,8 @@ public:
             recordClaim(m_snapshot.hasHiddenFaults ||
                     link.cut ==
                         (m_trace.isLinkCut(link.from, link.to) ||
+                            (link.layer == halab::lab::LinkLayer::Alert &&
+                                m_trace.isPortBlocked(link.from, link.to, 9093)) ||
                             (link.layer != halab::lab::LinkLayer::Gossip && m_trace.isLinkCut(link.to, link.from))),
                 "link", link.from + " to " + link.to);
         for (const auto& obstacle : m_snapshot.guide.obstacles)

@@ -149,7 +149,8 @@ private Q_SLOTS:
         const auto session = halab::lab::Session::open(
             {.labFolder = lt::sourceFolder() + "/labs/merged-replicas", .runtime = "simulated", .headless = true});
         QVERIFY(session && lt::advanceToStep(**session, "why"));
-        QCOMPARE((*session)->runner().judge("gap")->text(), "The merged series has a gap of about 4 seconds.");
+        QCOMPARE((*session)->runner().judge("gap")->text(),
+            "The merged series has a gap of about 4 seconds. The chart is drawn in steps, so it can miss the peak.");
     }
 
     void binariesRuntimeRejectsLabWithClockSkew()

@@ -77,6 +77,12 @@ public:
         });
         return change && change->fieldText("state") == "cut";
     }
+    bool isPortBlocked(const std::string& from, const std::string& to, int port) const
+    {
+        const auto* change = findLast({kind::linkChanged}, {},
+            [&](const Event& event) { return event.fieldText("from") == from && event.fieldText("to") == to; });
+        return change && change->fieldText("blocked") == "port " + std::to_string(port);
+    }
     /// Returns how many items, such as firing alerts, are active at `node`. The event field `key` identifies an item.
     /// An `onKind` event activates the item, and an `offKind` event deactivates it. Events before the node's latest
     /// start are ignored.
