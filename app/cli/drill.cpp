@@ -1,5 +1,6 @@
 // halab drill PATH…: tries each failure on a simulated copy of a deployment, and reports which promises break.
 
+#include "analysis/causes/finding_aliases.h"
 #include "analysis/selection/selection.h"
 #include "base/flags.h"
 #include "base/text.h"
@@ -125,12 +126,16 @@ void showDrillProgress(std::size_t done, std::size_t total, const std::string& l
 }
 
 /// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
-void markAcceptedFindings(
-    const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request, DrillOutput& output)
+void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request,
+    const deploy::DrillInput& input, DrillOutput& output)
 {
     using deploy::lint::matchesAcceptPattern;
     const auto& report = output.result.report;
+    if (file.entries.empty())
+        return;
+    const auto aliases = deploy::listFindingAliases(input, report.findings);
     for (const auto& entry : file.entries) {
+        const auto matchesId = [&](const std::string& id) { return matchesAcceptPattern(entry.drill, id); };
         const auto matchesPath = [&](const std::string& name) {
             return matchesAcceptPattern(entry.path, file.relativePath(disk, name));
         };
@@ -140,8 +145,7 @@ void markAcceptedFindings(
             const auto* cause = output.result.causeOf(i);
             const bool matchesLocation = matchesAllInputs ||
                 (cause && !cause->locations.empty() && matchesPath(cause->locations.front().location.file));
-            if (!matchesLocation || report.findings[i].isUnavoidable() ||
-                !matchesAcceptPattern(entry.drill, report.findings[i].id))
+            if (!matchesLocation || report.findings[i].isUnavoidable() || std::ranges::none_of(aliases[i], matchesId))
                 continue;
             output.acceptanceReasons.emplace(i, entry.reason);
             isUsed = true;
@@ -233,7 +237,7 @@ int runDrill(const DrillArguments& request)
         .defaultLocation = defaultLocation,
         .isInterrupted = wasInterrupted(),
         .isVerbose = request.isVerbose};
-    markAcceptedFindings(disk, *accepted, request, output);
+    markAcceptedFindings(disk, *accepted, request, drill.input(), output);
     const auto scenario = drill.scenario();
     const auto saved = request.recordingFolder.empty() || !scenario
         ? Status()

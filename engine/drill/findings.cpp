@@ -25,6 +25,21 @@ struct CauseSignature {
     bool isPartition = false; ///< Several links are cut.
 };
 
+std::set<NodeKind> findFailedNodeKinds(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
+{
+    const FailureEffects effects(cluster, failures);
+    DrillNodeNames nodes(effects.interrupted.begin(), effects.interrupted.end());
+    for (const auto& [first, second] : effects.cutLinks)
+        nodes.insert(nodes.end(), {first, second});
+    for (const DrillFailure& failure : failures)
+        nodes.insert(nodes.end(), failure.names.begin(), failure.names.end());
+    std::set<NodeKind> out;
+    for (const std::string& name : nodes)
+        if (const NodeSpec* node = nodeNamed(cluster, name))
+            out.insert(node->kind);
+    return out;
+}
+
 CauseSignature computeCauseSignature(
     const Scenario& scenario, const DrillRun& run, const PromiseResult& result, Exemption exemption)
 {
@@ -37,14 +52,7 @@ CauseSignature computeCauseSignature(
     for (const std::string& name : result.undeliveredAlerts)
         out.affectedAlerts.emplace(name, std::string());
     const FailureEffects effects(scenario.cluster, run.failures);
-    DrillNodeNames nodes(effects.interrupted.begin(), effects.interrupted.end());
-    for (const auto& [first, second] : effects.cutLinks)
-        nodes.insert(nodes.end(), {first, second});
-    for (const DrillFailure& failure : run.failures)
-        nodes.insert(nodes.end(), failure.names.begin(), failure.names.end());
-    for (const std::string& name : nodes)
-        if (const NodeSpec* node = nodeNamed(scenario.cluster, name))
-            out.failedNodeKinds.insert(node->kind);
+    out.failedNodeKinds = findFailedNodeKinds(scenario.cluster, run.failures);
     out.isOutage = !effects.down.empty();
     out.isPartition = effects.cutLinks.size() > 1;
     const auto isInterrupted = [&](const std::string& node) { return effects.interrupted.contains(node); };
@@ -65,6 +73,21 @@ CauseSignature computeCauseSignature(
 template <class Set> bool setsIntersect(const Set& first, const Set& second)
 {
     return std::ranges::any_of(first, [&](const auto& member) { return second.contains(member); });
+}
+
+/// Returns true if the same kind of node failed, and the same alerts are affected.
+bool hasSameSymptoms(DrillPromise promise, const CauseSignature& knownSignature, const CauseSignature& signature)
+{
+    if (promise == DrillPromise::Noticed) // the same alerts reach nobody, or none fires
+        return setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts) ||
+            (knownSignature.affectedAlerts.empty() == signature.affectedAlerts.empty() &&
+                setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds));
+    // Lost alerts depend only on the cause, so the known finding must include all of them. Late or repeated alerts also
+    // depend on timing, so an overlap is enough.
+    return setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds) &&
+        (promise == DrillPromise::Notified
+                ? std::ranges::includes(knownSignature.affectedAlerts, signature.affectedAlerts)
+                : setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts));
 }
 
 /// Returns true if the violations in `run` belong to the existing finding `known`.
@@ -88,16 +111,7 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
             knownSignature.failedNodeKinds.contains(NodeKind::Prometheus) !=
                 signature.failedNodeKinds.contains(NodeKind::Prometheus)))
         return false;
-    if (known.promise == DrillPromise::Noticed) // the same alerts reach nobody, or none fires
-        return setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts) ||
-            (knownSignature.affectedAlerts.empty() == signature.affectedAlerts.empty() &&
-                setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds));
-    // Lost alerts depend only on the cause, so the known finding must include all of them. Late or repeated alerts also
-    // depend on timing, so an overlap is enough.
-    return setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds) &&
-        (known.promise == DrillPromise::Notified
-                ? std::ranges::includes(knownSignature.affectedAlerts, signature.affectedAlerts)
-                : setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts));
+    return hasSameSymptoms(known.promise, knownSignature, signature);
 }
 
 /// Returns a sort key for choosing the violation to report. The greatest key wins. The criteria, in order:
@@ -209,6 +223,28 @@ void addFindings(const Scenario& scenario, const std::vector<PlannedRun>& planne
     for (std::size_t i = 0; i < report.findings.size(); ++i)
         for (const std::size_t row : report.findings[i].rows)
             report.rows[row].cells.at(indexOf(report.findings[i].promise)).findingIndex = i;
+}
+
+std::vector<std::size_t> groupFindingsBySymptoms(const DrillCluster& cluster, const std::vector<DrillFinding>& findings)
+{
+    std::vector<CauseSignature> signatures(findings.size());
+    std::vector<std::size_t> out(findings.size());
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        const DrillFinding& finding = findings[i];
+        signatures[i].failedNodeKinds = findFailedNodeKinds(cluster, finding.run.failures);
+        for (const std::string& alert : finding.alerts)
+            for (const std::string& receiver : finding.receivers.empty() ? DrillNodeNames(1) : finding.receivers)
+                signatures[i].affectedAlerts.emplace(alert, receiver);
+        const auto belongsTo = [&](std::size_t first) {
+            const DrillFinding& known = findings[first];
+            return out[first] == first && known.promise == finding.promise && known.exemption == finding.exemption &&
+                known.run.failures.size() == finding.run.failures.size() &&
+                hasSameSymptoms(finding.promise, signatures[first], signatures[i]);
+        };
+        while (out[i] < i && !belongsTo(out[i]))
+            ++out[i];
+    }
+    return out;
 }
 
 bool hasAvoidableViolation(const PromiseResult& result)

@@ -31,6 +31,11 @@ struct PlannedRun {
 /// that the simplest failure illustrates each cause.
 void addFindings(const Scenario& scenario, const std::vector<PlannedRun>& plannedRuns, DrillReport& report);
 
+/// Returns, for each finding, the index of the first one in which the same kind of node fails and the same alerts are
+/// affected. That may be its own index.
+std::vector<std::size_t> groupFindingsBySymptoms(
+    const DrillCluster& cluster, const std::vector<DrillFinding>& findings);
+
 /// Returns true if a better configuration could have prevented at least one of the violations.
 bool hasAvoidableViolation(const PromiseResult& result);
 

@@ -103,16 +103,6 @@ void normalizeStoryTimes(DrillFinding& finding)
         line.at = std::chrono::round<std::chrono::seconds>(line.at - finding.storyStart);
 }
 
-std::string makeFindingId(const DrillFinding& finding)
-{
-    const auto failureId = [](const DrillFailure& failure) {
-        return std::string(keywordOf(failure.kind)) + ":" + joined(failure.names, ",");
-    };
-    const std::string cause = finding.isUnavoidable() ? std::string(keywordOf(finding.exemption))
-                                                      : joined(finding.run.failures, "+", failureId);
-    return std::string(keywordOf(finding.promise)) + ":" + (cause.empty() ? "nothing" : cause);
-}
-
 std::string reportHeadline(const DrillFinding& worst)
 {
     const std::size_t count = worst.run.failures.size();
@@ -178,6 +168,16 @@ std::string formatCellText(DrillPromise promise, const PromiseResult& result, co
         break;
     }
     return I18n::tr("nobody", "is notified");
+}
+
+std::string makeFindingId(const DrillFinding& finding)
+{
+    const auto failureId = [](const DrillFailure& failure) {
+        return std::string(keywordOf(failure.kind)) + ":" + joined(failure.names, ",");
+    };
+    const std::string cause = finding.isUnavoidable() ? std::string(keywordOf(finding.exemption))
+                                                      : joined(finding.run.failures, "+", failureId);
+    return std::string(keywordOf(finding.promise)) + ":" + (cause.empty() ? "nothing" : cause);
 }
 
 DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const DrillRun& run,

@@ -11,6 +11,9 @@ namespace halab::lab::drill {
 /// if the guarantee `promise` was not violated.
 std::string formatCellText(DrillPromise promise, const PromiseResult& result, const PromiseViolation* violation);
 
+/// Returns the value for DrillFinding::id. Users store it in .halab.yaml, so its format must not change.
+std::string makeFindingId(const DrillFinding& finding);
+
 /// Builds the drill report's finding for one violation of the alerting guarantee `promise`. The caller fills in
 /// DrillFinding::rows.
 DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const DrillRun& run,

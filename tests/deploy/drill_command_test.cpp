@@ -1,5 +1,6 @@
 // Tests the options, output and exit codes of `halab drill`. Other test classes cover its findings.
 
+#include "base/text.h"
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
 #include "support/drilled_pair.h"
@@ -42,7 +43,13 @@ private Q_SLOTS:
     void initTestCase()
     {
         auto files = flawedPairFiles();
-        writeTexts(files, m_folder.filePath("pair"));
+        for (const char* folder : {"pair", "two/east", "two/west"})
+            writeTexts(files, m_folder.filePath(folder));
+        auto renamed = files;
+        halab::replaceAll(
+            renamed["compose.yaml"], "prometheus-1", "prometheus-of-the-northern-harbour-and-its-lighthouse-1");
+        halab::replaceAll(renamed["compose.yaml"], "prometheus-2", "prometheus-south");
+        writeTexts(renamed, m_folder.filePath("long"));
         writeTexts({{"alertmanager.yml", files["alertmanager.yml"]}}, m_folder.filePath("half"));
         writeTexts({{"prometheus.yml", "scrape_configs: [\n"}}, m_folder.filePath("broken"));
         files["alertmanager.yml"] = "route: {receiver: nobody}\nreceivers: [{name: nobody}, {name: unused, "
@@ -129,6 +136,38 @@ private Q_SLOTS:
         const auto checked = runHalab("check @pair");
         QVERIFY2(checked.out.contains("Accepted in .halab.yaml: alertmanager-not-told."), checked.out.constData());
         QVERIFY2(!checked.err.contains(".halab.yaml"), checked.err.constData());
+    }
+
+    void acceptsIdsOfEarlierReleases_data()
+    {
+        QTest::addColumn<QString>("arguments");
+        QTest::addColumn<QString>("stored");
+        QTest::addColumn<QString>("accepted");
+        // This shard has the kill of each first server, and the loss of the machine.
+        QTest::newRow("split finding") << "@pair --shard=1/9"
+                                       << "noticed:kill:prometheus-1"
+                                       << "noticed:kill:prometheus-1 noticed:machine-off:machine";
+        QTest::newRow("long name") << "@long --shard=1/1000"
+                                   << "noticed:kill:prometheus-of-the-northern-ha-and-its-lighthouse-1"
+                                   << "noticed:kill:prometheus-of-the-northern-harbour-and-its-lighthouse-1";
+        QTest::newRow("qualified name") << "@two --shard=1/1000"
+                                        << "noticed:kill:prometheus-1-on-east"
+                                        << "noticed:kill:prometheus-1";
+        QTest::newRow("other deployment") << "@two --shard=1/1000"
+                                          << "noticed:kill:prometheus-1-on-west"
+                                          << "";
+        QTest::newRow("machine") << "@two --shard=19/1000"
+                                 << "noticed:machine-off:east"
+                                 << "noticed:machine-off:machine";
+    }
+    void acceptsIdsOfEarlierReleases()
+    {
+        QFETCH(const QString, arguments);
+        QFETCH(const QString, stored);
+        writeAcceptList("- {drill: '" + stored.toStdString() + "', reason: We know.}\n");
+        const auto report = parseJsonObject(runHalab("drill --format=json " + arguments).out);
+        QVERIFY(report["complete"].toBool());
+        QTEST(avoidableFindingIds(report["accepted"]).join(' '), "accepted");
     }
 
     void rejectsInvalidAcceptEntry()

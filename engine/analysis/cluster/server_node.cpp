@@ -321,9 +321,8 @@ std::string expandUrlVariables(std::string text, std::vector<std::string>& notes
 
 } // namespace
 
-std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken)
+std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax)
 {
-    static constexpr std::size_t lengthMax = 60; // Leaves space for a numeric suffix.
     const auto isAllowed = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
             c == '.';
