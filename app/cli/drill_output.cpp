@@ -172,37 +172,65 @@ std::optional<deploy::RootCause> withShortPaths(const deploy::RootCause* cause)
     return out;
 }
 
-/// Formats findings that share a cause in at most 12 lines. A repair is shown only if it worked.
+std::size_t countReportLines(const std::string& text)
+{
+    return static_cast<std::size_t>(std::ranges::count(text, '\n'));
+}
+
+/// Lists as many of `ids` as fit into `linesMax` lines, and counts the rest. Users copy IDs, so none is cut.
+std::string formatIdList(
+    const std::string& prefix, const std::vector<std::string>& ids, const char* separator, std::size_t linesMax)
+{
+    std::string out;
+    for (std::size_t count = 1; count <= ids.size(); ++count) {
+        const std::string rest = count == ids.size() ? "" : " and " + std::to_string(ids.size() - count) + " more";
+        std::string longer = wrapSanitizedParagraph(prefix, joined(std::span(ids).first(count), separator) + rest);
+        if (count > 1 && countReportLines(longer) > linesMax)
+            break;
+        out = std::move(longer);
+    }
+    return out;
+}
+
+/// Formats a cause in at most `linesMax` lines. A repair is shown only if it worked.
+std::string formatBriefCause(const deploy::RootCause& cause, std::size_t linesMax)
+{
+    std::string out;
+    for (std::size_t paragraphLines = 3; paragraphLines > 0; --paragraphLines) {
+        const auto paragraph = [&](const std::string& prefix, const std::string& text) {
+            return clipLines(wrapSanitizedParagraph(prefix, text), paragraphLines);
+        };
+        out = paragraph("  Why:   ", cause.explanation);
+        out += cause.locations.empty() ? "" : formatQuotedLocation(cause.locations.front());
+        out += paragraph("  Helps: ", cause.advice);
+        if (cause.repair && cause.repair->isEffective) {
+            const std::string change =
+                paragraph("  Tried: ", cause.repair->resultText) + formatChangedLines(*cause.repair);
+            out += countReportLines(out + change) <= linesMax
+                ? change
+                : paragraph("  Tried: ", "--verbose shows a change. " + cause.repair->resultText);
+        }
+        if (countReportLines(out) <= linesMax)
+            break;
+    }
+    return clipLines(out, linesMax);
+}
+
+/// Formats findings that share a cause in at most 12 lines.
 std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
 {
-    constexpr std::size_t linesMax = 12, paragraphLinesMax = 3;
-    const auto countLines = [](const std::string& text) {
-        return static_cast<std::size_t>(std::ranges::count(text, '\n'));
-    };
-    const auto paragraph = [](const std::string& prefix, const std::string& text) {
-        return clipLines(wrapSanitizedParagraph(prefix, text), paragraphLinesMax);
-    };
+    constexpr std::size_t linesMax = 12, causeLinesMin = 4;
     const auto& findings = output.result.report.findings;
     const DrillFinding& first = findings[group.front()];
+    std::vector<std::string> otherIds;
+    otherIds.reserve(group.size());
+    for (const std::size_t i : std::span(group).subspan(1))
+        otherIds.push_back("[" + findings[i].id + "]");
+    const std::string head = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    const std::string tail = formatIdList("  Also:  ", otherIds, " ", 3) + formatRecordingLine(output, group.front());
+    const std::size_t causeLines = linesMax - std::min(countReportLines(head + tail), linesMax - causeLinesMin);
     const auto cause = withShortPaths(output.result.causeOf(group.front()));
-    std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
-    if (cause) {
-        out += paragraph("  Why:   ", cause->explanation);
-        out += cause->locations.empty() ? "" : formatQuotedLocation(cause->locations.front());
-        out += paragraph("  Helps: ", cause->advice);
-    }
-    const std::string others =
-        joined(std::span(group).subspan(1), " ", [&](std::size_t i) { return "[" + findings[i].id + "]"; });
-    const std::string also = clipLines(wrapSanitizedParagraph("  Also:  ", others), 2),
-                      watch = formatRecordingLine(output, group.front());
-    if (cause && cause->repair && cause->repair->isEffective) {
-        const std::string change =
-            "  Tried: With this change, it no longer happens.\n" + formatChangedLines(*cause->repair);
-        out += countLines(out + change + also + watch) <= linesMax
-            ? change
-            : "  Tried: With the change that --verbose shows, it no longer happens.\n";
-    }
-    return clipLines(out + also, linesMax - countLines(watch)) + watch;
+    return head + (cause ? formatBriefCause(*cause, causeLines) : "") + tail;
 }
 
 /// Formats who gets which alerts when nothing fails.
@@ -353,10 +381,11 @@ std::string formatBriefFooter(const DrillOutput& output)
 {
     const DrillReport& report = output.result.report;
     std::string out = "\n" + (report.rows.empty() ? "" : formatPromiseSummary(report));
-    out += clipLines(
-        wrapSanitizedParagraph("Accepted in .halab.yaml: ",
-            joined(output.acceptanceReasons, ", ", [&](const auto& entry) { return report.findings[entry.first].id; })),
-        2);
+    std::vector<std::string> acceptedIds;
+    acceptedIds.reserve(output.acceptanceReasons.size());
+    for (const auto& [index, reason] : output.acceptanceReasons)
+        acceptedIds.push_back(report.findings[index].id);
+    out += formatIdList("Accepted in .halab.yaml: ", acceptedIds, ", ", 2);
     const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
     return out +
         wrapSanitizedParagraph("",

@@ -100,6 +100,26 @@ private Q_SLOTS:
         QVERIFY(render(output, "text").count('\n') <= 25);
     }
 
+    void neverCutsFindingIds()
+    {
+        auto output = makeSampleOutput(std::string(110, 'n'));
+        for (std::size_t i = 0; i < 2; ++i)
+            QVERIFY(render(output, "text").contains(("[" + output.result.report.findings[i].id + "]").c_str()));
+        output.acceptanceReasons[1] = "We know.";
+        QVERIFY(render(output, "text").contains(output.result.report.findings[1].id.c_str()));
+    }
+
+    void saysWhichFailuresARepairWasTriedWith()
+    {
+        auto output = makeSampleOutput("a");
+        auto& repair = *output.result.causes.front().repair;
+        repair.resultText = "It helps if a is killed.";
+        for (const std::size_t changeCount : {1U, 9U}) {
+            repair.changedLines.resize(changeCount, repair.changedLines.front());
+            QVERIFY(render(output, "text").contains(repair.resultText.c_str()));
+        }
+    }
+
     void escapesUserText()
     {
         const std::string name = "x\033[2J\n::error::<b a=\"&\">%0A";

@@ -210,7 +210,7 @@ void DeploymentDrill::State::finishRepairTest(RootCause& cause)
     repair.changedLines = edit::changedLines(input.source.files, repair.edits);
     repair.isEffective = broken == repairedReport.findings.end();
     repair.resultText = repair.isEffective
-        ? formatText(I18n::tr("Tried with this change (%1): this no longer happens."), {failures})
+        ? formatText(I18n::tr("The change helps in the cases that were tried again: %1."), {failures})
         : formatText(I18n::tr("Tried with this change (%1): it is not enough. %2"), {failures, broken->headline});
 }
 
