@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/i18n.h"
+#include "base/regex.h"
 #include "base/text_file.h"
 #include "base/unzip.h"
 #include "deploy/paths.h"
@@ -10,6 +11,9 @@
 
 #include <algorithm>
 #include <array>
+#include <fnmatch.h>
+#include <map>
+#include <set>
 #include <utility>
 
 namespace halab::deploy {
@@ -22,6 +26,7 @@ constexpr std::size_t scannedEntriesMax = 50'000;
 constexpr std::size_t fileBytesMax = 16 * 1024 * 1024;
 constexpr std::size_t totalBytesMax = 256 * 1024 * 1024;
 constexpr std::size_t folderDepthMax = 32;
+constexpr int hiddenReferenceDepthMax = 2; ///< A Compose file names a configuration, which names its rules.
 
 /// The extensions of files to skip: source code, images and archives. Such files are numerous and irrelevant to a
 /// deployment. Sorted for binary search.
@@ -51,6 +56,30 @@ bool isWithin(const std::string& root, const std::string& path)
     return path == root || !relativeToFolder(root, path).empty();
 }
 
+/// Returns the hidden configuration files that the YAML files in `texts` name, as patterns that start with the hidden
+/// component: ".rules.yml" for "/etc/prometheus/.rules.yml", or ".alerts/*.yml".
+std::set<std::string> findHiddenReferences(const std::map<std::string, std::string>& texts)
+{
+    constexpr std::size_t patternsMax = 200;
+    static const Regex mayRefer = *Regex::compile("rule_files|receivers|prometheus|alertmanager");
+    static const Regex hiddenFile = *Regex::compileAnchored(R"(\.\w.*(\.(ya?ml|json|rules?|tmpl)|/\*)|\.rules)");
+    std::set<std::string> out;
+    for (const auto& [name, text] : texts) {
+        if ((!name.ends_with(".yml") && !name.ends_with(".yaml")) || !mayRefer.matches(text))
+            continue;
+        for (auto at = text.find('.', 1); at != std::string::npos && out.size() < patternsMax;
+             at = text.find('.', at + 1)) {
+            if (std::string_view(" /'\"[,=").find(text[at - 1]) == std::string_view::npos)
+                continue;
+            std::string_view word = std::string_view(text).substr(at, 255);
+            word = word.substr(0, word.find_first_of(" \n'\"]},:"));
+            if (hiddenFile.matches(word) && word.find("..") == std::string_view::npos)
+                out.emplace(word);
+        }
+    }
+    return out;
+}
+
 class FileCollector {
 public:
     explicit FileCollector(const Disk& disk)
@@ -66,7 +95,8 @@ public:
         if (real ? !real->isRegular : isFolder(name)) {
             m_requestedPath = name;
             m_resolvedRoot = real ? real->path : name;
-            return scanFolder(name, {m_resolvedRoot});
+            HALAB_TRY(scanFolder(name, {m_resolvedRoot}));
+            return addHiddenFiles(std::exchange(m_hiddenEntries, {}));
         }
         // A shell pipe such as "<(helm template …)" has no real path but is readable.
         auto bytes = m_disk.read(isStandardInput ? "/dev/stdin" : pathOrDot(name));
@@ -96,11 +126,32 @@ private:
             if (isFolder)
                 entry.pop_back();
             const auto path = resolvePath(name, entry);
-            if (!isFolder)
+            if (!isFolder && isRelevantFile(entry))
                 HALAB_TRY(addFile(path));
-            else if (isRelevantFolder(entry))
+            else if (isFolder && isRelevantFolder(entry))
                 HALAB_TRY(scanSubfolder(path, ancestors));
+            else if (entry.starts_with('.'))
+                m_hiddenEntries.push_back(path);
         }
+        return {};
+    }
+
+    /// Adds the files at or below the hidden `entries` that a configuration names.
+    Status addHiddenFiles(const std::vector<std::string>& entries)
+    {
+        for (int depth = 0; depth < hiddenReferenceDepthMax && !entries.empty(); ++depth)
+            for (const std::string& pattern : findHiddenReferences(m_files.texts))
+                for (const std::string& entry : entries)
+                    if (fileNameOf(entry) == pattern.substr(0, pattern.find('/')))
+                        HALAB_TRY(addMatchingFiles(resolvePath(folderOf(entry), pattern)));
+        return {};
+    }
+
+    Status addMatchingFiles(const std::string& pattern)
+    {
+        for (const std::string& path : glob(m_disk, pattern))
+            if (!m_files.texts.contains(path))
+                HALAB_TRY(addFile(path));
         return {};
     }
 
@@ -126,8 +177,6 @@ private:
 
     Status addFile(const std::string& path)
     {
-        if (!isRelevantFile(fileNameOf(path)))
-            return {};
         const auto real = m_disk.follow(path);
         if (!real || !real->isRegular || real->bytes > fileBytesMax || !isWithin(m_resolvedRoot, real->path)) {
             m_files.unread.insert(path);
@@ -155,13 +204,21 @@ private:
         for (const auto& path : unzipped->symlinks)
             if (isRelevant(path))
                 m_files.unread.insert(resolvePath(name, path));
-        for (const auto& [path, content] : unzipped->files) {
-            if (!isRelevant(path))
-                continue;
-            if (content.size() > fileBytesMax)
-                m_files.unread.insert(resolvePath(name, path));
-            else
-                HALAB_TRY(storeText(resolvePath(name, path), content));
+        for (int depth = 0; depth <= hiddenReferenceDepthMax; ++depth) {
+            const auto patterns = findHiddenReferences(m_files.texts);
+            for (const auto& file : unzipped->files) {
+                const std::string path = resolvePath(name, file.first);
+                const auto namesFile = [&](const std::string& pattern) {
+                    return ::fnmatch(("*/" + pattern).c_str(), path.c_str(), 0) == 0;
+                };
+                if (m_files.texts.contains(path) ||
+                    (!isRelevant(file.first) && std::ranges::none_of(patterns, namesFile)))
+                    continue;
+                if (file.second.size() > fileBytesMax)
+                    m_files.unread.insert(path);
+                else
+                    HALAB_TRY(storeText(path, file.second));
+            }
         }
         return {};
     }
@@ -185,6 +242,7 @@ private:
     InputFiles m_files;
     std::string m_requestedPath; ///< the folder or archive that the user named
     std::string m_resolvedRoot; ///< The folder that the user named, with symlinks resolved.
+    std::vector<std::string> m_hiddenEntries; ///< The hidden files and folders that the current scan has skipped.
     std::size_t m_entryCount = 0, m_totalBytes = 0;
 };
 

@@ -76,6 +76,20 @@ private Q_SLOTS:
             describeCollectedFiles(deploy::collectFiles(loopback::FileDisk(""), {root + "/./a/.."}), root), expected);
     }
 
+    void readsHiddenFilesThatAConfigurationNames()
+    {
+        const QTemporaryDir folder;
+        createFileWithParents(folder.filePath("compose.yaml"), "volumes: ['./a/.eye.yml:/etc/prometheus/eye.yml']");
+        createFileWithParents(folder.filePath("a/.eye.yml"), "rule_files: [/conf/.rules.yml, '.more/*.yml']");
+        for (const char* name : {"a/.rules.yml", "a/.more/fog.yml", "a/.more/notes", "a/.other.yml"})
+            createFileWithParents(folder.filePath(name), "x");
+        const auto root = folder.path().toStdString();
+        const auto files = deploy::collectFiles(loopback::FileDisk(""), {root});
+        QVERIFY(files);
+        QCOMPARE(files->texts.size(), 4U);
+        QVERIFY(files->texts.contains(root + "/a/.rules.yml") && files->texts.contains(root + "/a/.more/fog.yml"));
+    }
+
     // Symlinks within the folder are followed, except for cycles.
     void doesNotFollowSymlinksOutOfFolder()
     {
