@@ -151,6 +151,9 @@ private Q_SLOTS:
                                          << "assumes: alerts/rules.yml.";
         QTest::newRow("omitted secret") << changed(withRoutes("slack_configs: [{channel: a}]"), {{"compose.yaml", ""}})
                                         << "filled in: slack_api_url.";
+        auto withDns = stack;
+        replaceAll(withDns["compose.yaml"], "horn: {", "horn: {dns: 192.0.2.1, ");
+        QTest::newRow("DNS server") << withDns << "Fog; compose.yaml:3: HA Lab does not apply dns.";
         QTest::newRow("forgotten secret") << withRoutes("slack_configs: [{channel: a}]") << "refused: ";
     }
     static void suppliesMissingParts()
@@ -177,6 +180,12 @@ private Q_SLOTS:
         slow["eye/prometheus.yml"] += "global: {scrape_interval: 9m}\n";
         QTest::newRow("slow scrapes") << slow << "Scrape at least every 2 minutes";
         QTest::newRow("compose key") << Files{{"compose.yaml", service + "dns: 192.0.2.1\n"}} << "not apply dns";
+        QTest::newRow("docker flag") << Files{{"up.sh", "docker run --dns 192.0.2.1 prom/alertmanager\n"}}
+                                     << "not apply --dns";
+        auto searched = stackIn("");
+        replaceAll(searched["compose.yaml"], "eye: {", "eye: {dns_search: sea.example, ");
+        replaceAll(searched["eye/prometheus.yml"], "horn:", "far:");
+        QTest::newRow("search domain") << searched << "not known which server answers at far";
         QTest::newRow("compose tag") << Files{{"compose.yaml", service + "deploy: {replicas: !reset 2}\n"}}
                                      << "not apply !reset";
         QTest::newRow("kustomize key") << Files{{"a.yaml", server},

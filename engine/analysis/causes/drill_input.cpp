@@ -8,6 +8,7 @@
 #include "check/server_facts.h"
 #include "cluster/design/lab_text.h"
 #include "deploy/paths.h"
+#include "deploy/sources/docker_network.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
@@ -129,7 +130,7 @@ std::vector<std::string> describeSelection(const SelectedDeployment& selected, c
         out.push_back(formatText(I18n::tr("Another one: %1"), {commandForDeployment(options, others[i])}));
     std::size_t count = 0;
     for (const GapWithServers& listed : gapsOf(selected.deployment))
-        if (listed.gap.aspect == ServerAspect::All && ++count <= shownMax)
+        if ((listed.gap.aspect == ServerAspect::All || listed.gap.key == customDnsKey) && ++count <= shownMax)
             out.push_back(formatGapLine({.gap = listed.gap, .servers = {}}));
     return out;
 }

@@ -424,7 +424,9 @@ void readProject(DeploymentInput& input, const compose::ComposeProject& project)
         : extraHosts.empty();
     // Names with a dot may come from any DNS server; names without one only from Docker.
     deployment.sitesWithExternalNames.push_back(project.site);
-    if (!usesExternalNetwork && areAllHostsInProject)
+    const bool hasCustomDns = std::ranges::any_of(std::span(deployment.servers).subspan(first),
+        [](const DeployedServer& server) { return server.kind != ServerKind::Other && usesCustomDns(server.gaps); });
+    if (!usesExternalNetwork && areAllHostsInProject && !hasCustomDns)
         deployment.knownDomains.push_back({.name = {}, .site = project.site});
     addProxyFrontends(deployment, first);
     // Numbered files ("compose-1.yaml", "compose-2.yaml") are for different machines, so they are not variants.

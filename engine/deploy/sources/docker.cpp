@@ -152,7 +152,7 @@ private:
             deployment.sitesWithExternalNames.end()) {
             // Names with a dot may come from any DNS server; names without one only from Docker.
             deployment.sitesWithExternalNames.push_back(container.site);
-            if (m_networks.contains(network) && run.extraHosts.empty())
+            if (m_networks.contains(network) && run.extraHosts.empty() && !usesCustomDns(container.gaps))
                 deployment.knownDomains.push_back({.name = {}, .site = container.site});
         }
         // A branch of the script may start the same container in another way.

@@ -1,5 +1,7 @@
 #include "deploy/sources/docker_network.h"
 
+#include "base/i18n.h"
+
 #include <algorithm>
 #include <string_view>
 
@@ -37,6 +39,20 @@ bool needsPublishedPorts(const std::vector<const DockerNetwork*>& networks)
 {
     return std::ranges::all_of(
         networks, [](const DockerNetwork* network) { return network != nullptr && network->isHostLocal; });
+}
+
+Gap customDnsGap(const std::string& setting, const SourceLocation& location)
+{
+    return {.reason = Gap::Reason::Skipped,
+        .location = location,
+        .text = formatText(
+            I18n::tr("HA Lab does not apply %1. It assumes that the DNS server answers in every failure."), {setting}),
+        .key = customDnsKey};
+}
+
+bool usesCustomDns(const std::vector<Gap>& gaps)
+{
+    return std::ranges::any_of(gaps, [](const Gap& gap) { return gap.key == customDnsKey; });
 }
 
 } // namespace halab::deploy

@@ -2,6 +2,7 @@
 
 // The properties of Docker networks that determine whether containers can reach each other.
 
+#include "deploy/gaps.h"
 #include "deploy/source_value.h"
 
 #include <string>
@@ -24,5 +25,13 @@ Tristate detectsOwnAddress(const std::vector<const DockerNetwork*>& networks);
 /// Returns true if other machines reach a container on `networks` only through published ports. Returns false if a
 /// network is unknown (nullptr).
 bool needsPublishedPorts(const std::vector<const DockerNetwork*>& networks);
+
+/// The Gap::key of a container's own DNS settings.
+inline constexpr char customDnsKey[] = "dns";
+
+/// Returns the gap for a DNS setting of a container, such as "dns_search" or "--dns".
+Gap customDnsGap(const std::string& setting, const SourceLocation& location);
+/// Returns true if a container with these gaps may resolve short names that Docker does not know.
+bool usesCustomDns(const std::vector<Gap>& gaps);
 
 } // namespace halab::deploy

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "deploy/paths.h"
+#include "deploy/sources/docker_network.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/shell/words.h"
 #include "deploy/sources/variables.h"
@@ -267,6 +268,8 @@ void applyRunOption(DeploymentInput& input, const DockerOptionParser& option, co
         const auto end = value.value.find_first_of(":=");
         if (end != std::string::npos)
             run.extraHosts.emplace_back(value.value.substr(0, end), value.value.substr(end + 1));
+    } else if (name.starts_with("dns")) {
+        container.gaps.push_back(customDnsGap("--" + name, value.location));
     } else if (name == "volumes-from") {
         container.gaps.push_back({.reason = Gap::Reason::Skipped,
             .aspect = ServerAspect::Storage,

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/regex.h"
+#include "deploy/sources/docker_network.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
 
@@ -62,7 +63,9 @@ void addUnknownKeyGaps(const yaml::Node& definition, const std::string& file, Co
         "group_add|healthcheck|init|ipc|logging|mem.*|oom_.*|pid|pids_limit|platform|privileged|pull_policy|read_only|"
         "restart|runtime|security_opt|shm_size|stdin_open|stop_grace_period|sysctls|tty|ulimits|user|userns_mode");
     for (const yaml::Member& member : definition.members)
-        if (!read.matches(member.key.scalar) && !irrelevant.matches(member.key.scalar))
+        if (member.key.scalar.starts_with("dns"))
+            service.gaps.push_back(customDnsGap(member.key.scalar, locationOf(member.key, file)));
+        else if (!read.matches(member.key.scalar) && !irrelevant.matches(member.key.scalar))
             service.gaps.push_back({.reason = Gap::Reason::Skipped,
                 .location = locationOf(member.key, file),
                 .text = formatText(I18n::tr("HA Lab does not apply %1."), {member.key.scalar})});
