@@ -151,6 +151,16 @@ private Q_SLOTS:
                                          << "assumes: alerts/rules.yml.";
         QTest::newRow("omitted secret") << changed(withRoutes("slack_configs: [{channel: a}]"), {{"compose.yaml", ""}})
                                         << "filled in: slack_api_url.";
+        const Files loose = changed(stack, {{"compose.yaml", ""}});
+        const std::string broken = stack.at("eye/prometheus.yml") + "global: {scrape_interval: often}\n";
+        QTest::newRow("broken copy") << changed(loose, {{"eye/a.yml", broken}}) << "drill is of eye/prometheus.yml";
+        QTest::newRow("only the broken copy alerts")
+            << changed(loose, {{"eye/a.yml", broken}, {"eye/prometheus.yml", "rule_files: [rules.yml]\n"}})
+            << "drill is of eye/prometheus.yml";
+        QTest::newRow("copy with an unknown key")
+            << changed(loose, {{"eye/a.yml", stack.at("eye/prometheus.yml") + "global: {often: 1}\n"}}) << "Fog; ";
+        QTest::newRow("broken copy of the routes")
+            << changed(loose, {{"horn/a.yml", "route: {receiver: x}\nreceivers: []\n"}}) << "Fog; ";
         auto withDns = stack;
         replaceAll(withDns["compose.yaml"], "horn: {", "horn: {dns: 192.0.2.1, ");
         QTest::newRow("DNS server") << withDns << "Fog; compose.yaml:3: HA Lab does not apply dns.";

@@ -121,14 +121,15 @@ std::vector<DeploymentCandidate> joinConnectedParts(const DeploymentInput& input
 }
 
 /// Returns the group of Alertmanagers without a Prometheus that best fits `prometheus`, or nullptr.
-const DeploymentCandidate* findPartnerAlertmanagers(
-    const DeploymentInput& input, const std::vector<DeploymentCandidate>& groups, const DeployedServer& prometheus)
+const DeploymentCandidate* findPartnerAlertmanagers(const DeploymentInput& input, const lint::DeploymentView& view,
+    const std::vector<DeploymentCandidate>& groups, const DeployedServer& prometheus)
 {
     const std::string& file = entryFileOf(input, prometheus);
     const auto fitOf = [&](const DeploymentCandidate& group) {
         const std::string& other = entryFileOf(input, *group.front());
         return std::tuple(isSamplePath(input.files, file) == isSamplePath(input.files, other),
-            commonFolder(file, other).size(), group.front()->site != standaloneSite, -std::ssize(other));
+            commonFolder(file, other).size(), group.front()->site != standaloneSite, !hasRejectedFile(view, group),
+            -std::ssize(other));
     };
     // Such a file is often meant for another program, such as vmagent.
     const bool onlyScrapes = prometheus.site == standaloneSite && prometheus.prometheus &&
@@ -179,7 +180,7 @@ std::vector<DeploymentCandidate> findDeploymentCandidates(
         if (!hasServerOfKind(servers, ServerKind::Prometheus))
             continue;
         if (!hasServerOfKind(servers, ServerKind::Alertmanager))
-            if (const auto* partner = findPartnerAlertmanagers(input, groups, *servers.front())) {
+            if (const auto* partner = findPartnerAlertmanagers(input, view, groups, *servers.front())) {
                 partners.insert(partner);
                 servers.insert(servers.end(), partner->begin(), partner->end());
             }

@@ -23,7 +23,7 @@ namespace {
 struct RankedDeployment {
     DeploymentCandidate servers;
     std::string name;
-    std::array<bool, 6> completeness; ///< The most important criterion comes first.
+    std::array<bool, 7> completeness; ///< The most important criterion comes first.
     std::array<std::ptrdiff_t, 4> preference; ///< Decides between equally complete deployments.
 };
 
@@ -41,11 +41,13 @@ RankedDeployment rankDeployment(
         return (server->prometheus && !server->prometheus->alerts.empty()) ||
             (server->alertmanager && hasIntegrations(*server->alertmanager));
     };
+    DeploymentCandidate unstarted = servers; // A broken file that nothing starts is a draft or an annotated copy.
+    std::erase_if(unstarted, isStarted);
     return {.servers = servers,
         .name = file,
         .completeness = {hasServerOfKind(servers, ServerKind::Prometheus) &&
                 hasServerOfKind(servers, ServerKind::Alertmanager),
-            !isSamplePath(input.files, file), std::ranges::any_of(servers, mayAlert),
+            !isSamplePath(input.files, file), !hasRejectedFile(view, unstarted), std::ranges::any_of(servers, mayAlert),
             std::ranges::all_of(servers, isStarted), !hasRejectedFile(view, servers),
             std::ranges::all_of(servers, isConfigured)},
         .preference = {std::ssize(servers), std::ranges::count_if(servers, hasRulesOrReceivers),
