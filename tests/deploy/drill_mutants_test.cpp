@@ -1,7 +1,10 @@
 // Plants one-line flaws that lose a notification, at once or after one failure, and counts how many the drill finds.
 // HALAB_SEED chooses the typing mistakes, the machine, and the deployment for flaws that fit both.
 
+#include "analysis/causes/baseline_findings.h"
+#include "check/linter.h"
 #include "deploy/ferry_deployments.h"
+#include "drill/delivery_survey.h"
 #include "support/registry.h"
 
 #include <QTest>
@@ -96,6 +99,13 @@ class DrillMutantsTest : public QObject {
         auto input = halab::deploy::makeDrillInput(halab::deploy::readDeployment(files));
         if (!input)
             return {.headline = input.error().toString()};
+        // A drill starts with this review and reports all of its losses, so the long baseline run can be skipped.
+        if (const auto deliveries = drill::surveyDeliveries(input->cluster, drill::DrillOptions().seed)) {
+            const auto review =
+                reviewBaseline(*input, halab::deploy::lint::checkDeployment(input->source), *deliveries);
+            if (!review.losses.empty())
+                return {.outcome = Outcome::Broken, .headline = review.losses.front().finding.headline};
+        }
         halab::deploy::DeploymentDrill runner(std::move(*input),
             {.promises = {drill::DrillPromise::Notified},
                 .kinds = {drill::DrillFailure::Kind::MachineOff},

@@ -38,8 +38,7 @@ class SecretOutputsTest : public QObject {
     {
         return test::run("env",
             QStringList{"-C", m_folder->path(), "XDG_DATA_HOME=" + m_folder->path(), test::ourProgram()} +
-                arguments.split(' '),
-            3 * test::hangLimit); // a whole drill with a recording of each finding
+                arguments.split(' '));
     }
     static QString findLeakInOutput(const test::Ran& result)
     {
@@ -143,15 +142,17 @@ private Q_SLOTS:
             "config_file: in/alertmanager.yml\ntemplate_files: [in/own.tmpl]\ntests:\n- alerts: [{labels: {alertname: "
             "A}}]\n"
             "  expected_notifications: [{receiver: pager, integration: email, contains: missing}]\n");
+        // The shard has a killed Alertmanager, a cut link and failing receivers. Each run notifies all integrations.
         for (const auto& [command, expectedText] : std::map<QString, QByteArray>{
                  {"check --format=json in", "alertmanager-not-told"}, {"test notifications tests.yml", "X-Api-Key"},
-                 {"drill --format=json --save=saved in", "alertmanager-1:9093"}}) {
+                 {"drill --format=json --shard=10/15 --save=saved in", "alertmanager-1:9093"}}) {
             const auto result = runHalab(command);
             QVERIFY2((result.out + result.err).contains(expectedText), (result.out + result.err).constData());
             QCOMPARE(findLeakInOutput(result), "");
         }
         const auto recordings = QDir(m_folder->filePath("saved")).entryList(QDir::Files);
-        QVERIFY(!recordings.isEmpty());
+        QVERIFY(recordings.contains("notified-kill-alertmanager-1.halab") &&
+            recordings.contains("notified-receiver-refuses.halab"));
         for (const auto& name : recordings)
             QCOMPARE(findLeak(readDecompressed("saved/" + name)), "");
     }
