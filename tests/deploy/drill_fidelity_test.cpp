@@ -60,6 +60,7 @@ std::vector<Case> cases()
             "info, 1 rule: nobody (receiver deck)"},
         {"undefined template", compose("__subject", "title"), "cannot-send",
             "pager NEVER: template \"title\" not defined (alertmanager.yml:30)"},
+        {"unknown key", compose("html: x", "html: x, subject: y"), "key-refused", "field subject not found"},
         {"rule without a job", compose("job_name: ramp", "job_name: gate"), "series-not-scraped",
             "critical, 1 rule: NEVER: RampOpen cannot fire"},
         {"pager without an integration", compose("pagerduty_configs:", "#"), "routed-to-nobody", "pager never gets"},

@@ -151,6 +151,13 @@ private Q_SLOTS:
                                          << "assumes: alerts/rules.yml.";
         QTest::newRow("omitted secret") << changed(withRoutes("slack_configs: [{channel: a}]"), {{"compose.yaml", ""}})
                                         << "filled in: slack_api_url.";
+        const std::string webhook = "webhook_configs: [{url: 'http://crew.example/'}]";
+        QTest::newRow("unknown keys") << withRoutes(webhook + "\n  title: a\n  body: b") << "leaves out: body, title.";
+        QTest::newRow("repeated key") << withRoutes(webhook + "\n  " + webhook) << "leaves out: webhook_configs.";
+        QTest::newRow("mistyped required key") << withRoutes("webhook_configs: [{uri: a}]") << "field uri not found";
+        auto later = withRoutes(webhook + "\n  title: a");
+        replaceAll(later["compose.yaml"], "prom/alertmanager", "prom/alertmanager:v0.99.0");
+        QTest::newRow("key of a later release") << later << "refused: ";
         const Files loose = changed(stack, {{"compose.yaml", ""}});
         const std::string broken = stack.at("eye/prometheus.yml") + "global: {scrape_interval: often}\n";
         QTest::newRow("broken copy") << changed(loose, {{"eye/a.yml", broken}}) << "drill is of eye/prometheus.yml";

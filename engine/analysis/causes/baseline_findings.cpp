@@ -1,5 +1,6 @@
 #include "analysis/causes/baseline_findings.h"
 
+#include "analysis/causes/rejected_keys.h"
 #include "analysis/causes/repairs.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
@@ -45,6 +46,8 @@ public:
     void reviewOutcome(const DeliveryRow& row, DeliveryOutcome& outcome);
     /// Adds one loss for all findings of the lint rule, if it has any.
     void addCheckLoss(std::string_view rule, const std::string& headline);
+    /// Adds one loss for the keys that keep a server from starting, if there are any.
+    void addRejectedKeysLoss();
 
     std::vector<BaselineLoss> losses;
 
@@ -99,6 +102,22 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
             I18n::tr("halab check lists %n more case.|halab check lists %n more cases.", nullptr,
                 static_cast<int>(messages.size() - 1));
     addLoss(std::move(cause), headline);
+}
+
+void BaselineReviewer::addRejectedKeysLoss()
+{
+    RootCause cause{.keyword = "key-refused",
+        .explanation = {},
+        .advice = I18n::tr("Correct or remove the key. halab check lists all such keys.")};
+    for (const Gap& gap : m_context.input.source.deployment.gaps) {
+        if (gap.key != rejectedKeyGap)
+            continue;
+        if (cause.explanation.empty())
+            cause.explanation = gap.text;
+        addLocation(m_context, cause, gap.location);
+    }
+    if (!cause.explanation.empty())
+        addLoss(std::move(cause), I18n::tr("A server does not start. The other results assume that it does."));
 }
 
 void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome)
@@ -227,6 +246,7 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
 {
     separateDeadRules(input.source.deployment, checkFindings, deliveries);
     BaselineReviewer reviewer(input, checkFindings);
+    reviewer.addRejectedKeysLoss();
     for (DeliveryRow& row : deliveries)
         for (DeliveryOutcome& outcome : row.outcomes)
             reviewer.reviewOutcome(row, outcome);

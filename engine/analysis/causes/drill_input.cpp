@@ -1,6 +1,7 @@
 #include "analysis/causes/drill_input.h"
 
 #include "analysis/causes/missing_parts.h"
+#include "analysis/causes/rejected_keys.h"
 #include "analysis/causes/write_loops.h"
 #include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
@@ -181,6 +182,8 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
     Deployment copy = deployment;
     supplyPlaceholderValues(copy, caveats);
+    for (Gap& gap : removeRejectedKeys(copy, caveats))
+        deployment.gaps.push_back(std::move(gap));
     removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
     if (supplyRules(copy, caveats))

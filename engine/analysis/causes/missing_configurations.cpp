@@ -100,13 +100,6 @@ std::vector<std::string> findFilesNamedLike(
     return best == byFolder.end() ? std::vector<std::string>() : best->second;
 }
 
-bool canStart(const DeployedServer& server)
-{
-    std::set<std::string> names;
-    std::vector<std::string> notes;
-    return makeServerNode(server, names, notes).has_value();
-}
-
 /// Returns true for a placeholder in place of an e-mail address. It loads, but fails when a notification is sent.
 bool isMailPlaceholder(std::string_view key, const yaml::Node& value)
 {
@@ -188,6 +181,13 @@ void addMissingGlobalSecret(DeployedServer& server, std::set<std::string>& keys)
 }
 
 } // namespace
+
+bool canStart(const DeployedServer& server)
+{
+    std::set<std::string> names;
+    std::vector<std::string> notes;
+    return makeServerNode(server, names, notes).has_value();
+}
 
 void editConfiguration(DeployedServer& server, const std::function<void(yaml::Node& root)>& change)
 {

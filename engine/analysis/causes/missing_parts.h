@@ -23,6 +23,8 @@ void supplyReceivers(Deployment& deployment, std::vector<std::string>& caveats);
 /// Adds an alert for each route if no Prometheus has one other than a heartbeat. Returns true if it did.
 bool supplyRules(Deployment& deployment, std::vector<std::string>& caveats);
 
+/// Returns true if the simulated server accepts the files and flags of `server`.
+bool canStart(const DeployedServer& server);
 /// Applies `change` to the YAML of the server's main configuration file, if it has one. Nodes keep their positions in
 /// the user's file. Call readSetups() afterwards.
 void editConfiguration(DeployedServer& server, const std::function<void(yaml::Node& root)>& change);
