@@ -200,7 +200,7 @@ CheckCoverage coverageOf(const DeploymentInput& input)
                     entry.second.kinds, [&](ServerKind kind) { return isRuleAffectedByGap(rule, kind, gap); }))
                 unchecked.rules.emplace_back(rule.id);
         // The value of a flag that no rule uses cannot change the result.
-        if (gap.key.empty() || !unchecked.rules.empty())
+        if (gap.key.empty() || gap.aspect == ServerAspect::Other || !unchecked.rules.empty())
             out.gaps.push_back(std::move(unchecked));
     }
     std::ranges::stable_sort(
