@@ -78,6 +78,18 @@ private Q_SLOTS:
                            "Prometheus\nmetadata: {name: main, namespace: a}\nspec: {alerting: {alertmanagers: [{name: "
                            "alertmanager-operated, port: web}]}}\n"}}
             << "main.yaml: 2; spare.yaml";
+        QTest::newRow("two platforms")
+            << changed(stack,
+                   {{"compose.yaml",
+                        "services: {p: {image: prom/prometheus, volumes: ['./harbour/eye:/etc/prometheus']}}\n"},
+                       {"harbour/compose.yaml", ""}, {"harbour/horn/alertmanager.yml", ""},
+                       {"k/kustomization.yaml", "resources: [p.yaml]\n"},
+                       {"k/p.yaml",
+                           head +
+                               "Prometheus\nmetadata: {name: p}\nspec: {alerting: {alertmanagers: [{name: horn, port: "
+                               "web}]}}\n"},
+                       {"k/a.yaml", head + "Alertmanager\nmetadata: {name: a}\nspec: {}\n"}})
+            << "k/kustomization.yaml: 2; compose.yaml";
         QTest::newRow("machines") << changed(stackIn("host-1/"), stackIn("host-2/")) << "host-1/compose.yaml: 4; ";
         QTest::newRow("lessons") << changed(stackIn("part-1/"), stackIn("part-2/"))
                                  << "part-1/compose.yaml: 2; part-2/compose.yaml";
@@ -157,7 +169,7 @@ private Q_SLOTS:
         QTest::newRow("mistyped required key") << withRoutes("webhook_configs: [{uri: a}]") << "field uri not found";
         auto later = withRoutes(webhook + "\n  title: a");
         replaceAll(later["compose.yaml"], "prom/alertmanager", "prom/alertmanager:v0.99.0");
-        QTest::newRow("key of a later release") << later << "refused: ";
+        QTest::newRow("key of a later release") << later << "Fog; <end>";
         const Files loose = changed(stack, {{"compose.yaml", ""}});
         const std::string broken = stack.at("eye/prometheus.yml") + "global: {scrape_interval: often}\n";
         QTest::newRow("broken copy") << changed(loose, {{"eye/a.yml", broken}}) << "drill is of eye/prometheus.yml";

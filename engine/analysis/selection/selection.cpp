@@ -23,7 +23,7 @@ namespace {
 struct RankedDeployment {
     DeploymentCandidate servers;
     std::string name;
-    std::array<bool, 7> completeness; ///< The most important criterion comes first.
+    std::array<bool, 8> completeness; ///< The most important criterion comes first.
     std::array<std::ptrdiff_t, 4> preference; ///< Decides between equally complete deployments.
 };
 
@@ -41,6 +41,12 @@ RankedDeployment rankDeployment(
         return (server->prometheus && !server->prometheus->alerts.empty()) ||
             (server->alertmanager && hasIntegrations(*server->alertmanager));
     };
+    const auto isOnKubernetes = [&](const DeployedServer* server) {
+        const auto variant = input.variants.find(server->site);
+        return variant != input.variants.end() && variant->second.family == "kubernetes";
+    };
+    const bool isOnOnePlatform =
+        std::ranges::all_of(servers, isOnKubernetes) || std::ranges::none_of(servers, isOnKubernetes);
     DeploymentCandidate unstarted = servers; // A broken file that nothing starts is a draft or an annotated copy.
     std::erase_if(unstarted, isStarted);
     return {.servers = servers,
@@ -48,7 +54,7 @@ RankedDeployment rankDeployment(
         .completeness = {hasServerOfKind(servers, ServerKind::Prometheus) &&
                 hasServerOfKind(servers, ServerKind::Alertmanager),
             !isSamplePath(input.files, file), !hasRejectedFile(view, unstarted), std::ranges::any_of(servers, mayAlert),
-            std::ranges::all_of(servers, isStarted), !hasRejectedFile(view, servers),
+            std::ranges::all_of(servers, isStarted), !hasRejectedFile(view, servers), isOnOnePlatform,
             std::ranges::all_of(servers, isConfigured)},
         .preference = {std::ssize(servers), std::ranges::count_if(servers, hasRulesOrReceivers),
             file.find("prod", rootFolderOf(input.files).size()) != std::string::npos ? 1 : 0, -std::ssize(file)}};
