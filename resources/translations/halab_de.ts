@@ -1931,10 +1931,6 @@
         <translation>das ist keine Textdatei</translation>
     </message>
     <message>
-        <source>It is too large for a file of progress.</source>
-        <translation>Sie ist zu groß für eine Fortschrittsdatei.</translation>
-    </message>
-    <message>
         <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
         <translation>Ein neueres HA Lab hat sie gespeichert. Aktualisiere HA Lab und versuche es noch einmal.</translation>
     </message>
@@ -2405,10 +2401,6 @@
         <translation>kein Ausfall</translation>
     </message>
     <message>
-        <source>Tried with this change (%1): this no longer happens.</source>
-        <translation>Mit dieser Änderung ausprobiert (%1): Das passiert nicht mehr.</translation>
-    </message>
-    <message>
         <source>Tried with this change (%1): it is not enough. %2</source>
         <translation>Mit dieser Änderung ausprobiert (%1): Sie reicht nicht. %2</translation>
     </message>
@@ -2768,16 +2760,8 @@
         <translation>Entpacke sie selbst und öffne den Ordner.</translation>
     </message>
     <message>
-        <source>This zip has the format zip64, or several parts.</source>
-        <translation>Diese Zip-Datei hat das Format zip64 oder mehrere Teile.</translation>
-    </message>
-    <message>
         <source>A name in this zip leads out of its folder, or has control characters.</source>
         <translation>Ein Name in dieser Zip-Datei führt aus ihrem Ordner hinaus oder enthält Steuerzeichen.</translation>
-    </message>
-    <message>
-        <source>A path in this zip is too long.</source>
-        <translation>Ein Pfad in dieser Zip-Datei ist zu lang.</translation>
     </message>
     <message>
         <source>This zip has more than %1 files.</source>
@@ -8503,10 +8487,6 @@
         <translation>Das Lab dieses Links kann nicht laufen: %1</translation>
     </message>
     <message>
-        <source>The run of this link takes too long to compute.</source>
-        <translation>Der Lauf dieses Links braucht zu viel Rechenzeit.</translation>
-    </message>
-    <message>
         <source>it has more than %1 nodes</source>
         <translation>es hat mehr als %1 Knoten</translation>
     </message>
@@ -9327,6 +9307,46 @@
     <message>
         <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
         <translation>%1 läuft wieder, also zählt das nicht. Wiederhole deine Aktion und lass ihn ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>It is too large for a progress file. The limits are %1 MiB and %2 exercises.</source>
+        <translation>Sie ist zu groß für eine Fortschrittsdatei. Die Grenzen sind %1 MiB und %2 Übungen.</translation>
+    </message>
+    <message>
+        <source>Correct or remove the key. halab check lists all such keys.</source>
+        <translation>Korrigiere oder entferne den Schlüssel. halab check nennt alle solchen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>A server does not start. The other results assume that it does.</source>
+        <translation>Ein Server startet nicht. Die anderen Ergebnisse nehmen an, dass er startet.</translation>
+    </message>
+    <message>
+        <source>The change helps in the cases that were tried again: %1.</source>
+        <translation>Die Änderung hilft in den erneut versuchten Fällen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 %2 refuses this configuration: %3.</source>
+        <translation>%1 %2 lehnt diese Konfiguration ab: %3.</translation>
+    </message>
+    <message>
+        <source>%1 has unknown or repeated keys, which the drill leaves out: %2.</source>
+        <translation>%1 hat unbekannte oder doppelte Schlüssel, die der Ausfalltest weglässt: %2.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long. The limits are %1 bytes and %2 levels.</source>
+        <translation>Ein Pfad in dieser Zip-Datei ist zu lang. Die Grenzen sind %1 Bytes und %2 Ebenen.</translation>
+    </message>
+    <message>
+        <source>This zip has several parts.</source>
+        <translation>Diese Zip-Datei hat mehrere Teile.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. It assumes that the DNS server answers in every failure.</source>
+        <translation>HA Lab wendet %1 nicht an. Es nimmt an, dass der DNS-Server bei jedem Ausfall antwortet.</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute. The limits are %1 seconds, %2 events and %3 hours of lab time.</source>
+        <translation>Der Lauf dieses Links braucht zu viel Rechenzeit. Die Grenzen sind %1 Sekunden, %2 Ereignisse und %3 Stunden Lab-Zeit.</translation>
     </message>
 </context>
 <context>
@@ -11446,10 +11466,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Es gibt keine Übung mit diesem Namen.</translation>
     </message>
     <message>
-        <source>It is too long.</source>
-        <translation>Der Wert ist zu lang.</translation>
-    </message>
-    <message>
         <source>It has no value.</source>
         <translation>Der Wert fehlt.</translation>
     </message>
@@ -11468,6 +11484,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Only the first %1 parameters of the address were read.</source>
         <translation>Nur die ersten %1 Parameter der Adresse wurden gelesen.</translation>
+    </message>
+    <message>
+        <source>It is longer than %1 characters.</source>
+        <translation>Der Wert ist länger als %1 Zeichen.</translation>
     </message>
 </context>
 <context>

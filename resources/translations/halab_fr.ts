@@ -1931,10 +1931,6 @@
         <translation>ce n&apos;est pas un fichier texte</translation>
     </message>
     <message>
-        <source>It is too large for a file of progress.</source>
-        <translation>Il est trop grand pour un fichier de progression.</translation>
-    </message>
-    <message>
         <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
         <translation>Un HA Lab plus récent l&apos;a enregistré. Mettez HA Lab à jour, puis réessayez.</translation>
     </message>
@@ -2405,10 +2401,6 @@
         <translation>aucune panne</translation>
     </message>
     <message>
-        <source>Tried with this change (%1): this no longer happens.</source>
-        <translation>Essayé avec cette modification (%1) : cela ne se produit plus.</translation>
-    </message>
-    <message>
         <source>Tried with this change (%1): it is not enough. %2</source>
         <translation>Essayé avec cette modification (%1) : elle ne suffit pas. %2</translation>
     </message>
@@ -2768,16 +2760,8 @@
         <translation>Décompressez-le vous-même, puis ouvrez le dossier.</translation>
     </message>
     <message>
-        <source>This zip has the format zip64, or several parts.</source>
-        <translation>Ce zip est au format zip64, ou en plusieurs parties.</translation>
-    </message>
-    <message>
         <source>A name in this zip leads out of its folder, or has control characters.</source>
         <translation>Un nom de ce zip mène hors de son dossier, ou contient des caractères de contrôle.</translation>
-    </message>
-    <message>
-        <source>A path in this zip is too long.</source>
-        <translation>Un chemin de ce zip est trop long.</translation>
     </message>
     <message>
         <source>This zip has more than %1 files.</source>
@@ -8503,10 +8487,6 @@
         <translation>Le lab de ce lien ne peut pas s&apos;exécuter : %1</translation>
     </message>
     <message>
-        <source>The run of this link takes too long to compute.</source>
-        <translation>L&apos;exécution de ce lien demande trop de calcul.</translation>
-    </message>
-    <message>
         <source>it has more than %1 nodes</source>
         <translation>il a plus de %1 nœuds</translation>
     </message>
@@ -9327,6 +9307,46 @@
     <message>
         <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
         <translation>%1 tourne de nouveau, cela ne compte donc pas. Répétez votre action et laissez-le arrêté.</translation>
+    </message>
+    <message>
+        <source>It is too large for a progress file. The limits are %1 MiB and %2 exercises.</source>
+        <translation>Il est trop grand pour un fichier de progression. Les limites sont de %1 Mio et %2 exercices.</translation>
+    </message>
+    <message>
+        <source>Correct or remove the key. halab check lists all such keys.</source>
+        <translation>Corrigez ou supprimez la clé. halab check liste toutes ces clés.</translation>
+    </message>
+    <message>
+        <source>A server does not start. The other results assume that it does.</source>
+        <translation>Un serveur ne démarre pas. Les autres résultats supposent qu&apos;il démarre.</translation>
+    </message>
+    <message>
+        <source>The change helps in the cases that were tried again: %1.</source>
+        <translation>La modification aide dans les cas réessayés : %1.</translation>
+    </message>
+    <message>
+        <source>%1 %2 refuses this configuration: %3.</source>
+        <translation>%1 %2 refuse cette configuration : %3.</translation>
+    </message>
+    <message>
+        <source>%1 has unknown or repeated keys, which the drill leaves out: %2.</source>
+        <translation>%1 a des clés inconnues ou répétées, que le test de pannes omet : %2.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long. The limits are %1 bytes and %2 levels.</source>
+        <translation>Un chemin de ce zip est trop long. Les limites sont de %1 octets et %2 niveaux.</translation>
+    </message>
+    <message>
+        <source>This zip has several parts.</source>
+        <translation>Ce zip est en plusieurs parties.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. It assumes that the DNS server answers in every failure.</source>
+        <translation>HA Lab n&apos;applique pas %1. Il suppose que le serveur DNS répond pendant chaque panne.</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute. The limits are %1 seconds, %2 events and %3 hours of lab time.</source>
+        <translation>L&apos;exécution de ce lien demande trop de calcul. Les limites sont de %1 secondes, %2 événements et %3 heures de temps du lab.</translation>
     </message>
 </context>
 <context>
@@ -11446,10 +11466,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Aucun exercice ne porte ce nom.</translation>
     </message>
     <message>
-        <source>It is too long.</source>
-        <translation>La valeur est trop longue.</translation>
-    </message>
-    <message>
         <source>It has no value.</source>
         <translation>La valeur manque.</translation>
     </message>
@@ -11468,6 +11484,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Only the first %1 parameters of the address were read.</source>
         <translation>Seuls les %1 premiers paramètres de l’adresse ont été lus.</translation>
+    </message>
+    <message>
+        <source>It is longer than %1 characters.</source>
+        <translation>La valeur dépasse %1 caractères.</translation>
     </message>
 </context>
 <context>
