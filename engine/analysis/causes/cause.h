@@ -20,8 +20,7 @@ struct DrillRepair {
     /// True if the repair works. To find out, the same failures are injected again with the edits applied. The repair
     /// works if that drill finds no avoidable violation of the affected guarantees (DrillPromise).
     bool isEffective = false;
-    /// Tells the user how the test of the repair went. For example: "Tried with this change (prometheus-1 is killed):
-    /// this no longer happens."
+    /// Tells the user how the test of the repair went. It names the failures that were tried again.
     std::string resultText = {};
 };
 
