@@ -122,18 +122,19 @@ void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& orig
     }
 }
 
-/// Loads a lab's nodes from `files`, which maps the paths in a lab folder to their contents. Stores the lab's machines
-/// and zones in `site`.
-Result<std::vector<NodeSpec>> loadNodesFromFiles(const std::map<std::string, std::string>& files, lab::Site& site)
+/// Loads a lab from `files`, which maps the paths in a lab folder to their contents.
+Result<lab::Exercise> loadLabFromFiles(const std::map<std::string, std::string>& files)
 {
     const std::string folder = "/lab";
     const auto world = makeSimulatedWorld();
     auto& disk = world->addHost({.name = "reader", .publishedPorts = {}, .mountedFiles = {}}).disk();
     for (const auto& [path, text] : files)
         HALAB_TRY(disk.replace(folder + "/" + path, text));
-    if (const auto exercise = lab::loadExercise(disk, folder))
-        site = exercise->site;
-    return lab::loadNodes(disk, folder);
+    auto nodes = lab::loadNodes(disk, folder);
+    HALAB_TRY(nodes);
+    auto exercise = lab::loadExercise(disk, folder).value_or(lab::Exercise{});
+    exercise.nodes = std::move(*nodes);
+    return exercise;
 }
 
 void applyPendingEdits(std::vector<NodeSpec>& nodes, const std::vector<lab::LabCommand>& pendingEdits)
@@ -245,7 +246,7 @@ std::string reapplyTiming(std::string current, const std::string& original, cons
 
 namespace {
 
-/// Returns the lab with its current nodes and site, and with the timing preset undone.
+/// Returns the lab with its current title, nodes and site, and with the timing preset undone.
 Result<lab::Exercise> loadUntimedLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
 {
@@ -253,13 +254,14 @@ Result<lab::Exercise> loadUntimedLab(const Disk& disk, const std::string& folder
     HALAB_TRY(originalNodes);
     auto timed = lab::loadExercise(disk, folder, timing);
     HALAB_TRY(timed);
-    lab::Site site;
-    auto currentNodes = loadNodesFromFiles(files, site);
-    HALAB_TRY(currentNodes);
-    applyPendingEdits(*currentNodes, pendingEdits);
-    revertNodeTimings(*currentNodes, *originalNodes, timed->nodes);
-    timed->nodes = std::move(*currentNodes);
-    timed->site = std::move(site);
+    auto current = loadLabFromFiles(files);
+    HALAB_TRY(current);
+    applyPendingEdits(current->nodes, pendingEdits);
+    revertNodeTimings(current->nodes, *originalNodes, timed->nodes);
+    timed->nodes = std::move(current->nodes);
+    timed->site = std::move(current->site);
+    if (!current->title.empty())
+        timed->title = std::move(current->title);
     return timed;
 }
 
@@ -287,28 +289,26 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
 std::map<std::string, std::string> separateTiming(const Disk& disk, const std::string& folder,
     const std::string& timing, const std::map<std::string, std::string>& files)
 {
-    lab::Site site;
-    const auto running = loadNodesFromFiles(files, site);
+    const auto running = loadLabFromFiles(files);
     const auto timed = loadUntimedLab(disk, folder, timing, files, {});
     if (!running || !timed)
         return files;
     auto nodes = timed->nodes;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         nodes[i].files = nodes[i].originalFiles;
-        nodes[i].sources = (*running)[i].sources;
+        nodes[i].sources = running->nodes[i].sources;
     }
-    const std::string preset = formatTimingPreset(timed->timing, *running, nodes);
+    const std::string preset = formatTimingPreset(timed->timing, running->nodes, nodes);
     if (preset.ends_with("{}\n") && !hasLabTimings(*timed))
         return files;
-    return lab::generateLabFiles({.title = timed->title, .timingsYaml = preset, .site = site}, nodes);
+    return lab::generateLabFiles({.title = timed->title, .timingsYaml = preset, .site = timed->site}, nodes);
 }
 
 Result<Deployment> readLabFiles(const std::map<std::string, std::string>& files)
 {
-    lab::Site site;
-    const auto nodes = loadNodesFromFiles(files, site);
-    HALAB_TRY(nodes);
-    return makeLabDeployment(*nodes, "/lab", site);
+    const auto exercise = loadLabFromFiles(files);
+    HALAB_TRY(exercise);
+    return makeLabDeployment(exercise->nodes, "/lab", exercise->site);
 }
 
 } // namespace halab::deploy
