@@ -39,6 +39,14 @@ void applyNodeEdits(const DeployedServer& opened, const DeployedServer& current,
     }
 }
 
+bool hasSameFiles(const DeployedServer& opened, const DeployedServer& current)
+{
+    return std::ranges::all_of(current.files, [&](const ServerFile& file) {
+        const ServerFile* before = opened.file(file.path);
+        return before != nullptr && before->document.text == file.document.text;
+    });
+}
+
 } // namespace
 
 Result<Deployment> applyClusterEdits(const Deployment& source, const Deployment& cluster)
@@ -63,6 +71,8 @@ Result<Deployment> applyClusterEdits(const Deployment& source, const Deployment&
         const DeployedServer* before = same != siblings.end() ? *same : siblings.empty() ? nullptr : siblings.front();
         const auto name = nodes->serverNameByNode.find(before != nullptr ? before->name : "");
         const DeployedServer* original = name != nodes->serverNameByNode.end() ? source.server(name->second) : nullptr;
+        if (original == nullptr && same != siblings.end() && !isRedesigned && hasSameFiles(*before, node))
+            continue; // HA Lab added this node so that the cluster can run, and the user has not adopted it.
         if (before == nullptr || original == nullptr || (!original->prometheus && !original->alertmanager)) {
             out.servers.push_back(node);
             continue;

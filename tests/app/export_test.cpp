@@ -170,6 +170,10 @@ private Q_SLOTS:
         selectRowById(*page->files(), QStringLiteral("alertmanager.yaml"));
         for (const char* part : {"harbour/quay-alertmanager", "memory: 3Gi", "--web.config.file"})
             QVERIFY2(page->text()->text().contains(QLatin1String(part)), part);
+        // The Prometheus that only the lab needs is not part of the export.
+        selectRowById(*page->files(), QStringLiteral("kustomization.yaml"));
+        QVERIFY(page->text()->text().contains(QLatin1String("alertmanager.yaml")));
+        QVERIFY(!page->text()->text().contains(QLatin1String("prometheus.yaml")));
     }
 
     void capturesScreenshots_data()
