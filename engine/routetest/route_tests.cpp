@@ -39,7 +39,7 @@ Result<StringList> collectTemplatePatterns(
     HALAB_TRY(expandFilePatterns(disk, file, file.templateFiles));
     StringList patterns;
     for (const auto& pattern : routing.config().templates) {
-        patterns.push_back(joinPath(folderOf(routing.config().file), pattern));
+        patterns.push_back(pattern); // the loader has already prepended the folder of the configuration
         if (file.templateFiles.empty() && glob(disk, patterns.back()).empty())
             output.error("  WARNING: no file matches the templates " + escapeLineForDisplay(patterns.back()) +
                 "; name them in “template_files”\n");
