@@ -55,6 +55,9 @@ halab_tests(installed DEPENDS Qt6::Network)
 add_dependencies(test_installed product)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
+add_test(NAME scripts.manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/own_network.sh
+    ${CMAKE_CURRENT_SOURCE_DIR}/manual/check.sh ${CMAKE_BINARY_DIR}/bin)
+set_tests_properties(scripts.manual PROPERTIES TIMEOUT 900 LABELS "scripts;quick")
 halab_tests(web DEPENDS halab::classroom halab::engine Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
 include(tiers.cmake)

@@ -1,4 +1,4 @@
-// Tests the commands for lab authors (`halab new` and `halab lint`) and the examples in docs/labs.md.
+// Tests the commands for lab authors (`halab new` and `halab lint`) and the example labs in the manual.
 
 #include "app/waiting.h"
 #include "support/real_time.h"
@@ -208,7 +208,8 @@ private Q_SLOTS:
         QStringList labs;
         QMap<QString, QString> files;
         const QRegularExpression block("```yaml\n(.*?)```", QRegularExpression::DotMatchesEverythingOption);
-        for (const auto& match : block.globalMatch(readSourceFile("docs/labs.md"))) {
+        const QString pages = readSourceFile("docs/first-lab.md") + readSourceFile("docs/labs.md");
+        for (const auto& match : block.globalMatch(pages)) {
             const auto text = match.captured(1), first = text.section('\n', 0, 0);
             if (text.contains("halab: 2\n"))
                 labs << text;

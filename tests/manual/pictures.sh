@@ -1,0 +1,99 @@
+#!/usr/bin/env bash
+# pictures.sh [BIN_FOLDER]: regenerates docs/images from the program, by default from build/quick/bin.
+#
+# The screenshots come from GUI tests and from the script player (tests/app/script_player.h). Needs test_app, which
+# ./test.sh builds, and ImageMagick, but no display. docs/images changes only if every picture succeeds.
+set -euo pipefail
+root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
+bin=$(realpath -m "${1:-$root/build/quick/bin}")
+
+die() {
+    echo "$*" >&2
+    exit 1
+}
+
+[ -x "$bin/test_app" ] || die "$bin/test_app is missing. Build it with ./test.sh."
+command -v convert >/dev/null || die "ImageMagick is missing. Install the package imagemagick."
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+cd "$scratch"
+mkdir images
+export QT_QPA_PLATFORM=offscreen HALAB_SOURCE_DIR=$root HALAB_BIN_DIR=$bin HALAB_SCREENSHOTS=$scratch LC_ALL=C.UTF-8
+# The day plan starts at the current time. In this time zone, it is morning.
+TZ=LAB$(($(date -u +%-H) - 9))
+export TZ
+
+# run_test CLASS [FUNCTION...]. The script player marks a failed command with "!!".
+run_test() {
+    echo "test_app $*"
+    if ! "$root/tests/support/own_network.sh" "$bin/test_app" "$@" >log 2>&1 || grep -q '^  !!' log; then
+        die "$(<log)"
+    fi
+}
+
+# play COMMAND...
+play() {
+    printf '%s\n' "$@" >script
+    HALAB_SCRIPT=script run_test scripts
+}
+
+# save_image NAME SCREENSHOT [CROP]: reduces the screenshot to a palette, which keeps it small.
+save_image() {
+    convert "$2.png" -crop "${3:-100%x100%+0+0}" +repage +dither -colors 255 -strip -quality 90 "PNG8:images/$1.png"
+}
+
+# record_frames FIRST LAST: prints commands that take a frame after each second of lab time.
+record_frames() { seq -f $'wait 1\npicture frame-%02g' "$1" "$2"; }
+
+play 'open lose-one-prometheus' 'number 1 8' 'click nextStep' 'picture frame-00' 'stop prometheus-2' \
+    "$(record_frames 1 5)" 'wait 5' 'picture frame-06' 'click Continue' "$(record_frames 7 10)" 'until one' \
+    'picture frame-11' 'click nextStep' 'wait 1' 'picture deduplication' \
+    'page prometheus-1 config' 'picture editor'
+convert -delay 120 frame-*.png -delay 300 frame-11.png -crop 1440x546+0+0 +repage +dither +remap \
+    -layers Optimize -loop 0 images/exercise-2.gif
+save_image window frame-11
+save_image ha-deduplication deduplication 1080x845+360+55
+save_image editor editor
+play 'open split-brain' 'number 2 3' 'click nextStep' 'cut alertmanager-1 alertmanager-2' 'stop app-1' \
+    'click Continue' 'wait 5' 'wait 5' 'until alone' 'picture partition'
+save_image ha-partition partition 1080x845+360+55
+run_test course listsEveryBuiltInLab
+save_image start course-real-light 1440x740+0+0
+run_test evidence 'showsWhatTheLabIsAbout:a failover' 'showsWhatTheLabIsAbout:a crash loop'
+save_image samples evidence-elected-replica-5
+save_image pods evidence-killed-by-a-probe-4
+run_test figures capturesScreenshots:large
+save_image details figures-large-light
+run_test accessibility_menu buttonsAreLargeEnough
+save_image contrast accessibility-contrast-lab-light
+run_test runs branchesNewRunFromPastMoment
+save_image runs runs-two-light
+run_test recordings finishCardOffersReportAndRecording opensRecordingWithAllViews
+save_image recording recording-light
+run_test present stepsThroughLessonByKeyboard
+save_image projector present-light
+save_image ha-replicas present-light 1440x600+0+65
+run_test class displaysAndExportsSampleClass
+save_image class class-light 1100x590+0+265
+run_test course trackPrefillsDayPlan
+save_image plan course-plan-from-a-way
+run_test sharing momentLinkRestoresRunAndResumes
+save_image link link-moment 624x240+0+0
+run_test embed showsTopologyAndGuideWithInspectorOnDemand:wide
+save_image embed embed-wide
+run_test own_cluster editsMachinesAndZones
+save_image cluster design-moved-light
+run_test fire_alert firesAndResolvesByMouse
+save_image fire cluster-fire-light
+run_test drill_page replaysAndFixesFinding
+save_image drill drill-finding-light 1366x683+0+85
+run_test watching showsWatchedServersAsNodes reportsOutageAsEvents
+save_image watch watching-incident-light
+run_test story savesScreenshots:large
+save_image explain story-large-light
+run_test export capturesScreenshots:large
+save_image export export-large-light
+
+rm -rf "$root/docs/images"
+cp -r images "$root/docs/images"
+du -sh "$root/docs/images"
