@@ -414,7 +414,7 @@ Status AlertmanagerNode::reload()
         trace.record(kind::configReloaded, {{"ok", false}, {"error", error.toString()}});
         return failed("configuration", "one or more config change subscribers failed to apply new config", error);
     };
-    auto templates = Templates::load(m_host.disk(), config->templates, folderOf(m_options.configFile),
+    auto templates = Templates::load(m_host.disk(), config->templates, {}, // the paths already include the folder
         {m_options.traits(), [&clock = m_host.clock()] { return clock.now(); }});
     if (!templates) {
         templates.error().message = "failed to parse templates: " + templates.error().message;

@@ -2,7 +2,6 @@
 
 #include "alertmanager/notify/templates.h"
 #include "base/display_escape.h"
-#include "base/file_path.h"
 #include "base/regex.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
