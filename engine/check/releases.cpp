@@ -1,10 +1,12 @@
 #include "check/releases.h"
 
 #include "alertmanager/config/schema.h"
+#include "alertmanager/external_url.h"
 #include "alertmanager/options.h"
 #include "base/flags.h"
 #include "base/i18n.h"
 #include "check/server_facts.h"
+#include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"
 #include "prometheus/flags/options.h"
@@ -116,6 +118,12 @@ std::string releaseName(const DeployedServer& server)
 std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& flag)
 {
     const auto version = releaseOf(server);
+    // Each release that we emulate validates the URL, so an unknown release does too.
+    if (server.kind == ServerKind::Alertmanager && flag.name == "web.external-url" && server.receivesFlagsDirectly &&
+        flag.value.known && !hasPlaceholder(flag.value.value) &&
+        (!server.version || *server.version >= Version{.minor = 25}) && !flag.value.value.starts_with("http"))
+        if (const auto url = alertmanager::externalUrl(flag.value.value, "localhost", ":9093"); !url)
+            return url.error().message + ".";
     if (!version || !server.receivesFlagsDirectly || server.kind == ServerKind::Other || isLegacyRelease(server))
         return {};
     const bool isPrometheus = server.kind == ServerKind::Prometheus;
