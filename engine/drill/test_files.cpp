@@ -71,20 +71,6 @@ void writeYaml(const yaml::Node& node, std::string prefix, std::size_t indent, s
     }
 }
 
-Status editYamlFile(NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit)
-{
-    const auto found = std::ranges::find_if(
-        node.files, [&](const auto& entry) { return entry.first == file || entry.first.ends_with("/" + file); });
-    if (found == node.files.end())
-        return fail(ErrorKind::NotFound, node.name + " has no file “" + file + "”");
-    auto root = yaml::load(toUtf8(found->second), file, yaml::Dialect::GoV2);
-    HALAB_TRY(root);
-    edit(*root);
-    found->second.clear();
-    writeYaml(*root, {}, 0, found->second);
-    return {};
-}
-
 /// Returns the PromQL expression that fires a test alert of the failure drill. The expression yields 1 once the alert's
 /// target has been scraped at or after `rule.startsAt`. If there is no scrape target, it yields 1 from `rule.startsAt`
 /// on. The result has the labels of AlertSource::series.
@@ -236,6 +222,20 @@ void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
         for (yaml::Node& group : ensureList(root, "groups"))
             std::erase_if(ensureList(group, "rules"), isOtherAlert);
     });
+}
+
+Status editYamlFile(NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit)
+{
+    const auto found = std::ranges::find_if(
+        node.files, [&](const auto& entry) { return entry.first == file || entry.first.ends_with("/" + file); });
+    if (found == node.files.end())
+        return fail(ErrorKind::NotFound, node.name + " has no file “" + file + "”");
+    auto root = yaml::load(toUtf8(found->second), file, yaml::Dialect::GoV2);
+    HALAB_TRY(root);
+    edit(*root);
+    found->second.clear();
+    writeYaml(*root, {}, 0, found->second);
+    return {};
 }
 
 } // namespace halab::lab::drill

@@ -2,6 +2,7 @@
 
 // Writes the test alerts of a drill into the files of its nodes.
 
+#include "base/yaml.h"
 #include "drill/alert_paths.h"
 
 #include <functional>
@@ -33,5 +34,8 @@ void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& serve
 /// Removes the rules of all test alerts from `node`, except those whose alertIndexLabel is `indexLabel`. An empty
 /// `indexLabel` keeps the alerts that share a group, and std::nullopt keeps none.
 void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel);
+
+/// Applies `edit` to the YAML of the node's `file`. Fails if the file is missing or is not valid YAML.
+Status editYamlFile(NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit);
 
 } // namespace halab::lab::drill

@@ -9348,6 +9348,22 @@
         <source>The run of this link takes too long to compute. The limits are %1 seconds, %2 events and %3 hours of lab time.</source>
         <translation>Der Lauf dieses Links braucht zu viel Rechenzeit. Die Grenzen sind %1 Sekunden, %2 Ereignisse und %3 Stunden Lab-Zeit.</translation>
     </message>
+    <message>
+        <source>No alert reaches an Alertmanager. Failures are tried as if each Prometheus sent its alerts to every Alertmanager.</source>
+        <translation>Kein Alarm erreicht einen Alertmanager. Ausfälle werden so geprobt, als würde jeder Prometheus seine Alarme an jeden Alertmanager senden.</translation>
+    </message>
+    <message>
+        <source>No notification can be sent with these templates. Failures are tried with the default templates.</source>
+        <translation>Mit diesen Vorlagen lässt sich keine Benachrichtigung senden. Ausfälle werden mit den Standardvorlagen geprobt.</translation>
+    </message>
+    <message>
+        <source>The recording shows the copy in which this fault is repaired.</source>
+        <translation>Die Aufzeichnung zeigt die Kopie, in der dieser Fehler behoben ist.</translation>
+    </message>
+    <message>
+        <source>The drill leaves out the invalid rules or groups at %1.</source>
+        <translation>Der Probelauf lässt die ungültigen Regeln oder Gruppen bei %1 weg.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -9348,6 +9348,22 @@
         <source>The run of this link takes too long to compute. The limits are %1 seconds, %2 events and %3 hours of lab time.</source>
         <translation>L&apos;exécution de ce lien demande trop de calcul. Les limites sont de %1 secondes, %2 événements et %3 heures de temps du lab.</translation>
     </message>
+    <message>
+        <source>No alert reaches an Alertmanager. Failures are tried as if each Prometheus sent its alerts to every Alertmanager.</source>
+        <translation>Aucune alerte n&apos;atteint un Alertmanager. Les pannes sont essayées comme si chaque Prometheus envoyait ses alertes à chaque Alertmanager.</translation>
+    </message>
+    <message>
+        <source>No notification can be sent with these templates. Failures are tried with the default templates.</source>
+        <translation>Aucune notification ne peut être envoyée avec ces modèles. Les pannes sont essayées avec les modèles par défaut.</translation>
+    </message>
+    <message>
+        <source>The recording shows the copy in which this fault is repaired.</source>
+        <translation>L&apos;enregistrement montre la copie dans laquelle ce défaut est corrigé.</translation>
+    </message>
+    <message>
+        <source>The drill leaves out the invalid rules or groups at %1.</source>
+        <translation>L&apos;essai omet les règles ou les groupes non valides dans %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

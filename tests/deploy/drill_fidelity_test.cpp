@@ -54,6 +54,14 @@ std::vector<Case> cases()
     };
     const DrillFailure port{MachineOff, {"port"}}, horn{Kill, {"alertmanager-ferry-0"}};
     const std::vector<DrillFailure> eyes{{Kill, {"prometheus-ferry-0"}}, {Kill, {"prometheus-ferry-1"}}};
+    const auto wrongPath = compose("scheme: http", "path_prefix: /horn");
+    const auto onlyBrokenTemplate = [](edit::FileTexts files) {
+        for (auto& [name, text] : files)
+            if (name.ends_with("alertmanager.yml"))
+                text = "route: {receiver: chat}\nreceivers: [{name: chat, slack_configs: [{api_url: "
+                       "'http://chat.example/', text: '{{ shout }}'}]}]\n";
+        return files;
+    };
     return {
         {"office hours are only listed", composeFiles(), "", "min (Mon-Fri 06:00-18:00 UTC)"},
         {"null route is only listed", compose("deck, webhook_configs: [{url: 'http://deck.example/'}]", "deck"), "",
@@ -61,6 +69,21 @@ std::vector<Case> cases()
         {"undefined template", compose("__subject", "title"), "cannot-send",
             "pager NEVER: template \"title\" not defined (alertmanager.yml:30)"},
         {"unknown key", compose("html: x", "html: x, subject: y"), "key-refused", "field subject not found"},
+        {"invalid rule", compose("ramp_open", "rate(ramp_open)"), "file-refused", "leaves out the invalid rules",
+            {{port}}},
+        {"invalid external URL", compose("--storage.path=/state", "--web.external-url=/horn"), "flag-refused",
+            "invalid \"\" scheme", {{port}}},
+        {"unknown flag", compose("--storage.path=/state", "--storage.tsdb.path=/state"), "flag-refused",
+            "does not start"},
+        {"rejected flag while nobody is notified",
+            changed(wrongPath, "--storage.path=/state", "--web.external-url=/bell"), "alerts-not-taken",
+            "does not start"},
+        {"failure behind a wrong path", changed(wrongPath, "smtp.example", "10.7.0.1"),
+            "alerts-not-taken receiver-fails-too", "NEVER: no Alertmanager receives", {{port}}},
+        {"failure behind a wrong port name", changed(operated("port: api, n", "port: web, n"), "2 # horns", "1"),
+            "alerts-not-taken single", "Nobody is notified, even", {{horn}}},
+        {"failure behind two faults", onlyBrokenTemplate(changed(wrongPath, "ramp.example", "10.7.0.1")),
+            "alerts-not-taken cannot-send exporter-fails-too", "with the default templates", {{port}}},
         {"rule without a job", compose("job_name: ramp", "job_name: gate"), "series-not-scraped",
             "critical, 1 rule: NEVER: RampOpen cannot fire"},
         {"pager without an integration", compose("pagerduty_configs:", "#"), "routed-to-nobody", "pager never gets"},

@@ -167,6 +167,15 @@ private Q_SLOTS:
         QTest::newRow("unknown keys") << withRoutes(webhook + "\n  title: a\n  body: b") << "leaves out: body, title.";
         QTest::newRow("repeated key") << withRoutes(webhook + "\n  " + webhook) << "leaves out: webhook_configs.";
         QTest::newRow("mistyped required key") << withRoutes("webhook_configs: [{uri: a}]") << "field uri not found";
+        const auto withGroup = [&](const std::string& group) {
+            return changed(stack,
+                {{"eye/rules.yml",
+                    "groups:\n- {name: sea, rules: [{alert: Fog, expr: sight < 1}]}\n- " + group + "\n"}});
+        };
+        QTest::newRow("invalid rule") << withGroup("name: air\n  rules:\n  - {alert: Gale, expr: 'wind >'}")
+                                      << "Fog; The drill leaves out the invalid rules or groups at eye/rules.yml:5.";
+        QTest::newRow("rule in place of a group")
+            << withGroup("{record: gust, expr: wind}") << "Fog; The drill leaves out";
         auto later = withRoutes(webhook + "\n  title: a");
         replaceAll(later["compose.yaml"], "prom/alertmanager", "prom/alertmanager:v0.99.0");
         QTest::newRow("key of a later release") << later << "Fog; <end>";

@@ -1,6 +1,6 @@
 #include "analysis/causes/baseline_findings.h"
 
-#include "analysis/causes/rejected_keys.h"
+#include "analysis/causes/rejected_settings.h"
 #include "analysis/causes/repairs.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
@@ -25,6 +25,7 @@ using lab::drill::DeliveryOutcome, lab::drill::DeliveryRow;
 
 /// The lint rules whose findings mean a lost alert, each with the headline of its drill finding.
 constexpr auto lossRules = std::to_array<std::pair<std::string_view, const char*>>({
+    {"flag-refused", I18n::trNoop("A server does not start. The other results assume that it does.")},
     {"receiver-on-localhost", I18n::trNoop("A receiver cannot be reached. The other results assume that it can.")},
     {"always-inhibited", I18n::trNoop("An alert is always inhibited.")},
     {"always-dropped", I18n::trNoop("An alert is never sent.")},
@@ -46,8 +47,8 @@ public:
     void reviewOutcome(const DeliveryRow& row, DeliveryOutcome& outcome);
     /// Adds one loss for all findings of the lint rule, if it has any.
     void addCheckLoss(std::string_view rule, const std::string& headline);
-    /// Adds one loss for the keys that keep a server from starting, if there are any.
-    void addRejectedKeysLoss();
+    /// Adds one loss for the gaps of removeRejectedSettings() with this key, if there are any.
+    void addRejectionLoss(const std::string& gapKey, const std::string& advice);
 
     std::vector<BaselineLoss> losses;
 
@@ -104,13 +105,11 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
     addLoss(std::move(cause), headline);
 }
 
-void BaselineReviewer::addRejectedKeysLoss()
+void BaselineReviewer::addRejectionLoss(const std::string& gapKey, const std::string& advice)
 {
-    RootCause cause{.keyword = "key-refused",
-        .explanation = {},
-        .advice = I18n::tr("Correct or remove the key. halab check lists all such keys.")};
+    RootCause cause{.keyword = gapKey, .explanation = {}, .advice = advice};
     for (const Gap& gap : m_context.input.source.deployment.gaps) {
-        if (gap.key != rejectedKeyGap)
+        if (gap.key != gapKey)
             continue;
         if (cause.explanation.empty())
             cause.explanation = gap.text;
@@ -246,7 +245,9 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
 {
     separateDeadRules(input.source.deployment, checkFindings, deliveries);
     BaselineReviewer reviewer(input, checkFindings);
-    reviewer.addRejectedKeysLoss();
+    reviewer.addRejectionLoss(rejectedKeyGap, I18n::tr("Correct or remove the key. halab check lists all such keys."));
+    reviewer.addRejectionLoss(
+        rejectedRuleGap, I18n::tr("Correct the file. promtool check config and amtool check-config report the same."));
     for (DeliveryRow& row : deliveries)
         for (DeliveryOutcome& outcome : row.outcomes)
             reviewer.reviewOutcome(row, outcome);
@@ -272,8 +273,12 @@ void addBaselineLosses(
         report.findings.clear();
         result.causes.clear();
     }
-    if (report.notifiesNobody) // then one finding says it all
+    if (report.notifiesNobody) { // One finding says it all, except that a server would not even start.
+        for (const BaselineLoss& loss : losses)
+            if (loss.cause.keyword.ends_with("-refused"))
+                report.caveats.push_back(loss.cause.explanation);
         return;
+    }
     if (hasUnjudged)
         report.caveats.push_back(I18n::tr("The results leave out the deliveries that are marked “not judged”."));
     for (RootCause& cause : result.causes)

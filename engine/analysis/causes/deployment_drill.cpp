@@ -1,5 +1,6 @@
 #include "analysis/causes/deployment_drill.h"
 
+#include "analysis/causes/assumed_repairs.h"
 #include "analysis/causes/baseline_findings.h"
 #include "analysis/causes/root_cause.h"
 #include "base/durations.h"
@@ -101,7 +102,7 @@ class DeploymentDrill::State {
 public:
     State(DrillInput drillInput, lab::drill::DrillOptions options)
         : input(std::move(drillInput))
-        , drill(input.cluster, optionsForRuns(options, input.source.deployment))
+        , drill(std::make_unique<lab::drill::Drill>(input.cluster, optionsForRuns(options, input.source.deployment)))
         , m_options(std::move(options))
         , m_startTime(steadyTime())
     {
@@ -115,15 +116,19 @@ public:
     DeploymentDrillResult result() const;
 
     DrillInput input;
-    lab::drill::Drill drill;
+    std::unique_ptr<lab::drill::Drill> drill;
     /// The drill's report. std::nullopt until its simulation runs are finished.
     std::optional<lab::drill::DrillReport> report;
+    /// The scenario before the assumed repairs, for use until the restarted drill has its own.
+    std::shared_ptr<const lab::drill::Scenario> unrepairedScenario;
     bool isFinished = false;
 
 private:
     void analyzeFinding(std::size_t findingIndex);
     void startRepairTest(RootCause& cause);
     void finishRepairTest(RootCause& cause);
+    /// If nobody is notified, keeps that finding and starts over on a repaired copy. Returns true if it did.
+    bool restartWithAssumedRepairs();
     Duration timeLeft() const { return m_options.timeBudget - (steadyTime() - m_startTime); }
 
     lab::drill::DrillOptions m_options;
@@ -131,6 +136,9 @@ private:
     redact::SecretSet m_secrets = findSecrets(input.source.deployment);
     std::vector<lint::CheckFinding> m_checkFindings;
     std::optional<BaselineReview> m_baseline;
+    std::vector<AssumedRepair> m_assumedRepairs;
+    /// The result before the assumed repairs. It stands until the repaired copy has notified somebody.
+    std::optional<DeploymentDrillResult> m_unrepairedResult;
     std::vector<RootCause> m_causes;
     /// `m_analyzedCount` counts the findings that have been analyzed. `m_testedCount` counts the root causes whose
     /// repair has been tested.
@@ -154,7 +162,7 @@ void DeploymentDrill::State::surveyBaseline()
 
 void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
 {
-    const auto scenario = drill.scenario();
+    const auto scenario = drill->scenario();
     const auto trace = TraceQuery::replay(*scenario, report->findings[findingIndex]);
     if (!trace)
         return;
@@ -188,7 +196,7 @@ void DeploymentDrill::State::startRepairTest(RootCause& cause)
         if (m_repairDrillOptions.promises.size() > previousCount && !finding.run.failures.empty())
             appendIfAbsent(m_repairDrillOptions.explicitFailures, finding.run.failures);
     }
-    m_repairDrill.emplace(std::move(changed->cluster), m_repairDrillOptions);
+    m_repairDrill.emplace(withAssumedRepairs(std::move(changed->cluster), m_assumedRepairs), m_repairDrillOptions);
 }
 
 void DeploymentDrill::State::finishRepairTest(RootCause& cause)
@@ -214,12 +222,37 @@ void DeploymentDrill::State::finishRepairTest(RootCause& cause)
         : formatText(I18n::tr("Tried with this change (%1): it is not enough. %2"), {failures, broken->headline});
 }
 
+bool DeploymentDrill::State::restartWithAssumedRepairs()
+{
+    const bool triesFailures = m_options.simultaneousFailures > 0 || !m_options.explicitFailures.empty();
+    // In a lab, the repair is the student's task.
+    if (!report->notifiesNobody || !triesFailures || input.lab || m_causes.empty() || !m_assumedRepairs.empty())
+        return false;
+    auto repaired = findAssumedRepairs(input, m_checkFindings, *m_baseline, m_options.seed);
+    if (!repaired)
+        return false;
+    auto options = m_options;
+    if (options.timeBudget > Duration{})
+        options.timeBudget = std::max(timeLeft(), Duration{1});
+    m_unrepairedResult = result();
+    unrepairedScenario = drill->scenario();
+    m_assumedRepairs = std::move(repaired->repairs);
+    m_baseline->losses = std::move(repaired->losses);
+    m_baseline->losses.insert(m_baseline->losses.begin(), {report->findings.front(), m_causes.front()});
+    drill = std::make_unique<lab::drill::Drill>(
+        withAssumedRepairs(input.cluster, m_assumedRepairs), optionsForRuns(options, input.source.deployment));
+    report.reset();
+    m_causes.clear();
+    m_analyzedCount = m_testedCount = 0;
+    return true;
+}
+
 bool DeploymentDrill::State::advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill)
 {
     if (!report)
-        report = drill.report();
+        report = drill->report();
     const auto& findings = report->findings;
-    isFinished = isFinished || !drill.scenario() || (m_options.timeBudget > Duration{} && timeLeft() <= Duration{});
+    isFinished = isFinished || !drill->scenario() || (m_options.timeBudget > Duration{} && timeLeft() <= Duration{});
     if (isFinished)
         return true;
     if (m_analyzedCount < std::min(findings.size(), analyzedFindingsMax) &&
@@ -234,20 +267,27 @@ bool DeploymentDrill::State::advanceAnalysis(const std::function<bool(lab::drill
         finishRepairTest(cause);
         ++m_testedCount;
     } else {
-        isFinished = true;
+        isFinished = !restartWithAssumedRepairs();
     }
     return isFinished;
 }
 
 DeploymentDrillResult DeploymentDrill::State::result() const
 {
-    DeploymentDrillResult out{.report = report ? *report : drill.report(), .causes = m_causes};
+    DeploymentDrillResult out{.report = report ? *report : drill->report(), .causes = m_causes};
+    if (m_unrepairedResult && (out.report.runsDone == 0 || out.report.rows.empty() || out.report.notifiesNobody))
+        return *m_unrepairedResult;
     for (std::size_t i = m_testedCount; i < out.causes.size(); ++i)
         out.causes[i].repair.reset(); // An untested repair is not offered.
     if (m_baseline) {
         out.report.deliveries = m_baseline->deliveries;
         if (out.report.runsDone > 0 && !out.report.rows.empty())
-            addBaselineLosses(m_baseline->losses, *drill.scenario(), out);
+            addBaselineLosses(m_baseline->losses, *drill->scenario(), out);
+    }
+    if (m_unrepairedResult) {
+        out.report.headline = m_unrepairedResult->report.headline;
+        out.report.findings.front().story.push_back(
+            {.text = I18n::tr("The recording shows the copy in which this fault is repaired.")});
     }
     auto& notTried = out.report.notTested;
     if (m_options.promises.empty() && !isSelfMonitoringKnown(input.source.deployment))
@@ -279,7 +319,7 @@ DeploymentDrill::~DeploymentDrill() = default;
 bool DeploymentDrill::advance()
 {
     m_state->surveyBaseline();
-    if (!m_state->report && !m_state->drill.advance())
+    if (!m_state->report && !m_state->drill->advance())
         return false;
     return m_state->advanceAnalysis(&lab::drill::Drill::advance);
 }
@@ -287,13 +327,13 @@ bool DeploymentDrill::advance()
 void DeploymentDrill::finish(const std::function<void()>& progress, const std::function<bool()>& isCancelled)
 {
     m_state->surveyBaseline();
-    if (!m_state->report)
-        m_state->drill.finish(progress, isCancelled);
     const auto runDrill = [&](lab::drill::Drill& repairDrill) {
         repairDrill.finish({}, isCancelled);
         return true;
     };
     for (;;) {
+        if (!m_state->report)
+            m_state->drill->finish(progress, isCancelled);
         m_state->isFinished = m_state->isFinished || (isCancelled && isCancelled());
         if (m_state->advanceAnalysis(runDrill))
             return;
@@ -302,11 +342,15 @@ void DeploymentDrill::finish(const std::function<void()>& progress, const std::f
     }
 }
 
-std::size_t DeploymentDrill::runCount() const { return m_state->drill.runs(); }
-std::size_t DeploymentDrill::completedRunCount() const { return m_state->drill.runsDone(); }
+std::size_t DeploymentDrill::runCount() const { return m_state->drill->runs(); }
+std::size_t DeploymentDrill::completedRunCount() const { return m_state->drill->runsDone(); }
 bool DeploymentDrill::isAnalyzing() const { return m_state->report && !m_state->isFinished; }
 DeploymentDrillResult DeploymentDrill::result() const { return m_state->result(); }
-std::shared_ptr<const lab::drill::Scenario> DeploymentDrill::scenario() const { return m_state->drill.scenario(); }
+std::shared_ptr<const lab::drill::Scenario> DeploymentDrill::scenario() const
+{
+    auto current = m_state->drill->scenario();
+    return current ? current : m_state->unrepairedScenario;
+}
 const DrillInput& DeploymentDrill::input() const { return m_state->input; }
 
 } // namespace halab::deploy

@@ -1,7 +1,7 @@
 #include "analysis/causes/drill_input.h"
 
 #include "analysis/causes/missing_parts.h"
-#include "analysis/causes/rejected_keys.h"
+#include "analysis/causes/rejected_settings.h"
 #include "analysis/causes/write_loops.h"
 #include "analysis/selection/selection.h"
 #include "base/edit/text_edit.h"
@@ -182,7 +182,7 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
     Deployment copy = deployment;
     supplyPlaceholderValues(copy, caveats);
-    for (Gap& gap : removeRejectedKeys(copy, caveats))
+    for (Gap& gap : removeRejectedSettings(copy, caveats))
         deployment.gaps.push_back(std::move(gap));
     removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);

@@ -1,0 +1,20 @@
+#pragma once
+
+// Lets a drill go on despite an unknown or repeated key, an invalid rule or a rejected flag. The server would not
+// start, which reviewBaseline() reports as a finding. The failures are tried without that setting.
+
+#include "deploy/deployment.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// The Gap::key values of the gaps that removeRejectedSettings() returns, and the keywords of their findings.
+inline constexpr char rejectedKeyGap[] = "key-refused", rejectedRuleGap[] = "file-refused";
+
+/// Removes such keys and rules from each server that starts without them, and says so in `caveats`. Returns a gap with
+/// the server's error for each. Also removes an external URL that the lint rule flag-refused reports.
+std::vector<Gap> removeRejectedSettings(Deployment& deployment, std::vector<std::string>& caveats);
+
+} // namespace halab::deploy
