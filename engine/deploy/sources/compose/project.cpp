@@ -107,7 +107,9 @@ std::vector<std::string> mainFiles(
         }
     }
     if (std::ranges::any_of(defaultFileNames, addIfPresent))
-        std::ranges::any_of(overrideNames, addIfPresent);
+        for (const auto& overrideName : overrideNames)
+            if (addIfPresent(overrideName))
+                break;
     return out;
 }
 
