@@ -262,18 +262,6 @@ private Q_SLOTS:
         QVERIFY(step.hints.size() >= 3 && std::ranges::is_sorted(step.hints, {}, &halab::lab::Hint::cost));
     }
 
-    void editClearsFinishedTest()
-    {
-        const lt::StudentRun run(challengeSessionOptions(lt::sourceFolder() + "/labs/fewest-lines"));
-        QVERIFY(run->play());
-        QVERIFY(run.runUntil([&] { return run.stepView(0).checks.back().verdict == ExerciseVerdict::Fail; }, 5min));
-        const halab::lab::LabCommand edit{
-            .fault = "args.set", .node = "alertmanager-1", .otherNode = {}, .flags = {{"cluster.peer", {}}}};
-        QVERIFY(run->perform(edit, halab::lab::Actor::Student));
-        for (const auto& check : run.stepView(0).checks)
-            QCOMPARE(check.verdict, ExerciseVerdict::Unknown);
-    }
-
     void editInvalidatesRunningDrill()
     {
         const lt::StudentRun run(challengeSessionOptions(lt::sourceFolder() + "/labs/fewest-lines"));

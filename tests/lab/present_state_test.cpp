@@ -45,7 +45,7 @@ private Q_SLOTS:
                               "alertmanager-2}, {wait: 30s}";
         QTest::newRow("an edit after the test of a challenge")
             << "fewest-lines/goal/loaded"
-            << "{play: {}}, {wait: 2s}, {args.set: {node: alertmanager-1, args: {log.level: debug}}}, {wait: 1s}"
+            << "{play: {}}, {wait: 2m}, {args.set: {node: alertmanager-1, args: {log.level: debug}}}, {wait: 1s}"
             << "unknown";
         QTest::newRow("a failed drill") << "rolling-upgrade/upgrade-1/survives" << delay.arg("24h") << "fail";
         QTest::newRow("a drill after the next edit")

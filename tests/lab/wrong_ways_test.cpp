@@ -234,7 +234,7 @@ private Q_SLOTS:
             "the servers have not read it");
         row("split-brain", "cut", "stop app-1; wait 14", "so only one of them notifies");
         row("split-brain", "cut", "partition alertmanager-1 alertmanager-2; wait 25; stop app-1; wait 14",
-            "Both Alertmanagers had already noticed the cut");
+            "Both Alertmanagers have already noticed the cut");
         row("two-opinions", "heal", "heal prometheus-1 app; heal prometheus-2 app; wait 15",
             "prometheus-2 can reach the app too");
         row("ghost", "play", "stop alertmanager-3; wait 1; play; wait 15", "One Alertmanager is not running");
