@@ -3,7 +3,6 @@
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "common/closest_word.h"
-#include "common/command_line.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "host/world.h"
@@ -115,7 +114,7 @@ int testRules(const Arguments& arguments)
                                         {"notifications", "unit tests of routes and notifications"}}
                                   : std::vector<Flags::Offer>{};
     });
-    if (const auto status = parseCommandLine(flags, arguments); !status)
+    if (const auto status = flags.parse(arguments); !status) // Its errors must match those of promtool.
         return reportUsageError(status.error().message);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
