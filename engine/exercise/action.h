@@ -6,10 +6,13 @@
 #include "exercise/lab_command.h"
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 namespace halab::lab {
+
+struct ScriptedTrial;
 
 /// What a drill of the lab's nodes tries, in the words of drill.
 struct DrillWish {
@@ -20,6 +23,7 @@ struct DrillWish {
     };
     std::vector<std::string> failures, promises;
     std::vector<Trial> trials = {}; ///< If not empty, these are tried instead of `failures`.
+    std::vector<std::shared_ptr<const ScriptedTrial>> scriptedTrials = {}; ///< These run after the others.
     std::vector<std::string> omittedNodes = {}; ///< Nodes that do not run in the copy.
     bool startsAllNodes = false; ///< If true, the copy also runs nodes that have `start: false`.
 };
