@@ -50,6 +50,22 @@ private Q_SLOTS:
         QVERIFY(halab::test::waitFor([] { return findShown<halab::app::RecordingPage>() != nullptr; }));
     }
 
+    void replaysScriptedTrial()
+    {
+        halab::test::ScriptPlayer player;
+        const auto shown = playAll(player,
+            {"open safe-drain",
+                "do {config.set: {node: kubernetes, file: /manifests/budget.yaml, path: spec.selector.matchLabels.app, "
+                "value: prometheus}}",
+                "do {config.set: {node: kubernetes, file: /manifests/prometheus.yaml, path: "
+                "spec.template.spec.containers.0.readinessProbe.initialDelaySeconds, value: 14}}",
+                "do {reload: kubernetes}", "wait 35", "click play", "wait 45", "pictures scripted-trials"});
+        QVERIFY2(shown.contains("Failed trials: 1 of 2"), qPrintable(shown));
+        findShown<QAbstractButton>("watchTrial:0")->click();
+        QVERIFY(halab::test::waitFor([] { return findShown<halab::app::RecordingPage>() != nullptr; }));
+        (void)player.play("pictures scripted-trial-replay");
+    }
+
     void highlightsHintOnceItIsDue()
     {
         halab::test::ScriptPlayer player;

@@ -227,6 +227,15 @@ private Q_SLOTS:
         addRow("[{restart: hook}]", "[{play: {}}]", "belongs into the “solve”");
         addRow("[{restart: hook}]", "[{drill: {failures: flood, promises: once}}]", "does not know “flood”");
         addRow("[{restart: hook}]", "[{drill: {failures: kill, promises: safe}}]", "does not know “safe”");
+        addRow("[{restart: hook}]", "[{drill: {trials: [{title: T, do: [{kill: hook}]}]}}]", "anchor");
+        addRow("[{restart: hook}]",
+            "[{drill: {trials: [{title: T, do: [{kill: nobody}], anchor: {kind: fault}, checks: [{id: a, event: {kind: "
+            "fault}}]}]}}]",
+            "no node “nobody”");
+        addRow("[{restart: hook}]",
+            "[{drill: {trials: [{title: T, do: [{play: {}}], anchor: {kind: fault}, checks: [{id: a, event: {kind: "
+            "fault}}]}]}}]",
+            "a trial cannot contain");
         addRow("node: {name: goal, state: stopped}", "drill: failed", "write “drill: passed”");
     }
 

@@ -52,10 +52,10 @@ void LabDrill::watchTrial(int step, int trial)
     connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
     connect(m_trialRecorder, &AsyncDrillRunner::recorded, this, [this, run](const QByteArray& recording) {
         if (m_pages.isInLab())
-            openFindingRecording(recording, run, std::nullopt);
+            openFindingRecording(recording, run.finding, std::nullopt);
     });
     Q_EMIT m_controller.notice(tr("The trial is being recorded. It opens in a few seconds."));
-    m_trialRecorder->record(trials->scenario, run);
+    m_trialRecorder->record([run] { return lab::drill::beginRecording(run); });
 }
 
 DrillPage* LabDrill::page()

@@ -4,6 +4,7 @@
 #include "drill/run_simulator.h"
 #include "drill/scheduled_actions.h"
 #include "lab/recording/recording.h"
+#include "lab/runner/drill_action_runner.h"
 #include "lab/session.h"
 
 #include <algorithm>
@@ -27,6 +28,20 @@ public:
         m_lab.files = generateLabFiles(
             {.title = title, .timingsYaml = {}, .notes = scenario.assumptions, .site = scenario.cluster.site},
             scenario.cluster.nodes);
+    }
+
+    /// Replays the scripted trial of `trialLab`, which comes from makeTrialExercise().
+    DrillReplay(const Exercise& trialLab, const DrillRun& run, const std::string& title)
+        : m_script(trialLab.steps.front().solve)
+        , m_runDuration(run.end)
+    {
+        Action waitUntilReady;
+        waitUntilReady.duration = run.failureStart;
+        m_script.insert(m_script.begin(), waitUntilReady);
+        m_lab.id = labIdFromTitle(title);
+        m_lab.seed = trialLab.seed;
+        m_lab.files =
+            generateLabFiles({.title = title, .timingsYaml = {}, .notes = {}, .site = trialLab.site}, trialLab.nodes);
     }
 
     /// Simulates the next time slice of the drill run that is being recorded. Returns std::nullopt if more calls are
@@ -54,11 +69,12 @@ private:
     {
         auto exercise = exerciseOf(m_lab);
         HALAB_TRY(exercise);
+        exercise->forks.emplace_back().actions = m_script;
         auto session = Session::open(
             {.runtime = "simulated", .seed = m_lab.seed, .headless = true, .records = true}, std::move(*exercise));
         HALAB_TRY(session);
         m_session = std::move(*session);
-        return {};
+        return m_script.empty() ? Status() : m_session->tryFork(0);
     }
 
     void perform(const ScheduledAction& action)
@@ -75,6 +91,7 @@ private:
     }
 
     std::vector<ScheduledAction> m_actions;
+    std::vector<Action> m_script;
     std::size_t m_nextAction = 0;
     Duration m_runDuration;
     RecordedLab m_lab;
@@ -124,6 +141,14 @@ private:
 RecordingSteps beginRecording(const Scenario& scenario, const DrillFinding& finding)
 {
     return [replay = std::make_shared<FindingReplay>(scenario, finding)] { return replay->advance(); };
+}
+
+RecordingSteps beginRecording(const TrialReplay& trial)
+{
+    if (trial.scenario)
+        return beginRecording(*trial.scenario, trial.finding);
+    const auto replay = std::make_shared<DrillReplay>(*trial.scriptedLab, trial.finding.run, trial.finding.headline);
+    return [replay] { return replay->advance(); };
 }
 
 Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title)

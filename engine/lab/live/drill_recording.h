@@ -11,6 +11,10 @@
 #include <optional>
 #include <string>
 
+namespace halab::lab {
+struct TrialReplay;
+}
+
 namespace halab::lab::drill {
 
 /// Builds a recording incrementally. Each call works for some tens of milliseconds. Returns std::nullopt while work
@@ -19,6 +23,8 @@ using RecordingSteps = std::function<std::optional<Result<std::string>>()>;
 /// Returns a function that replays and records the run of `finding` step by step. Leaves out the other test alerts,
 /// unless that changes the notifications about the finding's alert.
 RecordingSteps beginRecording(const Scenario& scenario, const DrillFinding& finding);
+/// Returns such a function for a trial that has judged a repair step.
+RecordingSteps beginRecording(const TrialReplay& trial);
 
 /// Replays and records `run` in one blocking call. Returns the content of the recording file.
 Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title);

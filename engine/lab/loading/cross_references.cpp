@@ -4,6 +4,7 @@
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
+#include "exercise/scripted_trial.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
 
@@ -92,8 +93,28 @@ void faultTarget(const LabCommand& command, const yaml::Node& where, const Exerc
             reading.complain(where, fits.error().message);
 }
 
+void action(const Action& action, const yaml::Node& where, const Exercise& exercise, Reading& reading);
+
+/// Validates the nodes and machines that the scripted trials of `drill` refer to.
+void validateScriptedTrials(const DrillWish& drill, const yaml::Node& where, const Exercise& exercise, Reading& reading)
+{
+    for (const auto& trial : drill.scriptedTrials) {
+        const Step& step = trial->step;
+        if (step.anchor && !step.anchor->node.empty())
+            reference(step.anchor->node, where, exercise, reading);
+        for (const auto& one : step.solve)
+            action(one, where, exercise, reading);
+        for (const auto& check : step.checks) {
+            predicate(check.predicate, where, exercise, reading);
+            for (const auto& entry : check.feedback)
+                predicate(entry.when, where, exercise, reading);
+        }
+    }
+}
+
 void action(const Action& action, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
+    validateScriptedTrials(action.drill, where, exercise, reading);
     condition(action, where, reading);
     faultTarget(action.command, where, exercise, reading);
     for (const auto& name : action.nodes)
@@ -260,6 +281,8 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             if (!checkIds.insert(check.id).second)
                 reading.complain(place, "two checks are called “" + check.id + "”");
             points += check.points;
+            if (const auto* drill = check.predicate ? check.predicate->requiredDrill() : nullptr)
+                validateScriptedTrials(*drill, place, exercise, reading);
             predicate(check.predicate, place, exercise, reading);
             for (const auto& entry : check.feedback) {
                 if (entry.when)

@@ -60,6 +60,7 @@ void Autopilot::updateDrills()
     const auto* request = m_drillSolver.isBusy() || m_resumer.isBusy() ? nullptr : m_runner.pendingDrill();
     if (!request)
         return;
+    m_trialsByStep.erase(m_runner.currentStep()); // they do not belong to the rows of the new drill
     Action action;
     action.kind = Action::Kind::Drill;
     action.drill = *request;

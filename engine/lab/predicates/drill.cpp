@@ -7,7 +7,7 @@
 #include "base/i18n.h"
 #include "drill/failure.h"
 #include "drill/promise.h"
-#include "exercise/exercise.h"
+#include "exercise/scripted_trial.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/evidence.h"
@@ -22,6 +22,34 @@ namespace halab::lab {
 
 namespace {
 
+std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, Reading& reading)
+{
+    auto out = std::make_shared<ScriptedTrial>();
+    Step& step = out->step;
+    step.id = "trial";
+    step.kind = "do";
+    MapReader fields(node, "a trial", reading);
+    fields.required("title");
+    fields.text("title", step.title);
+    fields.duration("replay", out->walReplay);
+    if (const auto* list = fields.required("do"))
+        loading::actions(*list, step.solve, reading);
+    if (const auto* anchor = fields.required("anchor"))
+        loading::eventPattern(*anchor, step.anchor.emplace(), reading);
+    if (const auto* list = fields.required("checks"))
+        loading::checks(*list, "a check", step.checks, reading);
+    fields.finish();
+    const auto needsGuide = [](const Action& action) {
+        using enum Action::Kind;
+        return action.kind == Drill || action.kind == Play || action.kind == Answer || action.kind == UiOpen ||
+            action.kind == RunUntil;
+    };
+    const auto needsDrill = [](const Check& check) { return check.predicate && check.predicate->requiredDrill(); };
+    if (std::ranges::any_of(step.solve, needsGuide) || std::ranges::any_of(step.checks, needsDrill))
+        reading.complain(node, "a trial cannot contain “drill”, “play”, “answer”, “ui.open” or “run_until”");
+    return out;
+}
+
 void readDrillTrials(const yaml::Node& list, DrillWish& out, Reading& reading)
 {
     using enum drill::DrillFailure::Kind;
@@ -29,6 +57,10 @@ void readDrillTrials(const yaml::Node& list, DrillWish& out, Reading& reading)
     if (list.items.empty() || list.items.size() > trialsMax)
         return reading.complain(list, "“trials” must be a list of 1 to " + std::to_string(trialsMax) + " failures");
     for (const auto& item : list.items) {
+        if (item.find("do") || item.find("title")) {
+            out.scriptedTrials.push_back(readScriptedTrial(item, reading));
+            continue;
+        }
         auto& [keyword, targets] = out.trials.emplace_back();
         keyword = item.members.size() == 1 ? item.members.front().key.scalar : std::string();
         MapReader(item, "a trial", reading).strings(keyword, targets);
@@ -134,7 +166,8 @@ void loading::drillAction(const yaml::Node& node, Action& out, Reading& reading)
         readDrillTrials(*trials, out.drill, reading);
     else
         read("failures", out.drill.failures, drill::parseFailureKind, "kill, stop and machine-off");
-    read("promises", out.drill.promises, drill::parsePromise, "notified, in-time and once");
+    if (out.drill.scriptedTrials.empty() || !out.drill.trials.empty())
+        read("promises", out.drill.promises, drill::parsePromise, "notified, in-time and once");
     fields.finish();
 }
 

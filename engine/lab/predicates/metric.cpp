@@ -22,7 +22,9 @@ public:
         readNodes(fields);
         fields.required("name");
         fields.string("name", m_selector);
-        m_comparison.read(fields);
+        fields.boolean("absent", m_mustBeAbsent);
+        if (!m_mustBeAbsent)
+            m_comparison.read(fields);
         fields.finish();
     }
 
@@ -31,6 +33,8 @@ private:
     {
         const auto* response = freshResponse(node, "/metrics", scope, evidence);
         const auto sum = response ? cachedSum(*response) : std::nullopt;
+        if (response && m_mustBeAbsent)
+            return sum ? PredicateResult::no() : PredicateResult::yes(response->requestedAt);
         if (!sum)
             return PredicateResult::unknown();
         return m_comparison.holds(*sum) ? PredicateResult::yes(response->requestedAt) : PredicateResult::no();
@@ -68,6 +72,7 @@ private:
 
     std::string m_selector;
     NumericComparison m_comparison;
+    bool m_mustBeAbsent = false;
 };
 
 } // namespace

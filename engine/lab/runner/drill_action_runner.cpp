@@ -63,11 +63,10 @@ std::vector<NodeSpec> withOriginalIntervals(std::vector<NodeSpec> nodes)
 }
 
 /// Returns the cluster to drill. Gossip and probe intervals below one second return to their defaults, to save time.
-drill::DrillCluster makeDrillCopy(const Exercise& exercise, const DrillWish& request)
+drill::DrillCluster makeDrillCopy(const Exercise& exercise)
 {
     drill::DrillCluster out{.nodes = withOriginalIntervals(exercise.nodes), .site = exercise.site};
     for (NodeSpec& node : out.nodes) {
-        node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
         std::erase_if(node.arguments, [](const std::string& flag) {
             constexpr Duration intervalMin = std::chrono::seconds{1};
             return (flag.starts_with("--cluster.gossip-interval=") || flag.starts_with("--cluster.probe-")) &&
@@ -123,14 +122,35 @@ drill::DrillFinding describeTrialRun(const drill::Scenario& scenario, const dril
         .alertIndex = finding ? finding->alertIndex : static_cast<std::size_t>(due - scenario.alerts.begin())};
 }
 
+/// Describes the run of a scripted trial for a replay.
+drill::DrillFinding describeScriptedRun(const std::string& title, const ScriptedTrialResult& result)
+{
+    const bool hasFailed = !result.finding.empty();
+    const Duration end = result.end + std::chrono::seconds{5};
+    return {.run = {.failures = {}, .failureStart = result.actionsStart, .failureEnd = end, .end = end},
+        .headline = title,
+        .story = {{.at = {}, .text = title},
+            {.at = result.end - result.actionsStart,
+                .text = hasFailed ? result.finding : I18n::tr("This trial passed."),
+                .isViolation = hasFailed}},
+        .storyStart = result.actionsStart,
+        .violationAt = result.end};
+}
+
 } // namespace
 
 DrillActionRunner::DrillActionRunner(
     const Exercise& exercise, const DrillWish& request, Host& host, std::function<void()> done)
-    : m_drill(makeDrillCopy(exercise, request), drillOptionsOf(request))
-    , m_host(host)
+    : m_host(host)
     , m_onDone(std::move(done))
 {
+    Exercise copy = exercise;
+    for (NodeSpec& node : copy.nodes)
+        node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
+    if (request.scriptedTrials.empty() || !request.trials.empty())
+        m_drill = std::make_unique<drill::Drill>(makeDrillCopy(copy), drillOptionsOf(request));
+    for (const auto& trial : request.scriptedTrials)
+        m_scriptedLabs.push_back(std::make_shared<const Exercise>(makeTrialExercise(copy, *trial)));
     m_host.trace().record(kind::drillStarted, {});
     scheduleAdvance();
 }
@@ -142,38 +162,78 @@ void DrillActionRunner::scheduleAdvance()
 
 void DrillActionRunner::advance()
 {
-    const bool isOver = m_drill.advance();
-    const auto runs = static_cast<std::int64_t>(m_drill.runsDone());
-    if (!isOver) {
-        if (std::exchange(m_reportedRuns, m_drill.runsDone()) != m_drill.runsDone())
-            m_host.trace().record(
-                kind::drillProgress, {{"done", runs}, {"all", static_cast<std::int64_t>(m_drill.runs())}});
-        return scheduleAdvance();
-    }
-    auto report = m_drill.report();
-    DrillTrials trials{.scenario = m_drill.scenario(), .runs = {}};
-    int failedCount = 0;
+    const auto runsBefore = m_runsDone;
+    if (m_drill)
+        advanceFailureDrill();
+    else
+        advanceScriptedTrial();
+    if (!m_drill && m_scriptedLabs.empty())
+        return finish();
+    const auto runCount = (m_drill ? m_drill->runs() : m_runsDone) + m_scriptedLabs.size();
+    if (m_runsDone != runsBefore)
+        m_host.trace().record(kind::drillProgress,
+            {{"done", static_cast<std::int64_t>(m_runsDone)}, {"all", static_cast<std::int64_t>(runCount)}});
+    scheduleAdvance();
+}
+
+void DrillActionRunner::advanceFailureDrill()
+{
+    const bool isOver = m_drill->advance();
+    m_runsDone = m_drill->runsDone();
+    if (!isOver)
+        return;
+    auto report = m_drill->report();
+    const auto scenario = m_drill->scenario();
     for (auto& row : report.rows) {
         if (row.failures.empty())
             row.title = I18n::tr("Without any failure");
-        const auto* finding = findBrokenPromise(report, row);
-        Fields trial{{"title", row.title}};
         const auto verdict = describeBrokenPromises(report, row);
-        if (finding) {
-            trial.emplace_back("finding", verdict);
-            ++failedCount;
-        }
-        m_host.trace().record(kind::drillTrial, std::move(trial));
-        trials.runs.push_back(describeTrialRun(*trials.scenario, row, finding, verdict));
+        addTrial(row.title, verdict,
+            {.finding = describeTrialRun(*scenario, row, findBrokenPromise(report, row), verdict),
+                .scenario = scenario});
     }
-    Fields fields{{"runs", runs}};
     if (report.outcome != drill::DrillReport::Outcome::NothingFound)
+        m_drillProblem = report.headline;
+    m_drill.reset();
+}
+
+void DrillActionRunner::advanceScriptedTrial()
+{
+    const auto copy = m_scriptedLabs.front();
+    if (!m_scriptedRun)
+        m_scriptedRun = std::make_unique<ScriptedTrialRun>(*copy);
+    const auto result = m_scriptedRun->advance();
+    if (!result)
+        return;
+    const auto& title = copy->shown(copy->steps.front().title);
+    addTrial(title, result->finding, {.finding = describeScriptedRun(title, *result), .scriptedLab = copy});
+    ++m_runsDone;
+    m_scriptedRun.reset();
+    m_scriptedLabs.pop_front();
+}
+
+void DrillActionRunner::addTrial(const std::string& title, const std::string& finding, TrialReplay replay)
+{
+    Fields fields{{"title", title}};
+    if (!finding.empty()) {
+        fields.emplace_back("finding", finding);
+        ++m_failedCount;
+    }
+    m_host.trace().record(kind::drillTrial, std::move(fields));
+    m_replays.push_back(std::move(replay));
+}
+
+void DrillActionRunner::finish()
+{
+    Fields fields{{"runs", static_cast<std::int64_t>(m_runsDone)}};
+    if (m_failedCount > 0)
         fields.emplace_back("findings",
-            failedCount == 0 ? report.headline
-                             : formatText(I18n::tr("Failed trials: %1 of %2."),
-                                   {std::to_string(failedCount), std::to_string(report.rows.size())}));
-    trials.ended = m_host.trace().record(kind::drillEnded, std::move(fields));
-    m_trials = std::make_shared<const DrillTrials>(std::move(trials));
+            formatText(I18n::tr("Failed trials: %1 of %2."),
+                {std::to_string(m_failedCount), std::to_string(m_replays.size())}));
+    else if (!m_drillProblem.empty())
+        fields.emplace_back("findings", m_drillProblem);
+    const auto ended = m_host.trace().record(kind::drillEnded, std::move(fields));
+    m_trials = std::make_shared<const DrillTrials>(DrillTrials{.ended = ended, .runs = std::move(m_replays)});
     m_onDone();
 }
 

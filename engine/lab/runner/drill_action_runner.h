@@ -6,16 +6,24 @@
 #include "drill/drill.h"
 #include "exercise/exercise.h"
 #include "host/host.h"
+#include "lab/runner/scripted_trial_run.h"
 
+#include <deque>
 #include <functional>
 
 namespace halab::lab {
 
+/// What is needed to replay one trial. Exactly one of `scenario` and `scriptedLab` is set.
+struct TrialReplay {
+    drill::DrillFinding finding; ///< For a passed trial, it only describes the run.
+    std::shared_ptr<const drill::Scenario> scenario = {};
+    std::shared_ptr<const Exercise> scriptedLab = {}; ///< See makeTrialExercise().
+};
+
 /// The runs of a finished drill, which the student can watch.
 struct DrillTrials {
     EventId ended = 0; ///< The event that ended the drill.
-    std::shared_ptr<const drill::Scenario> scenario;
-    std::vector<drill::DrillFinding> runs; ///< One for each trial. For a passed trial, it only describes the run.
+    std::vector<TrialReplay> runs;
 };
 
 class DrillActionRunner {
@@ -29,11 +37,19 @@ public:
 private:
     void scheduleAdvance();
     void advance();
+    void advanceFailureDrill();
+    void advanceScriptedTrial();
+    void addTrial(const std::string& title, const std::string& finding, TrialReplay replay);
+    void finish();
 
-    drill::Drill m_drill;
+    std::unique_ptr<drill::Drill> m_drill; ///< nullptr once it has ended, or if all trials are scripted.
+    std::deque<std::shared_ptr<const Exercise>> m_scriptedLabs; ///< The scripted trials that have not ended.
+    std::unique_ptr<ScriptedTrialRun> m_scriptedRun; ///< The run of the first of them.
+    std::vector<TrialReplay> m_replays;
+    std::size_t m_runsDone = 0, m_failedCount = 0;
+    std::string m_drillProblem; ///< The headline of the drill's report, unless it found nothing.
     Host& m_host;
     std::function<void()> m_onDone;
-    std::size_t m_reportedRuns = 0; ///< The number of drill runs that were complete when progress was last reported.
     std::shared_ptr<const DrillTrials> m_trials;
     Timer m_timer;
 };

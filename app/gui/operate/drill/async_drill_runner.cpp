@@ -4,7 +4,6 @@
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/widgets/display_text.h"
-#include "lab/live/drill_recording.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -89,16 +88,15 @@ void AsyncDrillRunner::start(const deploy::DrillInput& input, const lab::drill::
     });
 }
 
-void AsyncDrillRunner::record(
-    const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding)
+void AsyncDrillRunner::record(const std::function<lab::drill::RecordingSteps()>& begin)
 {
     const auto steps = std::make_shared<lab::drill::RecordingSteps>();
-    runAsyncInSteps([this, scenario, finding, steps, token = renewToken(m_recordingToken)] {
+    runAsyncInSteps([this, begin, steps, token = renewToken(m_recordingToken)] {
         auto& step = *steps;
         if (!token->isActive)
             return false;
         if (!step) // a simulated world must be created on the thread that uses it
-            step = beginRecording(*scenario, finding);
+            step = begin();
         std::optional<Result<std::string>> bytes;
         if (!runTimeSlice([&] { return (bytes = step()).has_value(); }))
             return true;

@@ -4,6 +4,7 @@
 // on the GUI thread.
 
 #include "analysis/causes/deployment_drill.h"
+#include "lab/live/drill_recording.h"
 
 #include <QObject>
 
@@ -36,9 +37,9 @@ public:
     void start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options);
     /// Stops the drill early. A final update with the partial results still follows.
     void stop();
-    /// Records the simulated run of `finding` in the background, then emits recorded() or recordingFailed(). A later
+    /// Records the run that `begin` starts in the background, then emits recorded() or recordingFailed(). A later
     /// call cancels an unfinished recording, which then emits no signal.
-    void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding);
+    void record(const std::function<lab::drill::RecordingSteps()>& begin);
     /// Cancels the running drill and any unfinished record() call. No more signals are emitted for either.
     void cancel();
 

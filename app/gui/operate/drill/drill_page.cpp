@@ -179,7 +179,9 @@ void DrillPage::recordSelectedFinding()
         return;
     m_findingBeingRecorded = m_lastUpdate.result.report.findings[*index];
     m_watchButton->setText(tr("Recording…"));
-    m_runner->record(m_lastUpdate.scenario, *m_findingBeingRecorded);
+    m_runner->record([scenario = m_lastUpdate.scenario, finding = *m_findingBeingRecorded] {
+        return beginRecording(*scenario, finding);
+    });
 }
 
 void DrillPage::resetRecordingState()

@@ -1,0 +1,77 @@
+#include "lab/runner/scripted_trial_run.h"
+
+#include "base/i18n.h"
+#include "lab/runner/runner.h"
+
+namespace halab::lab {
+
+namespace {
+
+constexpr Duration trialTimeSlice = std::chrono::seconds{3};
+constexpr std::chrono::minutes trialStartupMax{5}, trialTimeMax{30};
+
+} // namespace
+
+Exercise makeTrialExercise(const Exercise& exercise, const ScriptedTrial& trial)
+{
+    Exercise out = exercise;
+    out.runtimes = {"simulated"};
+    out.steps = {trial.step};
+    out.setup.clear(); // it would plant the repaired fault again
+    out.invariants.clear();
+    out.narration.clear();
+    for (NodeSpec& node : out.nodes)
+        if (node.kind == NodeKind::Prometheus && trial.walReplay > Duration::zero())
+            node.replay = trial.walReplay;
+    return out;
+}
+
+ScriptedTrialRun::ScriptedTrialRun(const Exercise& exercise)
+    : m_session(Session::open({.runtime = "simulated", .headless = true, .solveCounts = true}, exercise))
+{
+}
+
+std::string ScriptedTrialRun::describeFailedCheck() const
+{
+    const auto guide = (*m_session)->runner().view();
+    for (const auto& check : guide.steps.front().checks)
+        if (check.verdict == ExerciseVerdict::Fail && !check.text.empty())
+            return check.text;
+    return I18n::tr("This trial failed.");
+}
+
+std::optional<ScriptedTrialResult> ScriptedTrialRun::advance()
+{
+    if (!m_session)
+        return ScriptedTrialResult{.finding = m_session.error().message};
+    Session& session = **m_session;
+    const Runner& runner = session.runner();
+    const auto canStartActions = [&] { return !m_actionsStart && runner.step() != nullptr; };
+    session.world().runUntil(
+        [&] { return canStartActions() || runner.hasFailed() || runner.isFinished(); }, trialTimeSlice);
+    const Duration now = session.world().now() - session.startedAt();
+    const auto endWith = [&](std::string finding) {
+        return ScriptedTrialResult{
+            .finding = std::move(finding), .actionsStart = m_actionsStart.value_or(Duration::zero()), .end = now};
+    };
+    if (runner.hasFailed())
+        return endWith(describeFailedCheck());
+    if (runner.isFinished())
+        return endWith({});
+    if (canStartActions()) {
+        m_actionsStart = now;
+        if (const auto started = session.solveStep(); !started)
+            return endWith(started.error().message);
+    }
+    if (!session.solveError().empty())
+        return endWith(session.solveError());
+    if (!m_actionsStart && now > trialStartupMax)
+        return endWith(formatText(I18n::tr("The copy of your cluster was not ready after %1 minutes."),
+            {std::to_string(trialStartupMax.count())}));
+    if (now > trialTimeMax)
+        return endWith(
+            formatText(I18n::tr("This trial had no result after %1 minutes."), {std::to_string(trialTimeMax.count())}));
+    return std::nullopt;
+}
+
+} // namespace halab::lab
