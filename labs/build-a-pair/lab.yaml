@@ -196,8 +196,8 @@ steps:
         drill: {failures: [kill, machine-off], promises: [notified, once, truthful, noticed]}
         pass: Each alert arrived once, and another alert reported each failure.
     hints:
-      - {after: 3m, say: "Start with the Alertmanagers. Which address and port does each one need to reach the other?"}
-      - {after: 6m, say: "Then look at the Prometheus servers. Which Alertmanagers do they send alerts to? And which label makes two different alerts out of one?"}
+      - {after: 3m, say: "Each finding of the linter names a node and a place. For the Alertmanagers, ask which address and port each one needs to reach the other."}
+      - {after: 6m, say: "Which Alertmanagers do the Prometheus servers send alerts to? And which label makes two different alerts out of one?"}
       - {after: 9m, say: "Both Alertmanagers need `--cluster.peer`. Both Prometheus servers need both addresses under `alerting`, and `alert_relabel_configs` with `action: labeldrop`. They also need a job that scrapes all four programs, and an alert on its `up`."}
 
   - id: trial

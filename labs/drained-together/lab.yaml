@@ -175,6 +175,23 @@ steps:
             say: Kubernetes may still put both pods on one machine. You need a required rule whose labelSelector matches the labels of the pods.
           # [sets] An update waits until a pod is running and ready before it takes the next.
           - say: Kubernetes replaces the pods one by one, and waits until each is ready.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: worker-b loses power after an upgrade of worker-a
+              do:
+                - machine.upgrade: worker-a
+                - wait: 30s
+                - machine.off: worker-b
+              anchor: {kind: fault, match: {fault: machine.off}}
+              checks:
+                - id: serving
+                  not: {newest: {kind: statefulset.status, is: {serving: 0}}}
+                  always: {for: 5s}
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+        pass: The pod on worker-a kept answering.
     hints:
       - {after: 60s, say: "A preferred rule is only a wish. During the first drain, worker-b was the only open machine."}
       - {after: 120s, cost: 5, say: "Replace `preferred` with `required`. Delete the line with `podAffinityTerm`. Then delete `weight: 100`, but keep its dash."}
@@ -282,6 +299,38 @@ steps:
           - when: {any: [{newest: {kind: machine.cordoned, not_followed_by: machine.uncordoned}}, {not: {newest: *whole}}]}
             say: Wait until both machines are upgraded and both pods are ready.
           - say: Press “Upgrade both machines” to test your budget.
+      - id: lasting
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: An upgrade when the replay takes a minute
+              replay: 1m
+              do:
+                - machine.upgrade: worker-a
+                - machine.upgrade: worker-b
+              anchor: {kind: machine.cordoned, match: {machine: worker-a}}
+              checks:
+                - id: serving
+                  not: {newest: {kind: statefulset.status, is: {serving: 0}}}
+                  always: {for: 100s}
+                  fail: [{say: "No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown."}]
+                - id: done
+                  event: {kind: machine.uncordoned, match: {machine: worker-b}}
+                  eventually: {within: 3m}
+                  fail: [{say: "The upgrade did not end. The probes have to give the replay enough time."}]
+            - title: worker-b loses power after an upgrade of worker-a
+              do:
+                - machine.upgrade: worker-a
+                - wait: 30s
+                - machine.off: worker-b
+              anchor: {kind: fault, match: {fault: machine.off}}
+              checks:
+                - id: serving
+                  not: {newest: {kind: statefulset.status, is: {serving: 0}}}
+                  always: {for: 5s}
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+        pass: One Prometheus answered throughout both trials.
     hints:
       - {after: 60s, say: "The budget has two mistakes. Which pods does it select, and how many of them does it keep?"}
       - {after: 120s, cost: 5, say: "Select `app: prometheus`, and set `minAvailable: 1`."}

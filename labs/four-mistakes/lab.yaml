@@ -331,6 +331,7 @@ steps:
         all:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
+          - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}
         eventually: {within: 15m}
         pass: Both Prometheus servers have the web ports of both Alertmanagers.
         fail:

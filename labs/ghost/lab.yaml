@@ -239,6 +239,35 @@ steps:
         pass: All three Alertmanagers see each other.
         fail:
           - say: All three Alertmanagers have to run. With fewer of them, the ghost is only hidden.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: alertmanager-1 is killed
+              do:
+                - kill: alertmanager-1
+                - wait: 20s
+                - alert.post: {at: [alertmanager-2, alertmanager-3], labels: {alertname: Trial}, lasts: 5m}
+              anchor: {kind: alert.received, match: {alertname: Trial}}
+              checks:
+                - id: once
+                  notification: {receiver: webhook, status: firing}
+                  count: {min: 1, max: 1, window: [0s, 30s]}
+                  fail: [{say: "The webhook received {{count}} notifications instead of one."}]
+            - title: Only alertmanager-3 is left
+              do:
+                - kill: alertmanager-1
+                - kill: alertmanager-2
+                - wait: 20s
+                - alert.post: {at: alertmanager-3, labels: {alertname: Trial}, lasts: 5m}
+              anchor: {kind: alert.received, match: {alertname: Trial}}
+              checks:
+                - id: once
+                  notification: {receiver: webhook, status: firing}
+                  count: {min: 1, max: 1, window: [0s, 30s]}
+                  fail: [{say: "The webhook received {{count}} notifications instead of one."}]
+        pass: Each trial ended with one notification.
     hints:
       - {after: 60s, say: "Compare two times. The group is flushed again after `group_interval`. The last Alertmanager may notify {{last}} after a flush."}
       - {after: 180s, say: "Open *Configuration* of each Alertmanager, set `group_interval: 15s`, and press *Reload*."}

@@ -127,7 +127,7 @@ steps:
   - id: back
     title: Start the receiver again
     text: |-
-      Click **webhook**, then **Start**. Count the notifications that arrive.
+      Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
     kind: do
     anchor: {kind: node.started, at: webhook}
     solve:

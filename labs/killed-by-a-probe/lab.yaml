@@ -161,7 +161,7 @@ steps:
   - id: repair
     title: Let it finish
     text: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
@@ -198,13 +198,38 @@ steps:
           - when: {newest: {kind: pod.replaced, at: prometheus-1}}
             say: Kubernetes has stopped a new pod, too. The log of kubernetes names the probe that failed, and why.
           - say: Kubernetes still has the old probes.
+      - id: lasting
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: A crash when the replay takes a minute
+              replay: 1m
+              do:
+                - kill: prometheus-1
+              anchor: {kind: node.killed, at: prometheus-1}
+              checks:
+                - id: back
+                  event: {kind: pod.ready, at: prometheus-1}
+                  eventually: {within: 2m}
+                  fail: [{say: "The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container."}]
+            - title: A Prometheus hangs
+              do:
+                - pause: prometheus-0
+              anchor: {kind: node.paused, at: prometheus-0}
+              checks:
+                - id: ended
+                  event: {kind: node.killed, at: prometheus-0, by: kubernetes}
+                  eventually: {within: 40s}
+                  fail: [{say: "Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late."}]
+        pass: Your probes waited for the longer replay, and noticed the hang.
     hints:
-      - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay."}
+      - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay."}
       - {after: 120s, cost: 5, say: "In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*."}
 
   - id: hang
     title: Test it with a hang
-    text: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    text: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
     kind: do
     anchor: {kind: node.paused, at: prometheus-0}
     solve:
@@ -223,7 +248,7 @@ steps:
         pass: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
         fail:
           - when: {node: {name: prometheus-0, state: paused}}
-            say: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+            say: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
           - say: Pause prometheus-0.

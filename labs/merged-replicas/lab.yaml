@@ -308,6 +308,34 @@ steps:
           - when: {all: [{config: *dedup}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global, in_use: true}}]}
             say: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
           - say: The store does not show a single series yet. Press “Try this step again”.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: prometheus-1 is killed
+              do:
+                - kill: prometheus-1
+                - wait: 20s
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: stored
+                  prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
+                  eventually: {within: 20s}
+                  fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
+            - title: prometheus-2 is killed
+              do:
+                - kill: prometheus-2
+                - wait: 20s
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: stored
+                  prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
+                  eventually: {within: 20s}
+                  fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
+        pass: The store kept receiving samples, whichever server was killed.
     hints:
       - {after: 60s, say: "The store removes samples only within a series. What makes two series of the two servers' samples?"}
       - {after: 120s, say: "In *Configuration* of **prometheus-2**, give `replica` the value that **prometheus-1** has. Then press *Reload*."}

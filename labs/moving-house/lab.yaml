@@ -241,6 +241,11 @@ steps:
           - when: {node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
           - say: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
+      - id: reaches
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: [alertmanager-1, alertmanager-2]}, {kill: prometheus-1}], promises: [notified]}
+        pass: Each alert arrived, also when only alertmanager-3 was left.
     hints:
       - {after: 60s, say: "Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it."}
 
@@ -284,6 +289,11 @@ steps:
         pass: It is allowed to notify again.
         fail:
           - say: alertmanager-1 and alertmanager-3 must both be running and ready.
+      - id: rejoins
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{restart: alertmanager-1}, {kill: alertmanager-3}], promises: [notified, once], without: alertmanager-2}
+        pass: The copy ran without alertmanager-2, and each alert arrived once.
 
   - id: out
     title: Stop the old Alertmanager

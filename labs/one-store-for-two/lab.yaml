@@ -152,6 +152,34 @@ steps:
           - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: global.external_labels}}
             say: Only one file has external_labels below global. The other one needs them, too.
           - say: The store has not received two complete series. Press “Try this step again”.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: prometheus-1 is killed
+              do:
+                - kill: prometheus-1
+                - wait: 20s
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: stored
+                  prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
+                  eventually: {within: 20s}
+                  fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
+            - title: prometheus-2 is killed
+              do:
+                - kill: prometheus-2
+                - wait: 20s
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: stored
+                  prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
+                  eventually: {within: 20s}
+                  fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
+        pass: The store kept receiving samples, whichever server was killed.
 
   - id: question
     title: A line for the dashboard

@@ -79,7 +79,7 @@ steps:
   - id: goal
     title: Upgrade all three, and wake nobody
     text: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
 
       To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
@@ -96,6 +96,13 @@ steps:
         say: "{{from}} sent AppDown a second time. Where does a restarted Alertmanager get its notification log from?"
       - when: {notification: {receiver: webhook, match: {instance: "app:8080"}}}
         say: "{{from}} sent “resolved”, but the app is still down."
+      - when: # 0.33 has no series alertmanager_alerts until its start delay is over
+          all:
+            - config: {at: &all [alertmanager-1, alertmanager-2, alertmanager-3], flag: dispatch.start-delay, in_use: true}
+            - metric: {at: *all, name: alertmanager_alerts, absent: true}
+        say: All three were in their start delay at once, so nobody could notify. Wait until a delay is over before you restart the next one.
+      - when: {am.silence: {at: any, covers: {alertname: CanaryDown, job: canary, instance: "canary:8080", severity: critical}, state: active}}
+        say: Your silence also covers CanaryDown, so nobody could report a new outage. Silence only what is about the app.
     anchor: {kind: node.stopped, at: canary}
     play:
       title: Test the cluster
@@ -107,10 +114,10 @@ steps:
     solve:
       - args.set: {node: alertmanager-1, args: {like: "0.33", dispatch.start-delay: "{{delay}}"}}
       - restart: alertmanager-1
-      - wait: {workshop: 20s, classroom: 5s}
+      - wait: {workshop: 140s, classroom: 17s}
       - args.set: {node: alertmanager-2, args: {like: "0.33", dispatch.start-delay: "{{delay}}"}}
       - restart: alertmanager-2
-      - wait: {workshop: 20s, classroom: 5s}
+      - wait: {workshop: 140s, classroom: 17s}
       - args.set: {node: alertmanager-3, args: {like: "0.33", dispatch.start-delay: "{{delay}}"}}
       - restart: alertmanager-3
       - wait: {workshop: 140s, classroom: 17s}

@@ -79,9 +79,9 @@ steps:
       - play: {}
       - run_until: {check: served}
     ways:
-      - when: &readiness {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.readinessProbe.httpGet.path, equals: /-/ready, in_use: true}}
+      - when: {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.readinessProbe.httpGet.path, equals: /-/ready, in_use: true}}
         say: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its replay."
-      - when: &startup {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.startupProbe.httpGet.path, equals: /-/ready, in_use: true}}
+      - when: {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.startupProbe.httpGet.path, equals: /-/ready, in_use: true}}
         say: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
     checks:
       - id: served
@@ -111,15 +111,39 @@ steps:
             say: The upgrade did not end in time, because the budget kept a pod from leaving.
           - say: The upgrade did not end in time.
       - id: lasting
-        title: The repair holds for a longer replay, too
+        title: A copy of your cluster survives failures
         points: 0
-        any: [*readiness, *startup]
-        eventually: {within: 40s}
-        pass: Kubernetes asks Prometheus whether its replay is over.
-        fail:
-          - say: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
+        drill:
+          trials:
+            - title: An upgrade when the replay takes a minute
+              replay: 1m
+              do:
+                - machine.upgrade: worker-a
+                - machine.upgrade: worker-b
+              anchor: {kind: machine.cordoned, match: {machine: worker-a}}
+              checks:
+                - id: serving
+                  not: {newest: {kind: statefulset.status, is: {serving: 0}}}
+                  always: {for: 100s}
+                  fail: [{say: "No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown."}]
+                - id: done
+                  event: {kind: machine.uncordoned, match: {machine: worker-b}}
+                  eventually: {within: 3m}
+                  fail: [{say: "The upgrade did not end. The probes have to give the replay enough time."}]
+            - title: worker-b loses power after an upgrade of worker-a
+              do:
+                - machine.upgrade: worker-a
+                - wait: 30s
+                - machine.off: worker-b
+              anchor: {kind: fault, match: {fault: machine.off}}
+              checks:
+                - id: serving
+                  not: {newest: {kind: statefulset.status, is: {serving: 0}}}
+                  always: {for: 5s}
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+        pass: One Prometheus answered throughout both trials.
     hints:
-      - {after: 2m, say: "Upgrade the machines, and watch the second eviction. Which object should have refused it, and which pods does that object cover?"}
+      - {after: 2m, say: "Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?"}
       - {after: 4m, cost: 5, say: "A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?"}
       - {after: 6m, cost: 15, say: "Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503."}
 

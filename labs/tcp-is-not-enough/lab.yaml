@@ -213,6 +213,33 @@ steps:
           - when: {newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {surplus: true}}}
             say: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
           - say: Port 9094 is not open between the Alertmanagers for both TCP and UDP yet.
+      - id: survives
+        title: A copy of your cluster survives failures
+        points: 0
+        drill:
+          trials:
+            - title: The pod alertmanager-0 is replaced
+              do:
+                - pod.delete: alertmanager-0
+                - wait: 40s
+                - alert.post: {at: [alertmanager-0, alertmanager-1], labels: {alertname: Trial}, lasts: 5m}
+              anchor: {kind: alert.received, match: {alertname: Trial}}
+              checks:
+                - id: once
+                  notification: {receiver: webhook, status: firing}
+                  count: {min: 1, max: 1, window: [0s, 20s]}
+                  fail: [{say: "The webhook received {{count}} notifications instead of one."}]
+            - title: worker-a loses power
+              do:
+                - machine.off: worker-a
+                - alert.post: {at: alertmanager-1, labels: {alertname: Trial}, lasts: 5m}
+              anchor: {kind: alert.received, match: {alertname: Trial}}
+              checks:
+                - id: once
+                  notification: {receiver: webhook, status: firing}
+                  count: {min: 1, max: 1, window: [0s, 20s]}
+                  fail: [{say: "The webhook received {{count}} notifications instead of one."}]
+        pass: Each trial ended with one notification.
     hints:
       - {after: 45s, say: "An entry of `ports` can have a `protocol`, as in the StatefulSet. One entry has one protocol."}
       - after: 90s

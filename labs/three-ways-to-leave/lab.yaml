@@ -312,7 +312,7 @@ steps:
   - id: wake
     title: Resume alertmanager-1
     text: |-
-      Click **alertmanager-1**, then **Resume**. Watch the webhook.
+      Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
     kind: do
     production: systemctl kill -s CONT prometheus-alertmanager
     anchor: {kind: node.resumed, at: alertmanager-1, node_kind: alertmanager}

@@ -81,7 +81,7 @@ steps:
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab then causes each fault in a copy of your cluster.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -97,8 +97,6 @@ steps:
         all:
           - config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, in_use: true}
           - not: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
-          - not: {config: &changes {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: changes(alertmanager_config_hash}}
-          - not: {config: &exactlyOne {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: discovered == 1}}
           - prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}
           - prom.query: {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or vector(0)', op: "==", value: 0} # also of the rules before
         eventually: {within: 30m}
@@ -108,10 +106,6 @@ steps:
             say: prometheus-1 rejected the file and still uses the old one. Its log names the line with the mistake.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: cluster_failed_peers}}
             say: This number stays above 0 for six hours after you remove a member properly. Look for the number of members instead.
-          - when: {config: *changes}
-            say: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
-          - when: {config: *exactlyOne}
-            say: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: absent(up}}
             say: absent(up) is true only if there is no “up” series at all. For a stopped program there is one, and its value is 0.
           - when: {not: {prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}}}
@@ -124,7 +118,7 @@ steps:
             say: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
           - when: {prom.alert: {at: prometheus-1, state: firing}}
             say: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
-          - say: A rule is firing. It stops after the next evaluation if the new expressions are right.
+          - say: Wait until prometheus-1 has evaluated the new rules.
       - id: c2
         title: No new alert fires
         points: 5
@@ -148,8 +142,46 @@ steps:
       - id: reports
         title: Your rules report failures in a copy of the cluster
         points: 0
-        drill: {trials: [{kill: prometheus-2}, {cut: [alertmanager-1, alertmanager-2]}], promises: [noticed]}
-        pass: Your rules reported both failures.
+        drill:
+          promises: [noticed]
+          trials:
+            - kill: prometheus-2
+            - cut: [alertmanager-1, alertmanager-2]
+            - title: alertmanager-2 alone loads a new file
+              do:
+                - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.repeat_interval, value: 7h}
+                - reload: alertmanager-2
+              anchor: {kind: config.reloaded, at: alertmanager-2}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-1, match: {alertname: ConfigsDiffer}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: "ConfigsDiffer did not fire."}]
+            - title: Both Alertmanagers load the same new file
+              do:
+                - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.repeat_interval, value: 7h}
+                - reload: alertmanager-1
+                - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.repeat_interval, value: 7h}
+                - reload: alertmanager-2
+                - wait: {workshop: 35s, classroom: 6s}
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: quiet
+                  not: {prom.alert: {at: prometheus-1, match: {alertname: ConfigsDiffer}}}
+                  always: {for: 3s}
+                  fail: [{say: "ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes."}]
+            - title: prometheus-2 loses both addresses
+              do:
+                - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, value: "{}"}
+                - reload: prometheus-2
+              anchor: {kind: config.reloaded, at: prometheus-2}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-1, match: {alertname: TooFewAddresses}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: "TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all."}]
+        pass: Your rules reported each fault, and ignored the correct update.
     hints:
       - {after: 60s, say: "Every program describes its state on `/metrics`. For an Alertmanager, look for `cluster` and `config`. For a Prometheus, look for `notifications`."}
       - {after: 90s, say: "Try your expressions on the page *Expression* of **prometheus-1**. `alertmanager_cluster_members` returns one number for each Alertmanager."}

@@ -63,3 +63,15 @@
   do: [{config.set: {node: kubernetes, file: *budget, path: spec, value: "{maxUnavailable: 50%, selector: {}}"}}, *apply, {wait: 1s}, *a, *b]
   for: 60s
   ticks: [c7]
+
+- step: budget
+  name: the anti-affinity rule is only preferred again
+  do:
+    - config.set: {node: kubernetes, file: /manifests/budget.yaml, source: budget-solved.yaml}
+    - config.set: {node: kubernetes, file: /manifests/statefulset.yaml, source: statefulset.yaml}
+    - reload: kubernetes
+    - wait: 40s
+    - play: {}
+  for: 70s
+  not: [lasting]
+  says: on different machines

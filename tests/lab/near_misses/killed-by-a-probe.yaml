@@ -40,14 +40,16 @@
 - step: repair
   name: a startup probe
   do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.startupProbe, value: "{httpGet: {path: /-/ready, port: 9090}, periodSeconds: 2, failureThreshold: 99}"}}, *apply]
-  for: 60s
-  ticks: [c2]
+  for: 65s
+  ticks: [c2, lasting]
 
 - step: repair
   name: a delay
   do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.initialDelaySeconds, value: "30"}}, *apply]
-  for: 60s
+  for: 65s
   ticks: [c2]
+  not: [lasting]
+  says: outlast the replay
 
 - step: hang
   name: the pod is resumed
@@ -61,3 +63,17 @@
   do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.failureThreshold, value: "20"}}, *apply, {wait: 70s}, {pause: {node: prometheus-0}}]
   for: 90s
   not: [c3]
+
+- step: repair
+  name: the liveness probe asks /-/ready 10 times
+  do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.failureThreshold, value: "10"}}, *apply]
+  for: 65s
+  not: [lasting]
+  says: outlast the replay
+
+- step: repair
+  name: the liveness probe asks /-/ready 25 times
+  do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.failureThreshold, value: "25"}}, *apply]
+  for: 65s
+  not: [lasting]
+  says: too patient

@@ -89,3 +89,14 @@
     - reload: {node: prometheus-2}
   for: 40s
   ticks: [single]
+
+- step: victoria
+  name: one server drops its samples
+  do:
+    - args.set: {node: store, args: {replicas: dedup}}
+    - restart: store
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: remote_write.0.write_relabel_configs, value: "[{action: drop}]"}
+    - reload: prometheus-2
+  for: 40s
+  not: [survives]
+  says: Each server has to send its samples

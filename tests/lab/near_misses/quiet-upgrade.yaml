@@ -3,7 +3,7 @@
   do:
     - args.set: {node: alertmanager-1, args: {like: "0.33", dispatch.start-delay: 16s}}
     - restart: alertmanager-1
-    - wait: 4s
+    - wait: 17s
     - args.set: {node: alertmanager-2, args: {like: "0.33", dispatch.start-delay: 16s}}
     - restart: alertmanager-2
     - wait: 4s
@@ -66,7 +66,7 @@
     - play: {}
   for: 5s
   not: [upgraded, alive]
-  says: sent AppDown a second time
+  says: nobody could notify
 - step: goal
   name: the silence is left
   do:
@@ -100,7 +100,7 @@
     - play: {}
   for: 21s
   not: [alive]
-  says: Nobody reported the canary
+  says: nobody could notify
 - step: goal
   name: the flags are changed, but nobody is restarted
   do:
@@ -111,3 +111,25 @@
   for: 19s
   not: [upgraded]
   says: Not all three ran release 0.33
+- step: goal
+  name: the start delays overlap
+  do:
+    - args.set: {node: alertmanager-1, args: {like: "0.33", dispatch.start-delay: 16s}}
+    - restart: alertmanager-1
+    - wait: 4s
+    - args.set: {node: alertmanager-2, args: {like: "0.33", dispatch.start-delay: 16s}}
+    - restart: alertmanager-2
+    - wait: 4s
+    - args.set: {node: alertmanager-3, args: {like: "0.33", dispatch.start-delay: 16s}}
+    - restart: alertmanager-3
+    - wait: 4s
+    - play: {}
+  for: 25s
+  not: [upgraded, alive]
+  says: nobody could notify
+- step: goal
+  name: a silence for all critical alerts
+  do: [{silence.create: {at: alertmanager-1, match: {severity: critical}}}]
+  for: 3s
+  not: [alive]
+  says: also covers CanaryDown

@@ -72,3 +72,21 @@
     - reload: {node: prometheus-1}
   for: 20s
   not: [c9]
+
+- step: write
+  name: "delta(alertmanager_config_hash[5m]) != 0"
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: rules-written.yml}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.2.expr, value: "delta(alertmanager_config_hash[5m]) != 0"}
+    - reload: prometheus-1
+  not: [reports]
+  says: although both files were equal
+
+- step: write
+  name: "1 == prometheus_notifications_alertmanagers_discovered"
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: rules-written.yml}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, value: "1 == prometheus_notifications_alertmanagers_discovered"}
+    - reload: prometheus-1
+  not: [reports]
+  says: no Alertmanager at all
