@@ -110,7 +110,7 @@ steps:
         points: 100
         notification: {receiver: webhook, status: resolved, match: {alertname: DiskFull}}
         eventually: {within: {workshop: 5m, classroom: 30s}}
-        pass: "{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, however good the news on the phone looks."
+        pass: "{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, so this “resolved” is false."
         fail:
           - when: {any: [{node: {name: prometheus-1, state: away}}, {node: {name: prometheus-2, state: away}}]}
             say: A Prometheus that is not running says nothing at all. The other one keeps the alert firing.

@@ -81,7 +81,7 @@ steps:
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab then causes each fault in a copy of your cluster.
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -168,7 +168,7 @@ steps:
               anchor: {kind: node.stopped, at: app}
               checks:
                 - id: quiet
-                  not: {prom.alert: {at: prometheus-1, match: {alertname: ConfigsDiffer}}}
+                  prom.query: {at: prometheus-1, expr: 'count(ALERTS{alertname="ConfigsDiffer"}) or vector(0)', op: "==", value: 0}
                   always: {for: 3s}
                   fail: [{say: "ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes."}]
             - title: prometheus-2 loses both addresses
