@@ -50,6 +50,7 @@ const std::vector<SolutionFlaw> flaws{
     {"build-a-pair/build", "for: 5m", {"for: 30d", "for: 2h"}},
     {"fewest-lines/goal", "9094", {"9095"}},
     {"killed-by-a-probe/repair", "/-/ready", {"/-/healthy"}},
+    {"killed-by-a-probe/repair", "failureThreshold: 3", {"failureThreshold: 30", "failureThreshold: 9999"}},
     {"drained-together/apart", "kubernetes.io/hostname", {"example.org/rack"}},
     {"drained-together/budget", "minAvailable: 1|maxUnavailable: 1", {"minAvailable: 2", "maxUnavailable: 2"}},
     {"tcp-is-not-enough/repair",
@@ -127,6 +128,8 @@ private Q_SLOTS:
             }
             if (edited.empty())
                 continue;
+            const auto runsTrials = [](const auto& check) { return check.predicate->requiredDrill() != nullptr; };
+            QVERIFY2(step.challenge || std::ranges::any_of(step.checks, runsTrials), (id + " has no trials").c_str());
             const auto& node = edited[random.below(edited.size())];
             auto solution = step.solve;
             std::erase_if(solution, [&](const Action& action) {
