@@ -17,6 +17,7 @@ halab_library(PkgConfig::RE2 re2)
 halab_library(PkgConfig::XXHASH xxhash)
 halab_library(PkgConfig::ZSTD zstd)
 halab_library(ZLIB::ZLIB z)
+halab_library(PkgConfig::ZIP zip)
 halab_library(Snappy::snappy snappy)
 halab_library(tl::expected)
 halab_library(crypt) # part of Emscripten's C library

@@ -1,6 +1,6 @@
 # -DHALAB_PORTABLE=ON statically links the libraries whose sonames change between Debian releases, so that a package or
 # archive built on the oldest release also runs on later ones. Only Qt and the system libraries stay dynamic.
-option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy and xxhash statically" OFF)
+option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy, libzip and xxhash statically" OFF)
 
 # halab_link_statically(LIBRARY TARGET...): replaces LIBRARY's .so with its .a in the imported targets.
 function(halab_link_statically library)
@@ -28,4 +28,12 @@ if(HALAB_PORTABLE)
         install(FILES /usr/share/doc/${package}/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR}/linked
             RENAME ${package}.copyright OPTIONAL)
     endforeach()
+
+    set(libzip ${CMAKE_BINARY_DIR}/libzip)
+    if(NOT EXISTS ${libzip}/lib/libzip.a)
+        execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/static_libzip.sh ${libzip} COMMAND_ERROR_IS_FATAL ANY)
+    endif()
+    set_target_properties(PkgConfig::ZIP PROPERTIES
+        INTERFACE_INCLUDE_DIRECTORIES ${libzip}/include INTERFACE_LINK_LIBRARIES "${libzip}/lib/libzip.a;ZLIB::ZLIB")
+    install(FILES ${libzip}/sources/libzip/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR}/linked RENAME libzip.copyright)
 endif()

@@ -8,7 +8,7 @@ build_packages=(
     g++ cmake ninja-build ccache mold pkg-config
     qt6-base-dev libqt6opengl6-dev qt6-charts-dev
     qt6-l10n-tools qt6-translations-l10n # the window's languages; Qt's own texts
-    libyaml-cpp-dev libyaml-dev libre2-dev zlib1g-dev libzstd-dev
+    libyaml-cpp-dev libyaml-dev libre2-dev zlib1g-dev libzip-dev libzstd-dev
     protobuf-compiler libprotobuf-dev libxxhash-dev libsnappy-dev libexpected-dev libcrypt-dev
     fonts-inter fonts-dejavu-core tzdata
     ca-certificates openssl # the system's authorities; the certificates of the tests

@@ -4,6 +4,7 @@ halab_optimize(pch_engine_hot)
 
 # From the ground up: each module links only what stands below it.
 halab_module(base HOT DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy)
+target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
 halab_module(host HOT DEPENDS halab::base Qt6::Network crypt)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 

@@ -22,6 +22,7 @@ page=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/web/page}")
 built_qt=${HALAB_QT_WASM:+$(realpath -m "$HALAB_QT_WASM")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source cmake/setup.sh
+source cmake/fetch_source.sh
 require_supported_system
 if [ -n "$built_qt" ] && [ ! -e "$built_qt" ]; then
     echo "HALAB_QT_WASM names $built_qt, which does not exist." >&2
@@ -55,34 +56,6 @@ packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tool
     protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
 export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # read by Qt and Emscripten
 
-# fetch_source PACKAGE [RELEASE]: downloads a Debian source package and unpacks it into sources/PACKAGE.
-fetch_source() {
-    local package=$1 release=${2:-trixie} apt=$cache/apt
-    [ ! -d "$cache/sources/$package" ] || return 0
-    echo "Fetching the source of $package"
-    if [ ! -e "$apt/ready" ]; then
-        mkdir -p "$apt/lists/partial" "$apt/archives/partial"
-        printf 'deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' \
-            "$(debian_mirror)" trixie "$(debian_mirror)" bookworm >"$apt/sources.list"
-        cat >"$apt/apt.conf" <<CONF
-Dir::Etc::sourcelist "$apt/sources.list"; Dir::Etc::sourceparts "/dev/null"; Dir::State::lists "$apt/lists";
-Dir::Cache "$apt"; APT::Sandbox::User "$(id -un)";
-CONF
-        apt-get -c "$apt/apt.conf" update -qq && touch "$apt/ready"
-    fi
-    rm -rf "$cache/download" && mkdir -p "$cache/download" "$cache/sources"
-    (
-        cd "$cache/download"
-        # A mirror may lack Debian's patches. The upstream tarball alone is enough.
-        apt-get -c "$apt/apt.conf" source -qq --download-only "$package/$release" >apt.log 2>&1 || true
-        if ! dpkg-source --no-check -x "$package"_*.dsc unpacked >/dev/null 2>&1; then
-            rm -rf unpacked && mkdir unpacked
-            tar -xf "$package"_*.orig.tar.* --strip-components=1 -C unpacked || { cat apt.log >&2; exit 1; }
-        fi
-    )
-    mv "$cache/download/unpacked" "$cache/sources/$package"
-}
-
 # compile FOLDER [TARGET...]: runs ninja with a progress line.
 compile() {
     local folder=$1 pieces
@@ -93,7 +66,7 @@ compile() {
 
 make_libraries() {
     [ web/libraries/CMakeLists.txt -nt "$libraries/made" ] || return 0
-    for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzstd; do fetch_source $package; done
+    for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzip libzstd; do fetch_source $package; done
     fetch_source re2 bookworm # later versions depend on all of Abseil
     echo "Compiling the libraries for WebAssembly"
     emcmake cmake -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \

@@ -1,10 +1,7 @@
 #include "base/unzip.h"
 
 #include "base/ascii.h"
-#include "base/compression.h"
 #include "base/file_path.h"
-#include "base/gotext.h"
-#include "base/hash.h"
 #include "base/i18n.h"
 #include "base/text.h"
 
@@ -12,47 +9,22 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <utility>
 #include <vector>
+#include <zip.h>
 
 namespace halab {
 
 namespace {
 
-// Names and offsets are those of PKWARE's APPNOTE.TXT, 4.3.7, 4.3.12, 4.3.14 to 4.3.16, 4.5.3 and 4.6.9.
-constexpr std::string_view localHeaderMagic = "PK\3\4", centralHeaderMagic = "PK\1\2", endRecordMagic = "PK\5\6";
-constexpr std::size_t localHeaderBytes = 30, centralHeaderBytes = 46, endRecordBytes = 22;
-constexpr std::uint32_t zipMethodStore = 0, zipMethodDeflate = 8, zip64Marker = 0xffffffff;
-constexpr std::string_view zip64LocatorMagic = "PK\6\7", zip64EndMagic = "PK\6\6";
-constexpr std::size_t zip64LocatorBytes = 20, zip64EndBytes = 56;
-constexpr std::uint32_t zip64FieldId = 1, unicodePathFieldId = 0x7075;
+using ZipArchiveHandle = std::unique_ptr<zip_t, decltype(&zip_discard)>;
 
-/// A file in the central directory, with the fixed-size part of its header.
+/// A file of the archive, with its normalized path.
 struct CentralDirectoryEntry {
     std::string path;
-    std::string_view header;
-    std::uint64_t size = 0, compressedSize = 0, offset = 0;
+    zip_stat_t info;
 };
-
-/// Reads a little-endian number of `length` bytes. The caller must have checked the bounds.
-std::uint32_t readZipNumber(std::string_view bytes, std::size_t at, std::size_t length)
-{
-    std::uint32_t value = 0;
-    while (length-- > 0)
-        value = value << 8U | static_cast<unsigned char>(bytes[at + length]);
-    return value;
-}
-
-std::uint64_t readZip64Number(std::string_view bytes, std::size_t at)
-{
-    return std::uint64_t{readZipNumber(bytes, at + 4, 4)} << 32U | readZipNumber(bytes, at, 4);
-}
-
-/// Returns the bytes from offset `at` on, or an empty view if it is past the end.
-std::string_view bytesFrom(std::string_view bytes, std::uint64_t at)
-{
-    return at > bytes.size() ? std::string_view() : bytes.substr(static_cast<std::size_t>(at));
-}
 
 tl::unexpected<Error> damagedZipError()
 {
@@ -94,32 +66,10 @@ private:
     std::uint64_t m_limit, m_spent = 0;
 };
 
-/// Returns the data of the extra field `id`, or an empty view.
-std::string_view findExtraField(std::string_view fields, std::uint32_t id)
+/// Composes the accents of a UTF-8 name, which macOS stores decomposed.
+std::string composeEntryName(const std::string& name)
 {
-    for (; fields.size() >= 4; fields = bytesFrom(fields, 4 + readZipNumber(fields, 2, 2)))
-        if (readZipNumber(fields, 0, 2) == id)
-            return fields.substr(4, readZipNumber(fields, 2, 2));
-    return {};
-}
-
-/// Converts a name to composed UTF-8; macOS stores accents decomposed. Many programs write UTF-8 without setting its
-/// flag, so only other names are read as code page 437, the default of the format.
-std::string decodeEntryName(std::string_view name, std::string_view extraFields = {})
-{
-    constexpr std::u16string_view upperCodePage437 =
-        u"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐"
-        u"└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
-    if (const auto field = findExtraField(extraFields, unicodePathFieldId);
-        field.size() > 5 && readZipNumber(field, 1, 4) == crc32(name))
-        name = field.substr(5);
-    QString text;
-    if (isValidUtf8(name))
-        text = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
-    else
-        for (const unsigned char c : name)
-            text += QChar(c < 0x80 ? char16_t{c} : upperCodePage437[c - 0x80U]);
-    return text.normalized(QString::NormalizationForm_C).toStdString();
+    return QString::fromStdString(name).normalized(QString::NormalizationForm_C).toStdString();
 }
 
 /// Normalizes and validates an entry's name. Returns an empty path for the archive's root. Accepts the backslashes that
@@ -144,56 +94,49 @@ Result<std::string> normalizeEntryPath(std::string name)
     return path;
 }
 
-/// Reads the sizes and the offset of an entry, from the zip64 field if the header refers to it.
-Result<CentralDirectoryEntry> readDirectoryEntry(
-    std::string path, std::string_view header, std::string_view extraFields)
+/// Limits the size of the central directory, which libzip loads completely before it reports the number of entries.
+Status checkZipDirectorySize(std::string_view bytes)
 {
-    CentralDirectoryEntry entry{.path = std::move(path),
-        .header = header,
-        .size = readZipNumber(header, 24, 4),
-        .compressedSize = readZipNumber(header, 20, 4),
-        .offset = readZipNumber(header, 42, 4)};
-    auto field = findExtraField(extraFields, zip64FieldId);
-    for (auto* value : {&entry.size, &entry.compressedSize, &entry.offset}) {
-        if (*value != zip64Marker)
-            continue;
-        if (field.size() < 8)
-            return damagedZipError();
-        *value = readZip64Number(field, 0);
-        field.remove_prefix(8);
-    }
-    return entry;
+    constexpr std::string_view entrySignature = "PK\1\2";
+    constexpr std::size_t signaturesMax = 5 * ZipContents::entriesMax; // Allows for folders and macOS metadata.
+    std::size_t count = 0;
+    for (auto at = bytes.find(entrySignature); at != std::string_view::npos; at = bytes.find(entrySignature, at + 1))
+        if (++count > signaturesMax)
+            return tooManyFilesError();
+    return {};
+}
+
+/// Opens `bytes`, which must outlive the result.
+Result<ZipArchiveHandle> openZipArchive(std::string_view bytes)
+{
+    if (bytes.empty()) // libzip would take it for a new archive.
+        return damagedZipError();
+    HALAB_TRY(checkZipDirectorySize(bytes));
+    zip_error_t error;
+    zip_error_init(&error);
+    auto* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, &error);
+    auto* archive = zip_open_from_source(source, ZIP_RDONLY, &error);
+    const int code = zip_error_code_zip(&error);
+    zip_error_fini(&error);
+    if (archive)
+        return ZipArchiveHandle(archive, &zip_discard); // It owns the source.
+    zip_source_free(source);
+    if (code == ZIP_ER_MULTIDISK)
+        return extractManuallyError(ErrorKind::Unsupported, I18n::tr("This zip has several parts."));
+    return damagedZipError();
 }
 
 /// Returns the entries of the central directory, excluding folders and macOS metadata.
-Result<std::vector<CentralDirectoryEntry>> readCentralDirectory(std::string_view archive)
+Result<std::vector<CentralDirectoryEntry>> readCentralDirectory(zip_t* archive)
 {
-    const auto endAt = archive.size() < endRecordBytes ? std::string_view::npos
-                                                       : archive.rfind(endRecordMagic, archive.size() - endRecordBytes);
-    if (endAt == std::string_view::npos)
-        return damagedZipError();
-    const auto end = archive.substr(endAt);
-    std::uint64_t part = readZipNumber(end, 4, 2), count = readZipNumber(end, 10, 2), start = readZipNumber(end, 16, 4);
-    if (endAt >= zip64LocatorBytes && archive.substr(endAt - zip64LocatorBytes).starts_with(zip64LocatorMagic)) {
-        const auto end64 = bytesFrom(archive, readZip64Number(archive, endAt - zip64LocatorBytes + 8));
-        if (end64.size() < zip64EndBytes || !end64.starts_with(zip64EndMagic))
-            return damagedZipError();
-        part = readZipNumber(end64, 16, 4);
-        count = readZip64Number(end64, 32);
-        start = readZip64Number(end64, 48);
-    }
-    if (part != 0)
-        return extractManuallyError(ErrorKind::Unsupported, I18n::tr("This zip has several parts."));
     std::vector<CentralDirectoryEntry> entries;
-    auto rest = bytesFrom(archive, start);
-    for (std::uint64_t i = 0; i < count; ++i) {
-        if (rest.size() < centralHeaderBytes || !rest.starts_with(centralHeaderMagic))
+    const auto count = static_cast<zip_uint64_t>(zip_get_num_entries(archive, 0));
+    for (zip_uint64_t i = 0; i < count; ++i) {
+        zip_stat_t info;
+        // Many programs write UTF-8 without setting its flag, so only other names are read as code page 437.
+        if (zip_stat_index(archive, i, ZIP_FL_ENC_GUESS, &info) != 0)
             return damagedZipError();
-        const auto header = rest.substr(0, centralHeaderBytes),
-                   name = rest.substr(centralHeaderBytes, readZipNumber(header, 28, 2));
-        const auto extraFields = rest.substr(centralHeaderBytes + name.size(), readZipNumber(header, 30, 2));
-        rest = bytesFrom(rest, centralHeaderBytes + name.size() + extraFields.size() + readZipNumber(header, 32, 2));
-        const auto decoded = decodeEntryName(name, extraFields);
+        const auto decoded = composeEntryName(info.name);
         if (decoded.ends_with("Icon\r")) // The icon of a macOS folder.
             continue;
         auto path = normalizeEntryPath(decoded);
@@ -203,9 +146,7 @@ Result<std::vector<CentralDirectoryEntry>> readCentralDirectory(std::string_view
             continue;
         if (entries.size() == ZipContents::entriesMax)
             return tooManyFilesError();
-        auto entry = readDirectoryEntry(std::move(*path), header, extraFields);
-        HALAB_TRY(entry);
-        entries.push_back(std::move(*entry));
+        entries.push_back({.path = std::move(*path), .info = info});
     }
     return entries;
 }
@@ -214,47 +155,37 @@ Result<std::vector<CentralDirectoryEntry>> readCentralDirectory(std::string_view
 Status validateZipEntries(const std::vector<CentralDirectoryEntry>& entries, ExtractionBudget& budget)
 {
     for (const auto& entry : entries) {
-        const auto header = entry.header;
-        if ((readZipNumber(header, 8, 2) & 1U) != 0)
+        if (entry.info.encryption_method != ZIP_EM_NONE)
             return extractManuallyError(ErrorKind::Unsupported, I18n::tr("This zip is encrypted."));
-        if (const auto method = readZipNumber(header, 10, 2); method != zipMethodStore && method != zipMethodDeflate)
+        if (entry.info.comp_method != ZIP_CM_STORE && entry.info.comp_method != ZIP_CM_DEFLATE)
             return extractManuallyError(ErrorKind::Unsupported, I18n::tr("This zip is not compressed with deflate."));
+        if (entry.info.size == ZIP_UINT32_MAX) // The zip64 field is missing, which libzip 1.11 tolerates.
+            return damagedZipError();
         // Entries can share their compressed bytes.
-        HALAB_TRY(budget.spend(std::max(entry.size, entry.compressedSize)));
+        HALAB_TRY(budget.spend(std::max(entry.info.size, entry.info.comp_size)));
     }
     return {};
 }
 
-Result<std::string> extractEntry(std::string_view archive, const CentralDirectoryEntry& entry)
+Result<std::string> extractEntry(zip_t* archive, const CentralDirectoryEntry& entry)
 {
-    const auto header = entry.header;
-    const auto local = bytesFrom(archive, entry.offset);
-    if (local.size() < localHeaderBytes || !local.starts_with(localHeaderMagic))
-        return damagedZipError();
-    std::string bytes(bytesFrom(local, localHeaderBytes + readZipNumber(local, 26, 2) + readZipNumber(local, 28, 2))
-                          .substr(0, static_cast<std::size_t>(entry.compressedSize)));
-    const auto size = static_cast<std::size_t>(entry.size);
-    // gzip is the same deflate stream between a header and a trailer with checksum and size.
-    if (readZipNumber(header, 10, 2) == zipMethodDeflate) {
-        const std::string gzipHeader{'\x1f', '\x8b', 8, 0, 0, 0, 0, 0, 0, 0};
-        bytes.append(header.substr(16, 4));
-        for (const unsigned shift : {0U, 8U, 16U, 24U})
-            bytes += static_cast<char>(size >> shift);
-        auto plain = gunzip(gzipHeader + bytes, size);
-        if (!plain)
-            return damagedZipError();
-        bytes = std::move(*plain);
-    }
-    if (bytes.size() != size || crc32(bytes) != readZipNumber(header, 16, 4))
+    const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file(
+        zip_fopen_index(archive, entry.info.index, 0), &zip_fclose);
+    std::string bytes(static_cast<std::size_t>(entry.info.size), '\0');
+    char excess = 0; // libzip verifies the checksum when a read reaches the end.
+    if (!file || std::cmp_not_equal(zip_fread(file.get(), bytes.data(), bytes.size()), bytes.size()) ||
+        zip_fread(file.get(), &excess, 1) != 0)
         return damagedZipError();
     return bytes;
 }
 
-bool isSymlinkEntry(const CentralDirectoryEntry& entry)
+bool isSymlinkEntry(zip_t* archive, const CentralDirectoryEntry& entry)
 {
     // Unix stores the mode in the upper half of the external attributes.
     constexpr std::uint32_t fileTypeMask = 0170000, symlinkType = 0120000;
-    return (readZipNumber(entry.header, 40, 2) & fileTypeMask) == symlinkType;
+    zip_uint32_t attributes = 0;
+    zip_file_get_external_attributes(archive, entry.info.index, 0, nullptr, &attributes);
+    return (attributes >> 16U & fileTypeMask) == symlinkType;
 }
 
 std::string commonRootFolder(const std::vector<CentralDirectoryEntry>& entries)
@@ -306,7 +237,9 @@ Status resolveSymlinks(ZipPathMap& files, ZipPathMap& links, ExtractionBudget& b
 
 Result<ZipContents> unzip(std::string_view archive)
 {
-    const auto entries = readCentralDirectory(archive);
+    const auto handle = openZipArchive(archive);
+    HALAB_TRY(handle);
+    const auto entries = readCentralDirectory(handle->get());
     HALAB_TRY(entries);
     ExtractionBudget budget(archive.size());
     HALAB_TRY(validateZipEntries(*entries, budget));
@@ -316,10 +249,11 @@ Result<ZipContents> unzip(std::string_view archive)
         const auto path = entry.path.substr(out.rootFolder.empty() ? 0 : out.rootFolder.size() + 1);
         if (out.files.contains(path) || links.contains(path))
             return fail(ErrorKind::InvalidInput, formatText(I18n::tr("This zip has %1 twice."), {path}));
-        auto bytes = extractEntry(archive, entry);
+        auto bytes = extractEntry(handle->get(), entry);
         HALAB_TRY(bytes);
-        if (isSymlinkEntry(entry))
-            links[path] = joinPath("./" + folderOf(path), decodeEntryName(bytes->substr(0, ZipContents::pathBytesMax)));
+        if (isSymlinkEntry(handle->get(), entry))
+            links[path] =
+                joinPath("./" + folderOf(path), composeEntryName(bytes->substr(0, ZipContents::pathBytesMax)));
         else
             out.files[path] = std::move(*bytes);
     }

@@ -39,6 +39,7 @@ namespace {
             {"yaml.h", {"engine/base/yaml_syntax.cpp"}},
             {"re2/", {"engine/base/regex.cpp"}},
             {"zlib.h", {"engine/base/"}},
+            {"zip.h", {"engine/base/unzip.cpp"}},
             {"xxhash.h", {"engine/base/"}},
             {"google/protobuf/", {"engine/alertmanager/"}},
             {"msgpack", {"engine/memberlist/"}},

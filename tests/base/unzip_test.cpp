@@ -39,7 +39,8 @@ private Q_SLOTS:
         QTest::newRow("two folders") << zipWith({"top/a", "top2/b"}) << ": top/a top2/b";
         QTest::newRow("of macOS") << zipWith({"top/a", "__MACOSX/top/._a", ".DS_Store"}) << "top: a";
         QTest::newRow("of Windows") << zipWith({"top\\", "top\\conf\\a"}) << "top: conf/a";
-        QTest::newRow("code page 437") << zipWith({"cafQ"}).replace("cafQ", "caf\x82") << ": café";
+        auto withoutUtf8Flag = patchRecord(zipWith({"cafQ"}), 9, QByteArray(1, 0));
+        QTest::newRow("code page 437") << withoutUtf8Flag.replace("cafQ", "caf\x82") << ": café";
         QTest::newRow("decomposed") << zipWith({"cafe\u0301"}) << ": café";
         QTest::newRow("folder icon") << zipWith({"top/a", "top/Icon\r", "__MACOSX/top/._Icon\r", "._top"}) << "top: a";
         QTest::newRow("many folders") << zipWith(QStringList(10'001, "top/") << "top/a") << "top: a";
@@ -89,9 +90,11 @@ private Q_SLOTS:
         QTest::newRow("encrypted") << patchRecord(good, 8, "\1") << "encrypted";
         QTest::newRow("bzip2") << patchRecord(good, 10, "\x0c") << "deflate";
         QTest::newRow("zip64 without its field") << patchRecord(good, 24, "\xff\xff\xff\xff") << "damaged";
-        QTest::newRow("a later part") << patchRecord(good, 4, "\1", "PK\5\6") << "several parts";
+        QTest::newRow("a later part") << patchRecord(good, 4, QByteArray::fromHex("01000100"), "PK\5\6")
+                                      << "several parts";
         QTest::newRow("too many") << zipWith(QStringList(10'001, "a")) << "more than 10000 files";
-        QTest::newRow("wrong count") << patchRecord(good, 11, "\x7f", "PK\5\6") << "damaged";
+        QTest::newRow("huge directory") << QByteArray("PK\1\2").repeated(50'001) << "more than 10000 files";
+        QTest::newRow("wrong count") << patchRecord(good, 8, "\1\x7f\1\x7f", "PK\5\6") << "damaged";
         QTest::newRow("twice") << zipWith({"a", "./a"}) << "has a twice";
         QTest::newRow("deep") << zipWith({QString("a/").repeated(33) + "b"}) << "1024 bytes and 32 levels";
         for (const char* name : {"../a", "a/../../b", "/a", "..\\a", "C:/a", "a\nb"})
