@@ -2,6 +2,7 @@
 
 #include "base/gotext.h"
 #include "base/hash.h"
+#include "base/text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -36,6 +37,14 @@ std::uint64_t digestValue(const FieldValue& value, std::uint64_t state)
     return digestNumber(std::get<bool>(value), state);
 }
 
+/// Returns the version that a node logs at startup as release 1.1.0 logged it. Links store the digest, so it must not
+/// change with HA Lab's version number.
+std::string withPinnedVersion(std::string text)
+{
+    replaceAll(text, HALAB_VERSION ")", "1.1.0)");
+    return text;
+}
+
 std::uint64_t digestEvent(const Event& event, std::uint64_t state)
 {
     state = digestNumber(event.id, state);
@@ -52,7 +61,9 @@ std::uint64_t digestEvent(const Event& event, std::uint64_t state)
     // The text is in the reader's language, and so are these fields.
     for (const auto& field : event.fields)
         if (const auto& [key, value] = field; isCovered(field) && key != "title" && key != "says" && key != "findings")
-            state = digestValue(value, digestText(key, state));
+            state = key == "version" && event.kind == kind::log
+                ? digestValue(withPinnedVersion(event.fieldText(key)), digestText(key, state))
+                : digestValue(value, digestText(key, state));
     return digestText(event.reason, state);
 }
 

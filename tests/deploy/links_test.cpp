@@ -385,8 +385,11 @@ private Q_SLOTS:
             "-1.halablink");
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto text = file.readAll().toStdString();
-        QCOMPARE(openError(text), "it opens");
+        const auto replayed = openLink(text);
+        QVERIFY2(replayed, replayed ? "" : replayed.error().message.c_str());
         const auto link = links::decodeLink(text).value();
+        if (!link.files.empty()) // The other links name an exercise, which may change.
+            QCOMPARE(replayed->traceDigest, link.traceDigest);
         QCOMPARE(int(link.kind), kind);
         QVERIFY2(links::describeLink(link).find(expectedText.toStdString()) != std::string::npos,
             links::describeLink(link).c_str());
