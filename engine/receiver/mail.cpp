@@ -10,6 +10,7 @@ namespace halab::receiver {
 namespace {
 
 constexpr std::size_t lineBytesMax = 64 * 1024;
+constexpr std::size_t recipientBytesMax = 64 * 1024; ///< For all recipients of one message.
 
 int hexDigit(char c)
 {
@@ -185,8 +186,11 @@ bool MailServer::handleLine(Session& session, const std::string& line)
         session.stream->write("250-" + m_host.name() + "\r\n");
         respond("250 8BITMIME");
     } else if (isVerb("RCPT TO")) {
-        session.recipients += (session.recipients.empty() ? "" : ", ") + bracketedAddress(line);
-        respond("250 2.1.5 Ok");
+        const auto address = (session.recipients.empty() ? "" : ", ") + bracketedAddress(line);
+        const bool fits = session.recipients.size() + address.size() <= recipientBytesMax;
+        if (fits)
+            session.recipients += address;
+        respond(fits ? "250 2.1.5 Ok" : "452 4.5.3 Error: too many recipients, the limit is 64 KiB");
     } else if (isVerb("DATA")) {
         session.isReceivingMessage = true;
         respond("354 End data with <CR><LF>.<CR><LF>");

@@ -57,6 +57,26 @@ class ReceiverTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void limitsMailRecipients()
+    {
+        ReceiverLab lab;
+        lab.node = receiver::makeReceiver(lab.webhook, {.webListenAddress = ":8080", .mailListenAddress = ":2525"});
+        QVERIFY(lab.node->start());
+        std::unique_ptr<Stream> stream;
+        const auto call = lab.sender.network().dial({lab.webhook.network().ownAddress(), 2525}, 5s,
+            [&](Result<std::unique_ptr<Stream>> dialed) { stream = std::move(dialed).value(); });
+        QVERIFY(lab.world->runUntil([&] { return stream != nullptr; }, 10s));
+        QByteArray replies;
+        stream->listen({.data = [&](std::string_view bytes) { replies.append(bytes.data(), qsizetype(bytes.size())); },
+            .closed = [](const std::optional<Error>&) {}});
+        for (int i = 0; i < 70; ++i)
+            stream->write("RCPT TO:<" + std::string(1022, 'a') + ">\r\n");
+        stream->write("DATA\r\nSubject: x\r\n.\r\n");
+        QVERIFY(lab.world->runUntil([&] { return replies.contains("queued"); }, 10s));
+        QCOMPARE(replies.count("250 2.1.5"), 64);
+        QCOMPARE(replies.count("452 4.5.3"), 6);
+    }
+
     void aNotificationIsStoredAndTold()
     {
         ReceiverLab lab;
