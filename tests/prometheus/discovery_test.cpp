@@ -125,6 +125,19 @@ private Q_SLOTS:
             "yaml: unmarshal errors:\n  line 2: field foo not found in type struct"));
     }
 
+    void eventsOmitPasswordOfUrl()
+    {
+        DiscoveryBench bench;
+        Page& page = bench.bench.page("inventory", 80, oneTargetJson);
+        page.contentType = "application/json";
+        bench.configureJob(httpSdConfig("http://me:secret@inventory/list", 10s));
+        bench.bench.pass(6s);
+        page.status = 500;
+        bench.bench.pass(10s);
+        for (const char* eventKind : {kind::targetsFound, kind::discoveryFailed})
+            QVERIFY(bench.bench.find(eventKind, "source", "http://me:xxxxx@inventory/list"));
+    }
+
     void pollsHttpEndpoint()
     {
         DiscoveryBench bench;

@@ -1,6 +1,7 @@
 #include "prometheus/discovery/discovery.h"
 
 #include "base/text.h"
+#include "base/url_text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -216,7 +217,7 @@ void Discovery::failed(const Provider& provider, const std::string& place, const
 
 void Discovery::record(const char* kind, const Provider& provider, const std::string& place, Fields more) const
 {
-    Fields fields{{"mechanism", std::string(configKeyName(provider.config))}, {"source", place},
+    Fields fields{{"mechanism", std::string(configKeyName(provider.config))}, {"source", withoutPassword(place)},
         {"job", m_name == "notify" ? "alerting" : joined(provider.jobs)}};
     fields.insert(fields.end(), more.begin(), more.end());
     m_services.host.trace().record(kind, std::move(fields));
