@@ -185,10 +185,10 @@ private:
             std::to_string(index + 1);
     }
 
-    std::optional<double> readInteger(const json::Value& from, double min)
+    std::optional<double> readInteger(const json::Value& from, double min, double max = jsonExactIntegerMax)
     {
         const auto* number = from.number();
-        if (number && *number == std::floor(*number) && *number >= min && *number <= jsonExactIntegerMax)
+        if (number && *number == std::floor(*number) && *number >= min && *number <= max)
             return *number;
         reportExpected("a whole number");
         return std::nullopt;
@@ -225,7 +225,10 @@ private:
     }
     void get(const json::Value& from, Duration& out)
     {
-        if (const auto value = readInteger(from, -jsonExactIntegerMax))
+        // A clock can be decades off. Whole seconds are still exact at that size.
+        constexpr double skewMax = 2e18;
+        const double max = m_currentKey == "skew" ? skewMax : jsonExactIntegerMax;
+        if (const auto value = readInteger(from, -max, max))
             out = Duration{static_cast<Duration::rep>(*value)};
     }
     void get(const json::Value& from, std::uint64_t& out)
