@@ -196,6 +196,20 @@ void addDefaultFlags(const ImageDefaults& defaults, DeployedServer& server)
     add(defaults.dataFlag, defaults.workingDirectory);
 }
 
+/// Makes a relative --config.file absolute if the file is mounted below the working directory of an official image.
+void resolveRelativeConfigFlag(DeployedServer& server)
+{
+    const ImageDefaults* defaults = findImageDefaults(server.kind);
+    if (defaults == nullptr || !isOfficialImage(server.image))
+        return;
+    for (ServerFlag& flag : server.flags) {
+        if (flag.name != "config.file" || flag.value.value.starts_with('/'))
+            continue;
+        if (const ServerFile* file = server.file(resolvePath(defaults->workingDirectory, flag.value.value)))
+            flag.value.value = file->path;
+    }
+}
+
 } // namespace
 
 bool hasInputPath(const DeploymentInput& input, const std::string& name)
@@ -311,6 +325,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
     // Skip the mounts of other programs: they are irrelevant and may cover the user's whole folder.
     if (server.kind != ServerKind::Other || isProxyImage(server.image))
         addMounts(input, container, server);
+    resolveRelativeConfigFlag(server);
     return server;
 }
 
