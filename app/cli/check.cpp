@@ -143,15 +143,15 @@ int checkDeploymentFiles(
         findings = deploy::lint::keepTriedRepairs(input, std::move(findings));
     const auto intentional = removeIntentionalFindings(disk, names, findings);
     const bool isLab = names.size() == 1 && findLab(names.front());
-    const auto accepted = isLab ? Result<std::string>() : removeAcceptedFindings(disk, names, input, findings);
-    if (!accepted)
-        return reportCheckError(accepted.error().toString());
+    auto suppressed = isLab ? Result<SuppressedRules>() : removeAcceptedFindings(disk, names, input, findings);
+    if (!suppressed)
+        return reportCheckError(suppressed.error().toString());
     const auto isSupportedServer = [](const deploy::DeployedServer& server) {
         return server.kind != deploy::ServerKind::Other;
     };
     const auto& deployment = input.deployment;
     const bool foundNothing =
-        std::ranges::none_of(deployment.servers, isSupportedServer) && findings.empty() && accepted->empty();
+        std::ranges::none_of(deployment.servers, isSupportedServer) && findings.empty() && suppressed->accepted.empty();
     if (foundNothing && !input.errors.empty())
         return 2;
     for (const deploy::Gap& gap : deployment.gaps)
@@ -160,7 +160,8 @@ int checkDeploymentFiles(
     if (foundNothing)
         return reportCheckError(deploy::explainNoServers(input));
 
-    return printCheckFindings(input, findings, {.accepted = *accepted, .intentional = intentional}, output);
+    suppressed->intentional = intentional;
+    return printCheckFindings(input, findings, *suppressed, output);
 }
 
 /// Splits `--explain=RULE` into `--explain RULE`.

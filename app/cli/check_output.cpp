@@ -54,7 +54,8 @@ Result<AcceptedFindingsFile> parseAcceptedFile(
 {
     auto entries = deploy::lint::parseAcceptEntries(decodeTextFile(bytes), name);
     HALAB_TRY(entries);
-    return AcceptedFindingsFile{.folder = folder, .entries = std::move(*entries)};
+    return AcceptedFindingsFile{
+        .folder = folder, .fileName = std::string(fileNameOf(name)), .entries = std::move(*entries)};
 }
 
 std::string formatCountWithNoun(std::size_t count, std::string_view singular, std::string_view plural)
@@ -140,14 +141,14 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
     return parseAcceptedFile(*text, relative.empty() ? file : std::string(relative), folderOf(file));
 }
 
-Result<std::string> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
+Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
     const deploy::DeploymentInput& input, std::vector<deploy::lint::CheckFinding>& findings)
 {
     const auto file = readAcceptedFile(disk, names);
     HALAB_TRY(file);
     const std::string& folder = file->folder;
     if (folder.empty())
-        return std::string();
+        return SuppressedRules();
     const auto pathOf = [&](const std::string& name) { return file->relativePath(disk, name); };
     const auto containsFolder = [&](const std::string& name) {
         const auto resolved = disk.follow(name);
@@ -165,7 +166,7 @@ Result<std::string> removeAcceptedFindings(const Disk& disk, const std::vector<s
     std::string out;
     for (const auto& rule : rules)
         out += (out.empty() ? "" : ", ") + rule;
-    return out;
+    return SuppressedRules{.accepted = out, .acceptFileName = file->fileName};
 }
 
 int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<deploy::lint::CheckFinding>& findings,
@@ -184,7 +185,7 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<d
     else
         terminal::page(formatter->print(findings, coverage));
     if (!suppressed.accepted.empty() && isText)
-        terminal::line("Accepted in " + std::string(deploy::lint::acceptFileName) + ": " + suppressed.accepted + ".");
+        terminal::line("Accepted in " + suppressed.acceptFileName + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)
         terminal::line("The lab breaks these rules on purpose: " + suppressed.intentional + ".");
     const std::string reasons = formatFindingCounts(findings, output.failOn);

@@ -24,11 +24,13 @@ struct SuppressedRules {
     /// Comma-separated IDs of the rules whose findings are hidden because .halab.yaml accepts them.
     std::string accepted{};
     std::string intentional{}; ///< Comma-separated IDs of the lint rules that the lab violates on purpose.
+    std::string acceptFileName{}; ///< The file that `accepted` comes from, without its folder.
 };
 
 /// A parsed .halab.yaml, which lists the findings that a team has accepted.
 struct AcceptedFindingsFile {
     std::string folder{}; ///< The folder that contains the file. Empty if no file was found.
+    std::string fileName{}; ///< ".halab.yaml" or ".halab.yml".
     std::vector<deploy::lint::AcceptEntry> entries{};
 
     /// Converts the path `name` to the form used in `entries`. A path inside `folder` becomes relative to `folder`. Any
@@ -40,9 +42,9 @@ struct AcceptedFindingsFile {
 /// folder if `names` is empty or holds server addresses. A missing file is not an error.
 Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names);
 
-/// Removes the findings accepted in .halab.yaml and returns their rule IDs, separated by commas. Reports problems with
-/// that file's entries on standard error.
-Result<std::string> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
+/// Removes the findings accepted in .halab.yaml and returns their rules. Reports problems with that file's entries on
+/// standard error.
+Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
     const deploy::DeploymentInput& input, std::vector<deploy::lint::CheckFinding>& findings);
 
 /// Prints the findings and the coverage of the check. Returns exit code 1 if a finding reaches the severity

@@ -22,10 +22,10 @@ int checkRunningServers(
     const auto input = running::toDeploymentInput(cluster->observation, cluster->unqueried);
     auto findings = running::checkRunningCluster(cluster->observation, input);
     const auto machine = makeMachineHost();
-    const auto accepted = removeAcceptedFindings(machine->host().disk(), addresses, input, findings);
-    if (!accepted)
-        return reportCheckError(accepted.error().toString());
-    return printCheckFindings(input, findings, {.accepted = *accepted, .intentional = {}}, output);
+    const auto suppressed = removeAcceptedFindings(machine->host().disk(), addresses, input, findings);
+    if (!suppressed)
+        return reportCheckError(suppressed.error().toString());
+    return printCheckFindings(input, findings, *suppressed, output);
 }
 
 } // namespace halab::app

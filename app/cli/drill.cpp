@@ -133,6 +133,7 @@ void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, co
     const auto& report = output.result.report;
     if (file.entries.empty())
         return;
+    output.acceptFileName = file.fileName;
     const auto aliases = deploy::listFindingAliases(input, report.findings);
     for (const auto& entry : file.entries) {
         const auto matchesId = [&](const std::string& id) { return matchesAcceptPattern(entry.drill, id); };

@@ -356,7 +356,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSection
             accepted.push_back(
                 formatFindingSentence(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
     }
-    return {{"Accepted in .halab.yaml", accepted}, {"No configuration can prevent", unavoidable},
+    return {{"Accepted in " + output.acceptFileName, accepted}, {"No configuration can prevent", unavoidable},
         {"Assumed", report.assumptions}};
 }
 
@@ -385,7 +385,7 @@ std::string formatBriefFooter(const DrillOutput& output)
     acceptedIds.reserve(output.acceptanceReasons.size());
     for (const auto& [index, reason] : output.acceptanceReasons)
         acceptedIds.push_back(report.findings[index].id);
-    out += formatIdList("Accepted in .halab.yaml: ", acceptedIds, ", ", 2);
+    out += formatIdList("Accepted in " + output.acceptFileName + ": ", acceptedIds, ", ", 2);
     const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
     return out +
         wrapSanitizedParagraph("",

@@ -17,6 +17,7 @@ struct DrillOutput {
     SourceLocation defaultLocation = {}; ///< Used for findings without a source location.
     /// For each accepted finding, the reason given in .halab.yaml. Keyed by index in DrillReport::findings.
     std::map<std::size_t, std::string> acceptanceReasons = {};
+    std::string acceptFileName = ".halab.yaml"; ///< The file that those reasons come from.
     std::map<std::size_t, std::string> recordingPaths = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;
     bool isVerbose = false; ///< The text format also has the timelines, the table of all failures, and the notes.
