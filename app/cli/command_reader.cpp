@@ -34,10 +34,10 @@ std::optional<std::string> CommandReader::next(bool blocking)
         std::array<char, 512> buffer{};
         const auto count = read(STDIN_FILENO, buffer.data(), buffer.size());
         m_isStdinOpen = count > 0;
-        if (m_isStdinOpen)
-            m_buffer.append(buffer.data(), static_cast<std::size_t>(count));
-        if (m_buffer.size() > lineBytesMax) {
-            m_buffer.clear(); // Discard the overlong line, so that endless input cannot starve the lab.
+        m_buffer += m_isStdinOpen ? m_decoder.decodeLines({buffer.data(), static_cast<std::size_t>(count)})
+                                  : m_decoder.takeRest();
+        if (m_decoder.pendingBytes() > lineBytesMax) {
+            m_decoder.takeRest(); // Discard the overlong line, so that endless input cannot starve the lab.
             break;
         }
     }

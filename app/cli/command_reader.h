@@ -3,6 +3,7 @@
 // Reads the command lines of `halab run` from standard input or from a script.
 
 #include "base/result.h"
+#include "cli/text_stream_decoder.h"
 
 #include <optional>
 #include <string>
@@ -27,7 +28,9 @@ public:
     std::string location() const { return m_scriptPath + ":" + std::to_string(m_lineNumber); }
 
 private:
-    std::string m_scriptPath, m_buffer;
+    std::string m_scriptPath;
+    std::string m_buffer; ///< Decoded text that has not been returned yet.
+    TextStreamDecoder m_decoder;
     int m_lineNumber = 0;
     bool m_isStdinOpen = true;
 };

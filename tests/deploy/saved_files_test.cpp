@@ -49,16 +49,24 @@ private Q_SLOTS:
             return bytes.toStdString();
         };
         const QTemporaryDir folder;
-        writeTexts({{"script", saved("# first\nwait 1s # why\nfire A room=\"ä # 1\"\njump #high\n")},
-                       {"in/alertmanager.yml", saved("route: {receiver: pager}\nreceivers: [{name: pager}]\n")},
-                       {"in/.halab.yml", saved("# ours\naccept:\n- rule: nobody-is-told\n  reason: a test\n")}},
+        // The first line spans several reads, and in UTF-16 its characters consist of the bytes CR and LF.
+        writeTexts(
+            {{"script",
+                 saved("# first" + QString(700, u'\u0a0d') + "\nwait 1s # why\nfire A room=\"ä # 1\"\njump #high\n")},
+                {"in/alertmanager.yml", saved("route: {receiver: pager}\nreceivers: [{name: pager}]\n")},
+                {"in/.halab.yml", saved("# ours\naccept:\n- rule: nobody-is-told\n  reason: a test\n")}},
             folder.path());
         const auto played =
             run(ourProgram(), {"run", "silence-sync", "--runtime=simulated", "--script", folder.filePath("script")});
         for (const char* line : {"> wait 1s\n", "> fire A room=\"ä # 1\"\n", "> jump #high\n", "script:4: "})
             QVERIFY2((played.out + played.err).contains(line), played.err.constData());
+        const auto piped = run("sh",
+            {"-c", R"(exec "$0" run silence-sync --runtime=simulated <"$1")", ourProgram(), folder.filePath("script")});
+        for (const char* line : {"> wait 1s\n", "> fire A room=\"ä # 1\"\n", "> jump #high\n"})
+            QVERIFY2(piped.out.contains(line), piped.out.constData());
+        QCOMPARE(piped.out.count("There is no command"), 1);
         const auto checked = run(ourProgram(), {"check", folder.filePath("in")});
-        QVERIFY2(checked.out.contains("Accepted in"), (checked.out + checked.err).constData());
+        QVERIFY2(checked.out.contains("Accepted in .halab.yml"), (checked.out + checked.err).constData());
     }
 
     void namesLimitOfOversizedFile()
