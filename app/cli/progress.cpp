@@ -183,8 +183,13 @@ void Progress::say(const Event& event)
 {
     if (m_session->isSecret(event) || m_session->isResuming())
         return;
-    if (const auto text = lab::formatNotableEvent(event); !text.empty())
-        terminal::line("  " + clock() + "  " + redact::redactMessage(lab::prefixWithNode(event, text), m_secrets));
+    std::string text;
+    if (event.kind == kind::configReloaded && !event.fieldBool("ok"))
+        text = event.node + ": " + lab::formatEventBrief(event) + ": " + event.fieldText("error");
+    else if (const auto notable = lab::formatNotableEvent(event); !notable.empty())
+        text = lab::prefixWithNode(event, notable);
+    if (!text.empty())
+        terminal::line("  " + clock() + "  " + redact::redactMessage(text, m_secrets));
 }
 
 void Progress::begin()

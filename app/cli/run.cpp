@@ -247,6 +247,8 @@ int runLab(const Arguments& arguments)
     if (const auto status = recordingPath.empty() ? Status{} : saveSessionRecording(*controller.run(), recordingPath);
         !status)
         return reportRunError(status.error().toString());
+    if (solve && *recorded && !(*recorded)->lab.solveCounts && !controller.run()->exercise().isCluster())
+        terminal::line("Solved steps earn no points, because this run was recorded without --solve.");
     if (!result.why.empty())
         terminal::lines("", result.why);
     if (controller.run()->exercise().isCluster() && result.code == exitPass)
