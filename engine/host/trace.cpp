@@ -60,7 +60,7 @@ std::uint64_t digestEvent(const Event& event, std::uint64_t state)
     state = digestNumber(static_cast<std::uint64_t>(std::ranges::count_if(event.fields, isCovered)), state);
     // The text is in the reader's language, and so are these fields.
     for (const auto& field : event.fields)
-        if (const auto& [key, value] = field; isCovered(field) && key != "title" && key != "says" && key != "findings")
+        if (const auto& [key, value] = field; isCovered(field) && key != "title" && key != "says" && !key.starts_with("finding"))
             state = key == "version" && event.kind == kind::log
                 ? digestValue(withPinnedVersion(event.fieldText(key)), digestText(key, state))
                 : digestValue(value, digestText(key, state));
