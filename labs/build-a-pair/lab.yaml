@@ -210,7 +210,7 @@ steps:
 
       Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
     kind: do
-    production: systemctl stop prometheus-alertmanager; sleep 300; systemctl start prometheus-alertmanager
+    production: systemctl stop prometheus-alertmanager; sleep 600; systemctl start prometheus-alertmanager
     rounds:
       title: Start the trial
       anchor: {kind: node.stopped, at: app}

@@ -108,6 +108,6 @@ finish:
   text: |-
     A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.
 
-    So do not restart a server that is behind. First check that its remote-write lag stays within one scrape interval.
+    So do not restart a server that is behind. First check that the store answers, and that the remote-write lag is a few seconds at most. Read it from `/metrics`, because a query can be a minute old.
 
 grading: {pass: 70}

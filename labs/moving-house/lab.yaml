@@ -401,7 +401,7 @@ steps:
             alertmanager-2 is remembered for six hours: old-peer
             alertmanager-1 cannot be reached: unreachable
             the move has lost something: lost-data
-        pass: Yes. The others keep trying to reach it for 6 hours. Silence that alert, or restart the Alertmanagers one after the other.
+        pass: Yes. The others keep trying to reach it for 6 hours. Silence that alert. Or remove the old address from every --cluster.peer, and restart the Alertmanagers one after the other.
 
   - id: clear
     title: Test alertmanager-3 alone

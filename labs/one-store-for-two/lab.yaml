@@ -209,7 +209,7 @@ steps:
             'max without (replica) (up{job="app"})': max
             'sum without (replica) (up{job="app"})': sum
             'up{job="app", replica="a"}': one
-        pass: Right. It returns a value as long as one of the two servers sends samples.
+        pass: Right. It returns a value as long as one of the two servers sends samples. But the last 1 of a stopped server can hide an outage for five minutes.
 
   - id: why
     title: Why both should send

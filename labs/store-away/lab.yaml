@@ -118,7 +118,7 @@ steps:
           wrong:
             failed: Draw it. A sample counts as failed only when Prometheus gives up, and it is still trying.
             pending: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
-        pass: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
+        pass: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
     hints:
       - {after: 45s, say: "Two lines grow. Which one has an upper limit?"}
 
