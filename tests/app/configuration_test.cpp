@@ -301,6 +301,7 @@ private Q_SLOTS:
     {
         openConfigOf("alertmanager-2");
         m_student->click(page().fileTabs()->button(ConfigurationPage::flagsTab));
+        QCOMPARE(m_student->find(QStringLiteral("configurationRestart"))->property("kind").toString(), "primary");
         m_student->click(m_student->find(QStringLiteral("addFlag")));
         m_student->type(QStringLiteral("--cluster.peer"));
         m_student->key(Qt::Key_Escape); // closes the completion popup
@@ -316,6 +317,7 @@ private Q_SLOTS:
         };
         QVERIFY(m_student->waitFor([&] { return peers() == 2; }));
         QVERIFY(waitForStatus("In use since"));
+        QCOMPARE(m_student->find<QLabel>(QStringLiteral("configurationDifference"))->text(), "1 flag differs");
         click("configurationGiven");
         QVERIFY(m_student->waitFor([&] { return peers() == 1; }));
         openConfigOf("alertmanager-1");
@@ -338,6 +340,32 @@ private Q_SLOTS:
         QVERIFY(m_lab->page().inspector()->tabs()->isAncestorOf(m_lab->window().focusWidget()));
         m_lab->window().controller().perform({.fault = "resume", .node = "alertmanager-2", .otherNode = {}});
         QVERIFY(m_student->waitFor([&] { return restart->isEnabled(); }));
+    }
+
+    void explainsLikeFlag()
+    {
+        NodeConfigDraft draft;
+        lab::NodeSettings settings;
+        settings.flags = settings.givenFlags = {"--like=3.5"};
+        draft.syncWithNode(settings);
+        FlagList list;
+        list.showDraft(draft);
+        QCOMPARE(list.rows().front()->findChildren<QLabel*>().back()->text(), "release that HA Lab imitates");
+    }
+
+    /// Replaces the shared lab, so it must be the last test.
+    void rejectedManifestNamesApplyButton()
+    {
+        cleanupTestCase();
+        m_lab = std::make_unique<LabWindow>();
+        m_student = std::make_unique<Student>(m_lab->window());
+        m_lab->open(QStringLiteral("tcp-is-not-enough"));
+        QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
+        openConfigOf("kubernetes");
+        page().editor()->replaceText(QStringLiteral("kind: [\n"));
+        QVERIFY(waitForStatus("Apply would fail"));
+        click("configurationReload");
+        QVERIFY(waitForStatus("Apply failed"));
     }
 
 private:

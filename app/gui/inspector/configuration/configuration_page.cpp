@@ -283,11 +283,12 @@ void ConfigurationPage::showDifference(const NodeConfigDraft& draft)
 {
     const auto* file = draft.file(m_fileTabs->current());
     const int flags = m_flags->changedCount(), lines = file ? diffLines(file->edited, file->original).count() : 0;
-    m_diffLabel->setText(!file && flags > 0 ? FlagList::tr("%n changed", nullptr, flags)
-            : file && !file->isEditable     ? tr("read-only: has invisible characters")
-            : lines == 0                    ? tr("same as in the lab")
-            : lines == 1                    ? tr("1 line differs")
-                                            : tr("%1 lines differ").arg(lines));
+    m_diffLabel->setText(!file && flags == 1 ? tr("1 flag differs")
+            : !file && flags > 1             ? tr("%1 flags differ").arg(flags)
+            : file && !file->isEditable      ? tr("read-only: has invisible characters")
+            : lines == 0                     ? tr("same as in the lab")
+            : lines == 1                     ? tr("1 line differs")
+                                             : tr("%1 lines differ").arg(lines));
     const auto markTab = [this](const QString& id, const QString& name, bool isChanged) {
         m_fileTabs->setTitle(id, isChanged ? name + QStringLiteral(" •") : name);
         if (auto* tab = m_fileTabs->button(id))
@@ -358,16 +359,17 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
             return {tr("%1 would not start: error in %2.").arg(name, errorLocation), true};
         return {tr("%1 is not running. It loads this when it starts.").arg(name)};
     }
+    const bool isManifest = m_node.kind == lab::NodeKind::Kubernetes;
     if (!nodeState.loadError.isEmpty() && !hasUnsent)
-        return {tr("Reload failed: %1").arg(loadError) + since, true};
+        return {(isManifest ? tr("Apply failed: %1") : tr("Reload failed: %1")).arg(loadError) + since, true};
     if (hasUnsent && !errorLocation.isEmpty())
-        return {tr("A reload would fail: error in %1.").arg(errorLocation), true};
+        return {(isManifest ? tr("Apply would fail: error in %1.") : tr("A reload would fail: error in %1."))
+                    .arg(errorLocation),
+            true};
     if (nodeState.draft.hasUnsentFlags() || nodeState.needsRestart)
         return {tr("Restart %1 to apply the changed flags.").arg(name)};
     if (hasUnsent || (nodeState.needsReload && !nodeState.isLoading))
-        return {m_node.kind == lab::NodeKind::Kubernetes
-                ? tr("Not applied yet.")
-                : tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
+        return {isManifest ? tr("Not applied yet.") : tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
     if (nodeState.isLoading)
         return {tr("%1 is loading it…").arg(name)};
     return {nodeState.loadedAt == zeroTime ? tr("In use.")
@@ -396,8 +398,8 @@ void ConfigurationPage::updateFooter()
     m_reloadButton->setToolTip(isManifest ? tr("Applies the manifests, like kubectl apply (Ctrl+Enter)")
                                           : tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"));
     m_reloadButton->setText(isManifest ? tr("Apply") : tr("Reload"));
-    const bool prefersRestart =
-        nodeKindStyle(m_node.kind).settingsHint || nodeState.draft.hasUnsentFlags() || nodeState.needsRestart;
+    const bool prefersRestart = nodeKindStyle(m_node.kind).settingsHint || m_fileTabs->current() == flagsTab ||
+        nodeState.draft.hasUnsentFlags() || nodeState.needsRestart;
     setLook(m_restartButton, "kind", prefersRestart ? QStringLiteral("primary") : QString());
     setLook(m_reloadButton, "kind", prefersRestart ? QString() : QStringLiteral("primary"));
     setButtonEnabled(

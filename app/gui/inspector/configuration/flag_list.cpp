@@ -38,7 +38,7 @@ FlagList::FlagList(QWidget* parent)
     auto* header = new QHBoxLayout;
     header->setSpacing(8);
     auto* restartHint = new ElidedLabel(this);
-    restartHint->setText(tr("changes need a restart"));
+    restartHint->setText(tr("Flags are read at startup"));
     restartHint->setToolTip(tr("The node reads its flags only when it starts"));
     restartHint->setProperty("role", "muted");
     restartHint->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -158,7 +158,9 @@ void FlagList::showDraft(const NodeConfigDraft& draft)
         const bool differs = value != originalValue;
         m_changedCount += differs ? 1 : 0;
         const bool hasNote = differs && error.isEmpty();
-        row->setNote(!hasNote ? QString() : originalValue.isEmpty() ? tr("new") : tr("was %1").arg(originalValue));
+        // Students would look for --like in the manuals of the real programs.
+        const auto explanation = name == u"like" ? tr("release that HA Lab imitates") : QString();
+        row->setNote(!hasNote ? explanation : originalValue.isEmpty() ? tr("new") : tr("was %1").arg(originalValue));
     }
     for (const auto& removedValues : originalValues)
         m_changedCount += int(removedValues.size());
