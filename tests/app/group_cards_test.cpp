@@ -97,6 +97,7 @@ private Q_SLOTS:
         QCOMPARE(card.chip, chip);
         QCOMPARE(card.note, QStringLiteral("because"));
         QCOMPARE(card.rows.back().text, lastRow);
+        QCOMPARE(card.rows.back().mark == CardRow::Mark::Done, outcome == "sent" || why == reason::deduplicated);
     }
 
     /// What muted a group stands in rows of its own, by name.

@@ -166,9 +166,11 @@ QList<CardRow> outcomeRows(const FlushContext& context)
 {
     if (const auto* decision = context.decision()) {
         const auto reasonText = shortReasonText(decision->reason), at = context.formatTime(*decision);
+        const bool isNothingDue = decision->reason == reason::deduplicated ||
+            decision->reason == reason::alreadyNotified || decision->reason == reason::nothingToSend;
         return {decision->fieldText("outcome") == "sent"
                 ? CardRow{StageMark::Done, GroupText::tr("Sent: %1").arg(reasonText), at}
-                : CardRow{StageMark::Stop, reasonText, at}};
+                : CardRow{isNothingDue ? StageMark::Done : StageMark::Stop, reasonText, at}};
     }
     if (context.delivery && !context.delivery->attempts.empty())
         return {};

@@ -392,7 +392,9 @@ void SequenceItems::addDecision(const Event& event)
     item.colorName = item.isEmphasized           ? QStringLiteral("notification")
         : event.fieldText("outcome") == "failed" ? QStringLiteral("alert")
                                                  : QString();
-    item.icon = item.isEmphasized ? Symbol::Check : Symbol::Cross;
+    item.icon = item.isEmphasized                ? Symbol::Check
+        : event.fieldText("outcome") == "failed" ? Symbol::Cross
+                                                 : Symbol::Minus;
     item.text = decisionText(event);
 }
 
