@@ -133,6 +133,21 @@ private Q_SLOTS:
         }
     }
 
+    void axesOfFlatLineShowZeroAndSeconds()
+    {
+        struct InspectedChart : RangeChart {
+            using RangeChart::draw;
+        } chart;
+        const auto answer = std::make_shared<QueryAnswer>(*makeSineWaveResult(1));
+        for (auto& point : answer->series[0].points)
+            point.setY(1);
+        chart.show(answer, labStart);
+        ChartContents contents;
+        chart.draw(contents);
+        QCOMPARE(contents.yAxis.low, 0.0);
+        QCOMPARE(contents.xAxis.ticks.value(0).text, QStringLiteral("01:00.0"));
+    }
+
 private:
     /// Renders a sample chart with `drawing`. `chartIndex` is 0 for a line chart, 1 for a stacked chart, 2 for gossip
     /// propagation times, 3 for scrape cost and 4 for an empty chart.

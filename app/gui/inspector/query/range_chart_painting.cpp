@@ -55,9 +55,11 @@ void RangeChart::setRanges(ChartContents& chart) const
         low = 0;
         high = 1;
     }
-    // A flat line stands in the middle; a range that begins near zero begins at zero.
+    if (low == high) // Only the distance from zero gives a flat line a scale.
+        take(0);
+    // A range that begins near zero begins at zero.
     const double span = high - low;
-    const double pad = span > 0 ? span * 0.08 : std::max(std::abs(high) * 0.5, 0.5);
+    const double pad = span > 0 ? span * 0.08 : 0.5;
     chart.yAxis.low = low >= 0 && low <= std::max(span, pad) * 1.05 ? 0 : low - pad;
     chart.yAxis.high = high <= 0 && low < 0 && -high <= span * 0.2 ? 0 : high + pad;
     if (m_answer)
@@ -75,7 +77,8 @@ void RangeChart::setTicks(ChartContents& chart) const
     const double step = values.size() > 1 ? values[1] - values[0] : up.high - up.low;
     chart.yAxis.ticks = labelTicks(values, [step](double value) { return tickText(value, step); });
     const double start = m_answer->question.start, origin = double(unixMilliseconds(m_labStart)) / 1000 - start;
-    const bool tenths = chart.xAxis.high < 3;
+    // In the lab's first hour, "01:00" could be read as hours and minutes.
+    const bool tenths = chart.xAxis.high < 3 || chart.xAxis.high - origin < 3600;
     const int wide = metrics.horizontalAdvance(momentText(start, m_labStart, tenths)) + 18;
     const auto moments = timeTicks(0, chart.xAxis.high, origin, std::max(1, (width() - wide) / wide));
     chart.xAxis.ticks = labelTicks(moments, [&](double at) { return momentText(start + at, m_labStart, tenths); });
