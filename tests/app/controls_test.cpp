@@ -2,6 +2,7 @@
 // copying rows.
 
 #include "app/lab_window.h"
+#include "app/script_player.h"
 #include "gui/kit/widgets/choice_button.h"
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/finding_card.h"
@@ -49,6 +50,15 @@ private Q_SLOTS:
         QVERIFY(student.tabToName(QStringLiteral("collapsePane")));
         student.key(Qt::Key_Enter);
         QVERIFY(lab.page().bottomPane()->isCollapsed());
+    }
+
+    void noChoiceLooksChosenAfterClickOnNextStep()
+    {
+        test::ScriptPlayer player;
+        for (const char* line : {"open ghost", "number 2", "click Next step", "click Play the alert", "wait 25",
+                 "until who", "click Next step"})
+            QVERIFY2(!player.play(QString::fromLatin1(line)).contains(u"!!"), line);
+        QVERIFY(QApplication::focusWidget() && !qobject_cast<ChoiceButton*>(QApplication::focusWidget()));
     }
 
     void arrowKeysMoveFocusWithoutChoosing()

@@ -215,6 +215,17 @@ class GuideTest : public QObject {
     };
 
 private Q_SLOTS:
+    void messageOfPassedCheckReplacesBareTime()
+    {
+        for (const std::string message : {"", "Each entry arrived in time."}) {
+            CheckRow row;
+            row.show(makeCheck("Five notifications", lab::ExerciseVerdict::Pass, 1, 5, message.c_str()));
+            QString shown;
+            for (const auto* label : row.findChildren<QLabel*>())
+                shown += label->text();
+            QCOMPARE(shown.contains(u"after 1"), message.empty());
+        }
+    }
 
     void reopensFinishedSteps()
     {

@@ -11,7 +11,6 @@
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -54,23 +53,13 @@ QString checkTimeSentence(const lab::CheckView& check)
         : QString();
 }
 
-/// Returns true for a text such as "Both received it 4.7 s after the stop."
-bool mentionsDuration(const QString& text)
-{
-    static const QRegularExpression time(
-        QStringLiteral("\\d\\s(ms|s|min)\\b"), QRegularExpression::UseUnicodePropertiesOption);
-    return text.contains(time);
-}
-
-/// Returns the text below the check's title: a sentence about the check's timing, followed by the check's message. To
-/// avoid repetition, the timing is omitted if the check has passed, its message already mentions a duration, and it has
-/// no latency breakdown.
+/// Returns the text below the check's title: a sentence about the check's timing, followed by the check's message. The
+/// message of a passed check replaces a time without a breakdown, which would not say what was timed.
 QString checkDetailText(const lab::CheckView& check)
 {
     const auto text = sanitizeText(check.text);
-    const bool wouldRepeatTime =
-        check.verdict == lab::ExerciseVerdict::Pass && check.latencyParts.empty() && mentionsDuration(text);
-    QStringList lines{wouldRepeatTime ? QString() : checkTimeSentence(check), text};
+    const bool omitsTime = check.verdict == lab::ExerciseVerdict::Pass && check.latencyParts.empty() && !text.isEmpty();
+    QStringList lines{omitsTime ? QString() : checkTimeSentence(check), text};
     lines.removeAll(QString());
     return lines.join(check.verdict == lab::ExerciseVerdict::Pass ? u'\n' : u' ');
 }

@@ -12,6 +12,7 @@
 #include <QAbstractSpinBox>
 #include <QGuiApplication>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -77,13 +78,13 @@ void GuidePanel::updateNextStepButton()
 
 /// Moves the keyboard focus into the current step when the "Next step" button disappears. If the button was clicked
 /// with the mouse and the step has no controls, focuses the topology view instead. Otherwise the "Hint" button would
-/// get the focus and look like the expected action.
+/// get the focus and look like the expected action. The same applies to a choice, which would look chosen.
 void GuidePanel::focusAfterAdvance()
 {
     auto* card = currentCard();
     if (!m_wasNextPressedByMouse || !card)
         focusCurrent();
-    else if (auto* control = card->firstControl()) {
+    else if (auto* control = card->firstControl(); control && !qobject_cast<QRadioButton*>(control)) {
         control->setFocus(Qt::OtherFocusReason);
         if (auto* spinBox = qobject_cast<QAbstractSpinBox*>(control))
             spinBox->selectAll(); // so that typing replaces the value
