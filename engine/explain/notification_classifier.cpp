@@ -47,7 +47,7 @@ std::optional<ClassifiedNotification> NotificationClassifier::onEvent(const Even
     if (eventKind == kind::groupFlush || eventKind == kind::nflogLogged || eventKind == kind::nflogMerged)
         onGroupEvent(event);
     else if (eventKind == kind::alertPending || eventKind == kind::alertFiring || eventKind == kind::alertResolved ||
-        eventKind == kind::alertDropped)
+        eventKind == kind::alertDropped || eventKind == kind::targetDown || eventKind == kind::targetUp)
         onAlertEvent(event);
     else if (eventKind == kind::nodeStopped || eventKind == kind::nodeKilled)
         for (auto& [fingerprint, alert] : m_alerts)
@@ -176,17 +176,27 @@ NotificationClassifier::Group NotificationClassifier::groupOf(const std::string&
 
 void NotificationClassifier::onAlertEvent(const Event& event)
 {
-    const auto fingerprint = event.fieldText("fingerprint");
+    // A target's health is tracked as a nameless alert that is active on the servers that cannot scrape it.
+    const auto targetKey = "target " + event.fieldText("instance");
+    const auto fingerprint =
+        event.kind == kind::targetDown || event.kind == kind::targetUp ? targetKey : event.fieldText("fingerprint");
     if (m_alerts.size() >= alertsMax && !m_alerts.contains(fingerprint))
         m_alerts.clear();
     auto& alert = m_alerts[fingerprint];
     alert.name = event.fieldText("alertname");
     alert.instance = event.fieldText("instance");
-    if (event.kind == kind::alertPending || event.kind == kind::alertFiring)
+    if (event.kind == kind::alertPending || event.kind == kind::alertFiring || event.kind == kind::targetDown)
         alert.activeOn.insert(event.node);
     else
         alert.activeOn.erase(event.node);
-    if (event.kind == kind::alertFiring || event.kind == kind::alertResolved)
+    // A server that has lost the target resolves its alerts because their series are stale. A peer that still scrapes
+    // the target knows better.
+    const auto target = m_alerts.find(targetKey);
+    const auto hasLostTarget = [&](const std::string& server) {
+        return target != m_alerts.end() && target->second.activeOn.contains(server);
+    };
+    const bool isOverruled = hasLostTarget(event.node) && !std::ranges::all_of(alert.activeOn, hasLostTarget);
+    if (event.kind == kind::alertFiring || (event.kind == kind::alertResolved && !isOverruled))
         alert.isUnresolved = event.kind == kind::alertFiring;
 }
 
