@@ -143,6 +143,15 @@ private Q_SLOTS:
             {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertPending), end});
         row("one server is a moment late", Kind::Resolved,
             {fires, alertEvent(0, "q", kind::alertFiring), alertEvent(5, "p", kind::alertResolved), end});
+        const auto peerFires = alertEvent(0, "q", kind::alertFiring),
+                   losesTarget = makeEvent(4, "p", kind::targetDown, {{"instance", "app:80"}}),
+                   resolves = alertEvent(5, "p", kind::alertResolved);
+        row("one server loses the target", Kind::FalseResolved, {fires, peerFires, losesTarget, resolves, end});
+        row("one server loses another target", Kind::Resolved,
+            {fires, peerFires, withField(losesTarget, "instance", std::string("db:80")), resolves, end});
+        row("both servers lose the target", Kind::Resolved,
+            {fires, peerFires, losesTarget, makeEvent(4, "q", kind::targetDown, {{"instance", "app:80"}}), resolves,
+                end});
         row("a similar alert fires", Kind::Resolved,
             {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertFiring, "2"), end});
         row("not delivered", Kind::Failed, {first, makeEvent(5, "a", kind::notificationFailed, {{"to", "hook"}})});
@@ -155,6 +164,15 @@ private Q_SLOTS:
         QVERIFY(!phone.recentNotifications.empty());
         QTEST(int(phone.recentNotifications.front().kind), "mark");
         QCOMPARE(phone.receivedCount, int(std::ranges::count(events, kind::notificationReceived, &Event::kind)));
+    }
+
+    void resolvedAlertsDoNotHideFiringOne()
+    {
+        const auto history = buildHistory<AlertHistory>({alertEvent(0, "p", kind::alertFiring),
+            alertEvent(5, "p", kind::alertResolved, "2"), alertEvent(6, "p", kind::alertResolved, "3")});
+        const auto tokens = history.tokens("p", timeAt(9), timeAt(2));
+        QCOMPARE(tokens.size(), std::size_t{3});
+        QVERIFY(tokens[0].isResolved && !tokens[1].isResolved);
     }
 
     void mergesConsecutiveDeliveryFailures()
@@ -221,7 +239,7 @@ private Q_SLOTS:
                 : StateText::noEntry(log);
         };
         QCOMPARE(logTextAt(1), QStringLiteral("empty"));
-        QCOMPARE(logTextAt(2), QStringLiteral("Down · app|from a · 00:02"));
+        QCOMPARE(logTextAt(2), QStringLiteral("Down · app|from a · arrived 00:02"));
         QCOMPARE(logTextAt(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
         QCOMPARE(history.notificationLog("b", timeAt(11)).otherCount, 0);
         QCOMPARE(logTextAt(21), QStringLiteral("no entry since its start"));
@@ -278,6 +296,7 @@ private Q_SLOTS:
         row("watchdog", {"no heartbeat", ": heartbeat"});
         row("ghost", {"out of date"});
         row("false-all-clear", {"false “resolved”"});
+        row("false-resolved", {"false “resolved”"});
         row("when-will-it-ring", {"reminder", "AppDown · 2 alerts"});
     }
 

@@ -4,6 +4,7 @@
 #include "app/lab_window.h"
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
+#include "gui/views/topology/link_label_placer.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
@@ -42,6 +43,18 @@ class StatePictureTest : public QObject {
     }
 
 private Q_SLOTS:
+    void faultMarkerAvoidsCrossingLine()
+    {
+        std::vector<QPointF> points;
+        for (int offset = 0; offset <= 200; offset += 10)
+            points.insert(points.end(), {QPointF(100, offset), QPointF(offset, 100)});
+        QPainterPath link({100, 0});
+        link.lineTo(100, 200);
+        const LinkLabelPlacer placer({0, 0, 200, 200}, {}, points);
+        for (const auto& textSize : {QSizeF(), QSizeF(40, 12)})
+            QVERIFY(!placer.findPlacement(link, 20, textSize, 4).marker.contains(100, 100));
+    }
+
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 

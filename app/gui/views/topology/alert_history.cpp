@@ -214,6 +214,10 @@ std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment
         const auto& [state, alert] = entry;
         return std::tuple(!isOld(state, *alert), !state.isResolved, onsets.at({alert->title, state.isResolved}));
     });
+    // A card shows at most two tokens. It must not look all clear while the node holds an active alert.
+    const auto active = std::ranges::find_if(held, [](const auto& entry) { return !entry.first.isResolved; });
+    if (active != held.end() && active != held.begin())
+        std::rotate(held.begin() + 1, active, active + 1);
     std::vector<CardToken> out;
     for (const auto& [state, alert] : held) {
         auto& token = out.emplace_back(describe(state, moment));

@@ -1,8 +1,12 @@
 #include "gui/views/topology/link_label_placer.h"
 
+#include <QPainterPathStroker>
+
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <optional>
+#include <tuple>
 #include <utility>
 
 namespace halab::app {
@@ -67,21 +71,27 @@ LinkLabelPlacer::Placement LinkLabelPlacer::findPlacement(
         const QPointF at = path.pointAtPercent(fraction);
         return QRectF(at.x() - markerSize / 2, at.y() - markerSize / 2, markerSize, markerSize);
     };
+    constexpr qreal ownLineWidth = 6;
+    QPainterPathStroker stroker;
+    stroker.setWidth(ownLineWidth);
+    const auto ownLine = stroker.createStroke(path);
     Placement best;
-    int fewestCrossings = std::numeric_limits<int>::max();
+    std::optional<std::tuple<bool, bool, int>> lowestCost;
     for (const double fraction : markerPositionCandidates) {
         const auto mark = markAt(fraction);
         if (markerSize > 0 && !isFree(mark))
             continue;
-        if (best.marker.isNull() && best.textBox.isNull())
-            best.marker = mark;
+        // A marker at a crossing could belong to either line.
+        const bool coversOtherLine = std::ranges::any_of(
+            m_linePoints, [&](const QPointF& point) { return mark.contains(point) && !ownLine.contains(point); });
         int crossingCount = 0;
         const auto box = textSize.isEmpty() ? QRectF() : placeTextBeside(mark, textSize, gap, crossingCount);
-        if (box.isNull() || crossingCount >= fewestCrossings)
+        const std::tuple cost(box.isNull(), coversOtherLine, crossingCount);
+        if (lowestCost && cost >= *lowestCost)
             continue;
-        fewestCrossings = crossingCount;
+        lowestCost = cost;
         best = {.marker = mark, .textBox = box};
-        if (crossingCount == 0)
+        if (!coversOtherLine && crossingCount == 0)
             break;
     }
     if (best.marker.isNull() && markerSize > 0)

@@ -41,15 +41,17 @@ bool connectsSameNodes(const lab::LinkView& a, const lab::LinkView& b)
 
 } // namespace
 
-/// Returns sample points along all visible lines.
+/// Returns sample points along all visible lines, close enough that a marker cannot lie between two of them.
 static std::vector<QPointF> linePoints(const lab::picture::Figures& figures)
 {
-    constexpr int segmentCount = 24;
+    constexpr qreal spacing = 6;
     std::vector<QPointF> points;
-    for (const auto& figure : figures)
+    for (const auto& figure : figures) {
+        const int segmentCount = std::clamp(int((figure.box.width + figure.box.height) / spacing), 8, 128);
         for (int i = 0; i <= segmentCount && !figure.points.empty() && figure.fill == lab::picture::DiagramColor::None;
              ++i)
             points.push_back(toQPointF(lab::picture::pointAlong(figure.points, qreal(i) / segmentCount)));
+    }
     return points;
 }
 

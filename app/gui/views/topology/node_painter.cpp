@@ -51,6 +51,27 @@ CardTexts cardTextsWithMark(const lab::NodeView& view, const NodeMark& mark)
     return texts;
 }
 
+/// Paints a centred line of text below a node's icon.
+void paintIconCaption(QPainter& painter, const QRectF& line, const FittedText& fitted, const QColor& color)
+{
+    const auto& theme = Theme::instance();
+    painter.setFont(fitted.font);
+    painter.setPen(theme.readable(color, theme.colors().canvas));
+    painter.drawText(line, Qt::AlignCenter, fitted.text);
+}
+
+bool isNodeResponding(const lab::NodeView& view)
+{
+    return view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
+}
+
+void paintIconName(QPainter& painter, const QRectF& line, const lab::NodeView& view, const QFont& font)
+{
+    const auto& colors = Theme::instance().colors();
+    paintIconCaption(painter, line, fittedName(sanitizeLine(view.shownName()), font, line.width()),
+        isNodeResponding(view) ? colors.text : colors.muted);
+}
+
 } // namespace
 
 void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
@@ -262,21 +283,13 @@ void NodePainter::paintTarget(QPainter& painter, const lab::NodeView& view) cons
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(rim.adjusted(1, 1, -1, -1)); // stay inside, as the name is directly below
     }
-    const qreal labelWidth = card.width() + 8;
-    const auto drawLabel = [&](const FittedText& fitted, const QFont& font, const QColor& color, qreal top) {
-        const QFontMetricsF metrics(font);
-        painter.setFont(fitted.font);
-        painter.setPen(color);
-        painter.drawText(QRectF(card.left() - 4, top, labelWidth, metrics.height()), Qt::AlignCenter, fitted.text);
-        return top + metrics.height();
-    };
-    const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
-    const qreal below = drawLabel(fittedName(sanitizeLine(name), m_cardStyle.targetFont(), labelWidth),
-        m_cardStyle.targetFont(), isUp ? colors.text : colors.muted, rim.bottom() + 1);
-    const auto statusText = isUp ? tagsOf(view, m_state) : cardTexts(view).role;
-    if (const QFont small = m_cardStyle.targetStateFont();
-        !statusText.isEmpty() && below + QFontMetricsF(small).height() <= card.bottom() + 6)
-        drawLabel(fittedText(statusText, small, labelWidth), small, colors.muted, below - 2);
+    const QFont nameFont = m_cardStyle.targetFont(), statusFont = m_cardStyle.targetStateFont();
+    const QRectF line(card.left() - 4, rim.bottom() + 1, card.width() + 8, QFontMetricsF(nameFont).height());
+    paintIconName(painter, line, view, nameFont);
+    const QRectF status(line.left(), line.bottom() - 2, line.width(), QFontMetricsF(statusFont).height());
+    const auto statusText = isNodeResponding(view) ? tagsOf(view, m_state) : cardTexts(view).role;
+    if (!statusText.isEmpty() && status.bottom() <= card.bottom() + 4)
+        paintIconCaption(painter, status, fittedText(statusText, statusFont, status.width()), colors.muted);
 }
 
 void NodePainter::paintCardBackground(
@@ -334,21 +347,14 @@ void NodePainter::paintIconCard(QPainter& painter, const lab::NodeView& view) co
     const qreal inset = m_cardStyle.em() * 0.55;
     drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, positionLabelOf(view),
         settlingProgress(view));
-    const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
-    const QFontMetricsF metrics(m_cardStyle.nameFont());
-    const auto drawLabel = [&](const QString& text, const QFont& font, const QColor& color, qreal top) {
-        painter.setFont(font);
-        painter.setPen(theme.readable(color, colors.canvas));
-        painter.drawText(QRectF(card.left() - 6, top, card.width() + 12, metrics.height()), Qt::AlignCenter, text);
-    };
-    const qreal below = box.bottom() + 2;
-    const auto fittedLabel = fittedName(sanitizeLine(view.shownName()), m_cardStyle.nameFont(), card.width() + 12);
-    drawLabel(fittedLabel.text, fittedLabel.font, isUp ? colors.text : colors.muted, below);
-    const bool hasPill = isUp && !texts.pill.isEmpty();
+    const QRectF line(
+        card.left() - 6, box.bottom() + 2, card.width() + 12, QFontMetricsF(m_cardStyle.nameFont()).height());
+    paintIconName(painter, line, view, m_cardStyle.nameFont());
+    const bool hasPill = isNodeResponding(view) && !texts.pill.isEmpty();
     const auto fitted = hasPill ? fittedPill(texts, m_cardStyle.nameFont(), card.width() + 10)
                                 : fittedText(texts.role, m_cardStyle.nameFont(), card.width() + 10);
-    drawLabel(fitted.text, fitted.font, hasPill ? theme.meaning(texts.pillColorName) : colors.muted,
-        below + metrics.height());
+    paintIconCaption(painter, line.translated(0, line.height()), fitted,
+        hasPill ? theme.meaning(texts.pillColorName) : colors.muted);
 }
 
 } // namespace halab::app

@@ -120,8 +120,10 @@ QString StateText::recordTitle(const StoredRecord& record)
 
 QString StateText::recordOrigin(const StoredRecord& record, Time start)
 {
+    if (record.isLocal)
+        return withTime(tr("written here"), record.at, start);
     const auto peer = record.peer.empty() ? tr("from a peer") : tr("from %1").arg(sanitizeLine(record.peer));
-    return withTime(record.isLocal ? tr("written here") : peer, record.at, start);
+    return peer + QStringLiteral(" · ") + tr("arrived %1", "a time").arg(labTimeInSeconds(record.at, start));
 }
 
 QString StateText::lostGossip(const LostGossip& gossip)
