@@ -252,7 +252,7 @@ private Q_SLOTS:
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
             "am-1: group waits 2 s | notifies pager | notifies pager: resolved\n"
             "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified | "
-            "waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "waits for position 0: 3 s | receives a “resolved” entry | “resolved” not sent: already notified\n"
             "pager: firing from am-1 | resolved from am-1");
         row(
             "its resolved alert is repeated",
@@ -266,7 +266,7 @@ private Q_SLOTS:
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
             "am-1: group waits 2 s | notifies pager | notifies pager: resolved\n"
             "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified | "
-            "waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "waits for position 0: 3 s | receives a “resolved” entry | “resolved” not sent: already notified\n"
             "pager: firing from am-1 | resolved from am-1");
         row(
             "an Alertmanager is killed while its group waits",

@@ -194,6 +194,11 @@ void StoryBuilder::onDecision(const Event& event)
     auto& block = appendBlock(event, StoryBlock::Kind::NotSent);
     block.subjectKey = about;
     block.brief = reasonLabel(event.reason);
+    // The node may have sent "firing", so the label names what it does not send.
+    if (const auto& flush = m_eventContext.group->flush; flush && flush->fieldInteger("firing", 1) == 0) {
+        block.text = formatText(I18n::tr("“resolved” not sent: %1"), {block.brief});
+        block.brief = I18n::tr("“resolved” not sent");
+    }
 }
 
 void StoryBuilder::onNflogLogged(const Event& event) { m_pendingGossip.insert(nodeKey(event, "nflog")); }
@@ -229,7 +234,8 @@ void StoryBuilder::onNflogMerged(const Event& event)
         return;
     auto& block = appendBlock(event, StoryBlock::Kind::LogEntry);
     block.subjectKey = about;
-    block.text = I18n::tr("receives the log entry");
+    block.text = event.fieldInteger("firing", 1) == 0 ? I18n::tr("receives a “resolved” entry")
+                                                      : I18n::tr("receives the log entry");
 }
 
 } // namespace halab::lab

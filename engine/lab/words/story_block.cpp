@@ -85,7 +85,11 @@ std::string blockDurationText(const StoryBlock& block, Time now)
     using std::chrono::floor, std::chrono::seconds;
     const auto elapsed =
         block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
-    return block.showsDuration && elapsed > Duration::zero() ? formatHumanDuration(elapsed) : std::string();
+    if (!block.showsDuration || elapsed <= Duration::zero())
+        return {};
+    return block.isOpen() && block.kind == StoryKind::PeerWait // "waits 3 s" would state the length of the whole wait
+        ? formatText(I18n::tr("%1 so far", "a duration"), {formatHumanDuration(elapsed)})
+        : formatHumanDuration(elapsed);
 }
 
 } // namespace
