@@ -82,6 +82,15 @@ class LaneLayoutTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
+    void prefersShortLabelToOneThatStartsBeforeItsMark()
+    {
+        Lanes lanes{.labStart = start, .from = start, .to = start + 30s};
+        lanes.rows.resize(1, {.cells = {"node"}});
+        lanes.rows[0].items.push_back(
+            {.shape = Shape::Mark, .from = start + 28s, .to = start + 28s, .labels = {QString(50, u'n'), "b"}});
+        QCOMPARE(layOutLanes(lanes, {1000, 300}, LaneSizes(Theme::font())).items.at(0).label, "b");
+    }
+
     void invariantsHoldForRandomContent()
     {
         const LaneSizes sizes(Theme::font());

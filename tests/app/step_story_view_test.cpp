@@ -225,6 +225,19 @@ private Q_SLOTS:
         QVERIFY(fixture.blockTexts().contains(QStringLiteral("00:30.0, alertmanager-1, killed by you")));
     }
 
+    void runningPeerWaitDoesNotStateItsLength()
+    {
+        const Time start = test::sampleSnapshot()->startedAt;
+        lab::StoryBlock wait{.kind = lab::StoryBlock::Kind::PeerWait,
+            .from = start,
+            .node = "a",
+            .text = "waits",
+            .showsDuration = true};
+        QCOMPARE(lab::storyText(wait, start + 3s), std::string("waits: 3 s so far"));
+        wait.to = start + 5s;
+        QCOMPARE(lab::storyText(wait, start + 9s), std::string("waits: 5 s"));
+    }
+
     void mentionsQuestionOnlyWhenVisible()
     {
         StepStoryFixture fixture;
@@ -233,7 +246,7 @@ private Q_SLOTS:
         fixture.story.setReviewedStep(1);
         QVERIFY2(!note->text().contains(QStringLiteral("question")), qPrintable(note->text()));
         fixture.story.setReviewedStep(-1);
-        QCOMPARE(note->text(), QStringLiteral("stopped at 00:25.0 until you answer the question"));
+        QCOMPARE(note->text(), QStringLiteral("not updated until you answer the question"));
     }
 
     /// A finished step stays visible until the student continues, even if the next step has already begun.

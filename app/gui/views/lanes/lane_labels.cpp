@@ -31,13 +31,22 @@ public:
     {
         if (placed.shape == LaneItem::Shape::Bar && placed.box.width() < 2 * m_sizes.padding)
             return;
+        // A label that ends at its item seems to belong to an earlier time, so a shorter text is the better choice.
+        placeAligned(placed, Qt::AlignLeft);
+        if (placed.label.isEmpty())
+            placeAligned(placed, Qt::AlignRight);
+    }
+
+private:
+    void placeAligned(PlacedLaneItem& placed, Qt::AlignmentFlag alignment)
+    {
         for (auto text : placed.item().labels) {
             if (placed.shape == LaneItem::Shape::Bar && placed.items.size() > 1)
                 text += QStringLiteral(" +%1").arg(placed.items.size() - 1);
             auto& width = m_textWidths[text]; // a busy row repeats a few texts, and measuring is slow
             if (width == 0)
                 width = std::ceil(m_metrics.horizontalAdvance(text));
-            for (const auto& box : candidatesFor(placed, width)) {
+            for (const auto& box : candidatesFor(placed, width, alignment)) {
                 if (!isFree(box, placed))
                     continue;
                 placed.label = text;
@@ -51,9 +60,8 @@ public:
         }
     }
 
-private:
     /// Returns the possible boxes for a label of the given width, best first.
-    std::vector<QRectF> candidatesFor(const PlacedLaneItem& placed, qreal width) const
+    std::vector<QRectF> candidatesFor(const PlacedLaneItem& placed, qreal width, Qt::AlignmentFlag alignment) const
     {
         constexpr qreal gap = 3;
         const auto& box = placed.box;
@@ -79,9 +87,9 @@ private:
             out.push_back(inBand(box.right() + gap));
         }
         for (const qreal top : {placed.labelBox.top() - m_sizes.textHeight, placed.labelBox.bottom()})
-            for (const qreal left : {box.left(), box.right() - width})
-                out.emplace_back(left, top, width, m_sizes.textHeight);
-        if (placed.item().isDecisive)
+            out.emplace_back(
+                alignment == Qt::AlignLeft ? box.left() : box.right() - width, top, width, m_sizes.textHeight);
+        if (placed.item().isDecisive && alignment == Qt::AlignRight)
             out.push_back(inBand(box.left() - gap - width));
         return out;
     }
@@ -118,9 +126,11 @@ void placeLaneLabels(
     for (auto& placed : line)
         if (placed.shape == Mark && placed.item().isDecisive)
             placer.place(placed);
-    for (auto& placed : line)
-        if (placed.shape == Mark && !placed.item().isDecisive && placed.items.size() == 1)
-            placer.place(placed);
+    for (const auto shape : {Bar, Mark}) // a bar that has shrunk to a mark is an action, such as a notification
+        for (auto& placed : line)
+            if (placed.shape == Mark && placed.item().shape == shape && !placed.item().isDecisive &&
+                placed.items.size() == 1)
+                placer.place(placed);
     for (auto& placed : line) // after the marks, because a bar has more positions to choose from
         if (placed.shape == Bar)
             placer.place(placed);

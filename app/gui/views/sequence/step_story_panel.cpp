@@ -196,7 +196,7 @@ void StepStoryPanel::refreshHeader()
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
     // the question isn't visible while a finished step is reviewed
     const bool hasOpenQuestion = isFrozen() && m_reviewedStep < 0;
-    const auto note = hasOpenQuestion ? tr("stopped at %1 until you answer the question").arg(timeOf(m_frozenAt))
+    const auto note = hasOpenQuestion ? tr("not updated until you answer the question")
                                       : tr("main events only · scroll left for earlier steps");
     if (m_note->text() != note)
         m_note->setText(note);
