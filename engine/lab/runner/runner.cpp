@@ -90,6 +90,10 @@ void Runner::noteSecret(const Event& event)
 {
     m_newest = event.id;
     m_said = nullptr;
+    const bool isEffectOfNetworkPolicy = event.kind == kind::linkChanged && event.field("blocked") &&
+        std::ranges::count(m_exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind) > 0;
+    if (isEffectOfNetworkPolicy)
+        return;
     if (!m_ready) // what a step plays later is hidden as well, but nobody has to find it out
         m_diary.onSecretEvent(event);
 }

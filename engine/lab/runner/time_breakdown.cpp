@@ -185,7 +185,13 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
     if (created && seconds(earlier.flush->at - created->at) < created->fieldNumber("group_wait") + 0.1)
         return I18n::trNoop("group wait");
     const bool hasEnded = earlier.flush->fieldInteger("firing") > 0 && group.flush->fieldInteger("firing") == 0;
-    return hasEnded ? I18n::trNoop("until the last firing flush") : I18n::trNoop("until the previous flush");
+    if (hasEnded)
+        return I18n::trNoop("until the last firing flush");
+    const bool wasNothingDue = std::ranges::any_of(earlier.deliveries, [](const auto& entry) {
+        return entry.second.decision && entry.second.decision->reason == reason::alreadyNotified;
+    });
+    return wasNothingDue ? I18n::trNoop("until the last flush with nothing due")
+                         : I18n::trNoop("until the previous flush");
 }
 
 /// Appends the stages in which the alert group waited, latest first. A new group waits for group_wait after its
