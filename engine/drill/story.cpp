@@ -51,6 +51,9 @@ std::string addViolationToStory(const Scenario& scenario, const DrillFinding& fi
             offending.firing > 1 ? I18n::tr("%3 sends %2 the alert with different labels, as several alerts")
                                  : I18n::tr("%3 notifies %2 again"),
             true);
+        // A count this high depends on the length of the run, not on the number of servers.
+        if (constexpr int plainCountMax = 9; violation.notificationCount > plainCountMax)
+            return format(I18n::tr("The receiver %2 gets the alert %1 again and again: %6 times in this run."));
         return format(violation.notificationCount > 1
                 ? I18n::tr("The receiver %2 gets the alert %1 %6 times.")
                 : I18n::tr("The receiver %2 gets the alert %1 as %6 alerts in one notification."));

@@ -72,3 +72,12 @@
     - play: {}
   not: [drill]
   says: false “resolved”
+- step: goal
+  name: connected Alertmanagers hold different alerts
+  do:
+    - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+    - restart: alertmanager-2
+    - wait: 2s
+    - play: {}
+  not: [drill]
+  says: again and again
