@@ -355,10 +355,16 @@ void checkServerNotMonitored(const DeploymentView& view, RuleReporter& report)
         std::vector<const DeployedServer*> unscraped;
         std::ranges::copy_if(group.servers, std::back_inserter(unscraped),
             [&](const DeployedServer* candidate) { return scrapeIndex.isScrapedByOther(*candidate) == Tristate::No; });
-        if (!unscraped.empty())
-            report.add(unscraped.front()->location,
-                formatText(I18n::tr("No other server scrapes %1, so nobody would notice a failure there."),
-                    {formatServerNames(unscraped)}));
+        if (unscraped.empty())
+            continue;
+        // A lab links each finding to the place to edit, which is the configuration of another Prometheus.
+        const auto& servers = view.deployment().servers;
+        const auto scraper = std::ranges::find_if(servers,
+            [&](const DeployedServer& candidate) { return candidate.prometheus && &candidate != unscraped.front(); });
+        report.add(view.deployment().isLab && scraper != servers.end() ? scraper->prometheus->location
+                                                                       : unscraped.front()->location,
+            formatText(I18n::tr("No other server scrapes %1, so nobody would notice a failure there."),
+                {formatServerNames(unscraped)}));
     }
 }
 
