@@ -93,6 +93,9 @@ void explainGossipDelay(const RepeatedNotification& repeat, const MissedEntry& m
             cluster.wasUnresponsive(writer, written, until) || cluster.wasUnresponsive(reader, written, until)
             ? I18n::tr("At that time they had lost contact: the network between them was down, or one of them was "
                        "suspended.")
+            : repeat.current.source.traceEventId != 0
+            ? I18n::tr("Gossip usually takes less than a second. No event shows what held it up. This page does not "
+                       "see faults that an exercise has set up.")
             : I18n::tr("Gossip usually takes less than a second. HA Lab does not know what held it up.");
         diagnosis.advice = networkAdvice();
     }

@@ -1,5 +1,6 @@
 #include "explain/story.h"
 
+#include "base/i18n.h"
 #include "explain/ambiguous_failures.h"
 #include "explain/attempts.h"
 #include "explain/correlate.h"
@@ -34,17 +35,23 @@ struct HistoryAnalysis {
 
 namespace {
 
-NotificationExplanation explainPair(
+RepeatedNotification makeRepeat(
     const HistoryAnalysis& analysis, const NotificationRef& previous, const NotificationRef& current, std::size_t index)
 {
-    auto out = explainRepeat({.clusterHistory = analysis.clusterHistory,
+    return {.clusterHistory = analysis.clusterHistory,
         .cluster = analysis.cluster,
         .receivedAlerts = analysis.receivedAlerts,
         .history = *current.history,
         .previousHistory = *previous.history,
         .previous = *previous.notification,
         .current = *current.notification,
-        .number = index + 1});
+        .number = index + 1};
+}
+
+NotificationExplanation explainPair(
+    const HistoryAnalysis& analysis, const NotificationRef& previous, const NotificationRef& current, std::size_t index)
+{
+    auto out = explainRepeat(makeRepeat(analysis, previous, current, index));
     out.notificationIndex = index;
     out.notifications = {previous, current};
     return out;
@@ -68,12 +75,16 @@ std::optional<NotificationExplanation> explainNotification(
     if (out && (out->cause != "news" || !std::ranges::all_of(current.notification->alerts, &AlertRef::isFiring)))
         return out;
     const auto compared = out ? out->notifications : std::vector{current};
-    if (auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, compared); copies.applies == Certainty::Yes)
-        return NotificationExplanation{.cause = "two-alerts",
-            .notificationIndex = index,
-            .notifications = compared,
-            .diagnosis = std::move(copies)};
-    return out;
+    auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, compared);
+    if (copies.applies != Certainty::Yes)
+        return out;
+    // Equal labels would not have prevented the repeat if the senders were not connected.
+    const auto split =
+        out ? diagnoses::checkNotConnected(makeRepeat(analysis, compared.front(), current, index)) : Diagnosis{};
+    if (split.applies == Certainty::Yes)
+        copies.details = formatText(I18n::tr("There is a second cause. %1"), {split.summary});
+    return NotificationExplanation{
+        .cause = "two-alerts", .notificationIndex = index, .notifications = compared, .diagnosis = std::move(copies)};
 }
 
 /// Adds explanations for one alert group's failed send attempts to `story`. The explanations are attached to the first

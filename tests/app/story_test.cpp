@@ -2,9 +2,11 @@
 // of a running lab.
 
 #include "app/lab_window.h"
+#include "app/played_lab.h"
 #include "base/rfc3339.h"
 #include "explain/alertmanager_log.h"
 #include "explain/formatting.h"
+#include "explain/trace.h"
 #include "explain/traced_lab.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/kit/widgets/card_widget.h"
@@ -96,6 +98,46 @@ class StoryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void solvedLabNamesCause_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("two causes") << "build-a-pair"
+                                    << "second cause. The second notification came because";
+        QTest::newRow("file to edit") << "build-a-pair"
+                                      << "nobody-watches /etc/prometheus/prometheus.yml";
+        QTest::newRow("hidden fault") << "tcp-is-not-enough"
+                                      << "does not see faults that an exercise has set up";
+        QTest::newRow("one fault") << "tcp-is-not-enough"
+                                   << "had changed /manifests/policy.yaml of kubernetes.";
+        QTest::newRow("reminder") << "when-will-it-ring"
+                                  << "until the last flush with nothing due";
+    }
+
+    /// Searches the explanations of the guide and of the “Why?” page.
+    void solvedLabNamesCause()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, expected);
+        std::vector<Event> trace;
+        std::string texts;
+        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            trace.insert(trace.end(), events.begin(), events.end());
+            texts += snapshot.guide.finishText;
+            for (const auto& step : snapshot.guide.steps)
+                for (const auto& check : step.checks) {
+                    for (const auto& finding : check.findings)
+                        texts += finding.rule + ' ' + finding.file;
+                    for (const auto& part : check.latencyParts)
+                        texts += part.text;
+                }
+        });
+        for (const auto& story : explain::explainTrace(trace).stories)
+            for (const auto& explanation : story.explanations)
+                texts += explanation.diagnosis.details;
+        QVERIFY(QString::fromStdString(texts).contains(expected));
+    }
+
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
