@@ -77,10 +77,10 @@ texts:
     de: Port 9093 ist für die Webseite und für Alarme. Untereinander sprechen Alertmanager auf Port 9094.
   - en: You changed the flag, but the Alertmanager is still running with the old ones. Restart it.
     de: Du hast das Flag geändert, aber der Alertmanager läuft noch mit den alten. Starte ihn neu.
-  - en: Start with the Alertmanagers. Which address and port does each one need to reach the other?
-    de: Beginne mit den Alertmanagern. Welche Adresse und welchen Port braucht jeder, um den anderen zu erreichen?
-  - en: Then look at the Prometheus servers. Which Alertmanagers do they send alerts to? And which label makes two different alerts out of one?
-    de: Dann sieh dir die Prometheus-Server an. An welche Alertmanager senden sie Alarme? Und welches Label macht aus einem Alarm zwei verschiedene?
+  - en: Each finding of the linter names a node and a place. For the Alertmanagers, ask which address and port each one needs to reach the other.
+    de: Jeder Befund des Linters nennt einen Knoten und eine Stelle. Welche Adresse und welchen Port braucht jeder Alertmanager, um den anderen zu erreichen?
+  - en: Which Alertmanagers do the Prometheus servers send alerts to? And which label makes two different alerts out of one?
+    de: An welche Alertmanager senden die Prometheus-Server Alarme? Und welches Label macht aus einem Alarm zwei verschiedene?
   - en: 'Both Alertmanagers need `--cluster.peer`. Both Prometheus servers need both addresses under `alerting`, and `alert_relabel_configs` with `action: labeldrop`. They also need a job that scrapes all four programs, and an alert on its `up`.'
     de: 'Beide Alertmanager brauchen `--cluster.peer`. Beide Prometheus-Server brauchen beide Adressen unter `alerting` und `alert_relabel_configs` mit `action: labeldrop`. Außerdem brauchen sie einen Job, der alle vier Programme scrapt, und einen Alarm auf dessen `up`.'
   - en: Test the pair

@@ -77,10 +77,10 @@ texts:
     fr: Le port 9093 sert à la page web et aux alertes. Entre eux, les Alertmanagers utilisent le port 9094.
   - en: You changed the flag, but the Alertmanager is still running with the old ones. Restart it.
     fr: Vous avez changé l'option, mais l'Alertmanager tourne encore avec les anciennes. Redémarrez-le.
-  - en: Start with the Alertmanagers. Which address and port does each one need to reach the other?
-    fr: Commencez par les Alertmanagers. De quelle adresse et de quel port chacun a-t-il besoin pour joindre l'autre ?
-  - en: Then look at the Prometheus servers. Which Alertmanagers do they send alerts to? And which label makes two different alerts out of one?
-    fr: Regardez ensuite les serveurs Prometheus. À quels Alertmanagers envoient-ils des alertes ? Et quel label fait d'une alerte deux alertes différentes ?
+  - en: Each finding of the linter names a node and a place. For the Alertmanagers, ask which address and port each one needs to reach the other.
+    fr: Chaque constat du linter nomme un nœud et un endroit. De quelle adresse et de quel port chaque Alertmanager a-t-il besoin pour joindre l'autre ?
+  - en: Which Alertmanagers do the Prometheus servers send alerts to? And which label makes two different alerts out of one?
+    fr: À quels Alertmanagers les serveurs Prometheus envoient-ils des alertes ? Et quel label fait d'une alerte deux alertes différentes ?
   - en: 'Both Alertmanagers need `--cluster.peer`. Both Prometheus servers need both addresses under `alerting`, and `alert_relabel_configs` with `action: labeldrop`. They also need a job that scrapes all four programs, and an alert on its `up`.'
     fr: 'Les deux Alertmanagers ont besoin de `--cluster.peer`. Les deux serveurs Prometheus ont besoin des deux adresses sous `alerting`, et d''`alert_relabel_configs` avec `action: labeldrop`. Il leur faut aussi un job qui collecte les quatre programmes, et une alerte sur son `up`.'
   - en: Test the pair

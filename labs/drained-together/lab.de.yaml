@@ -183,3 +183,19 @@ texts:
       - topologyKey: …
         labelSelector: …
       ```
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: worker-b loses power after an upgrade of worker-a
+    de: Stromausfall von worker-b nach einem Upgrade von worker-a
+  - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different machines.
+    de: Kein Prometheus antwortete. Die Anti-Affinität muss die Pods auf verschiedenen Maschinen halten.
+  - en: The pod on worker-a kept answering.
+    de: Der Pod auf worker-a antwortete weiter.
+  - en: An upgrade when the replay takes a minute
+    de: Ein Upgrade, wenn das Einlesen eine Minute dauert
+  - en: No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown.
+    de: Kein Prometheus antwortete. Eine Probe muss fragen, ob das Einlesen fertig ist. Eine feste Wartezeit hilft nur, bis das Log gewachsen ist.
+  - en: The upgrade did not end. The probes have to give the replay enough time.
+    de: Das Upgrade endete nicht. Die Probes müssen dem Einlesen genug Zeit lassen.
+  - en: One Prometheus answered throughout both trials.
+    de: In beiden Probeläufen antwortete durchgehend ein Prometheus.

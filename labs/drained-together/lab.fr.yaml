@@ -183,3 +183,19 @@ texts:
       - topologyKey: …
         labelSelector: …
       ```
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: worker-b loses power after an upgrade of worker-a
+    fr: Panne de courant de worker-b après une mise à niveau de worker-a
+  - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different machines.
+    fr: Aucun Prometheus ne répondait. L'anti-affinité doit garder les pods sur des machines différentes.
+  - en: The pod on worker-a kept answering.
+    fr: Le pod sur worker-a a continué à répondre.
+  - en: An upgrade when the replay takes a minute
+    fr: Une mise à niveau quand la relecture dure une minute
+  - en: No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown.
+    fr: Aucun Prometheus ne répondait. Une sonde doit demander si la relecture est finie. Un délai fixe ne suffit plus quand le journal grossit.
+  - en: The upgrade did not end. The probes have to give the replay enough time.
+    fr: La mise à niveau n'a pas fini. Les sondes doivent laisser assez de temps à la relecture.
+  - en: One Prometheus answered throughout both trials.
+    fr: Un Prometheus a répondu en permanence pendant les deux essais.

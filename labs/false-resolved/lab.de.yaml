@@ -33,8 +33,8 @@ texts:
     de: Der Webhook muss weiterlaufen, sonst bekommt er nichts.
   - en: The webhook receives “resolved”
     de: Der Webhook bekommt „resolved“
-  - en: '{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, however good the news on the phone looks.'
-    de: '{{from}} hat {{elapsed}} nach deiner Aktion „resolved“ gesendet. Die Platte ist immer noch voll, so gut die Nachricht auf dem Telefon auch aussieht.'
+  - en: '{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, so this “resolved” is false.'
+    de: '{{from}} hat {{elapsed}} nach deiner Aktion „resolved“ gesendet. Die Platte ist immer noch voll, dieses „resolved“ ist also falsch.'
   - en: A Prometheus that is not running says nothing at all. The other one keeps the alert firing.
     de: Ein Prometheus, das nicht läuft, sagt gar nichts. Das andere hält den Alarm aktiv.
   - en: The other Alertmanager still receives the firing alert from both Prometheus servers.

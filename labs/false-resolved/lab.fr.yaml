@@ -33,8 +33,8 @@ texts:
     fr: Le webhook doit continuer de tourner, sinon il ne reçoit rien.
   - en: The webhook receives “resolved”
     fr: Le webhook reçoit « resolved »
-  - en: '{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, however good the news on the phone looks.'
-    fr: '{{from}} a envoyé « resolved » {{elapsed}} après votre action. Le disque est toujours plein, malgré la bonne nouvelle sur le téléphone.'
+  - en: '{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, so this “resolved” is false.'
+    fr: '{{from}} a envoyé « resolved » {{elapsed}} après votre action. Le disque est toujours plein, ce « resolved » est donc faux.'
   - en: A Prometheus that is not running says nothing at all. The other one keeps the alert firing.
     fr: Un Prometheus qui ne tourne pas ne dit rien du tout. L'autre garde l'alerte active.
   - en: The other Alertmanager still receives the firing alert from both Prometheus servers.

@@ -159,3 +159,13 @@ texts:
     de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist oder ein Duplikat auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
   - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
     de: "Jeder Alertmanager meldet, was er zu Beginn seiner Wartezeit wusste, und der letzte wartet am längsten.\n\nMit den Standardwerten (`--cluster.peer-timeout` 15 Sekunden, `group_interval` 5 Minuten) sind bis zu 20 Alertmanager sicher. Drei Alertmanager mit einem `group_interval` von 25 Sekunden sind es nicht.\n\nDie Regel gilt, solange alle zur selben Zeit flushen. Wird einer neu geladen oder neu gestartet, kann das anders sein."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: alertmanager-1 is killed
+    de: alertmanager-1 wird abgeschossen
+  - en: The webhook received {{count}} notifications instead of one.
+    de: Der Webhook hat {{count}} Benachrichtigungen statt einer empfangen.
+  - en: Only alertmanager-3 is left
+    de: Nur alertmanager-3 ist übrig
+  - en: Each trial ended with one notification.
+    de: Jeder Probelauf endete mit einer Benachrichtigung.

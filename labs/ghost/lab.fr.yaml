@@ -159,3 +159,13 @@ texts:
     fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme ou un doublon. Comparez les trois, puis jouez l'alerte de nouveau.
   - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
     fr: "Chaque Alertmanager notifie ce qu'il savait au début de son attente, et le dernier attend le plus longtemps.\n\nAvec les valeurs par défaut (`--cluster.peer-timeout` 15 secondes, `group_interval` 5 minutes), jusqu'à 20 Alertmanagers ne risquent rien. Trois Alertmanagers avec un `group_interval` de 25 secondes, si.\n\nLa règle vaut tant que tous font leur flush aux mêmes moments. Après le rechargement ou le redémarrage de l'un d'eux, ce n'est plus sûr."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: alertmanager-1 is killed
+    fr: alertmanager-1 est tué
+  - en: The webhook received {{count}} notifications instead of one.
+    fr: Le webhook a reçu {{count}} notifications au lieu d'une.
+  - en: Only alertmanager-3 is left
+    fr: Il ne reste qu'alertmanager-3
+  - en: Each trial ended with one notification.
+    fr: Chaque essai a donné une seule notification.

@@ -53,5 +53,11 @@ texts:
     de: "**Ein Server startete neu, während er vom Speicher getrennt war.** Auch der andere hat diese Zeit nicht geliefert."
   - en: So far, no hole of 20 s is certain. After your last action, that can take 15 s.
     de: Bisher steht kein Loch von 20 s fest. Nach deiner letzten Aktion kann das 15 s dauern.
-  - en: "A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.\n\nSo do not restart a server that is behind. First check that its remote-write lag stays within one scrape interval."
-    de: "Ein neu gestartetes Prometheus behält seine Samples, sendet aber nur die, die neuer als sein Start sind.\n\nStarte also keinen Server neu, der im Rückstand ist. Prüfe zuerst, ob sein Remote-Write-Rückstand innerhalb eines Scrape-Intervalls bleibt."
+  - en: |-
+      A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.
+
+      So do not restart a server that is behind. First check that the store answers, and that the remote-write lag is a few seconds at most. Read it from `/metrics`, because a query can be a minute old.
+    de: |-
+      Ein neu gestartetes Prometheus behält seine Samples, sendet aber nur die, die neuer als sein Start sind.
+
+      Starte also keinen Server neu, der im Rückstand ist. Prüfe zuerst, ob der Speicher antwortet und der Remote-Write-Rückstand höchstens wenige Sekunden beträgt. Lies ihn aus `/metrics`, denn eine Abfrage kann eine Minute alt sein.

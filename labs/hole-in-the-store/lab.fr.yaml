@@ -53,5 +53,11 @@ texts:
     fr: "**Un serveur a redémarré alors qu'il était coupé du stockage.** L'autre n'a pas livré cette période non plus."
   - en: So far, no hole of 20 s is certain. After your last action, that can take 15 s.
     fr: Aucun trou de 20 s n'est encore certain. Cela peut prendre 15 s après votre dernière action.
-  - en: "A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.\n\nSo do not restart a server that is behind. First check that its remote-write lag stays within one scrape interval."
-    fr: "Un Prometheus redémarré garde ses échantillons, mais n'envoie que ceux postérieurs à son démarrage.\n\nNe redémarrez donc pas un serveur en retard. Vérifiez d'abord que son retard de remote write ne dépasse pas un intervalle de scrape."
+  - en: |-
+      A restarted Prometheus keeps its samples, but it sends only those that are newer than its start.
+
+      So do not restart a server that is behind. First check that the store answers, and that the remote-write lag is a few seconds at most. Read it from `/metrics`, because a query can be a minute old.
+    fr: |-
+      Un Prometheus redémarré garde ses échantillons, mais n'envoie que ceux postérieurs à son démarrage.
+
+      Ne redémarrez donc pas un serveur en retard. Vérifiez d'abord que le stockage répond et que le retard de remote write ne dépasse pas quelques secondes. Lisez-le dans `/metrics`, car une requête peut dater d'une minute.

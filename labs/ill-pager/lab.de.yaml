@@ -63,8 +63,8 @@ texts:
     de: Die Benachrichtigung darf nicht ankommen. Stopp den Webhook und klick dann auf „Weiter“.
   - en: Start the receiver again
     de: Den Empfänger wieder starten
-  - en: Click **webhook**, then **Start**. Count the notifications that arrive.
-    de: Klick auf **webhook** und dann auf **Starten**. Zähl die Benachrichtigungen, die ankommen.
+  - en: Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
+    de: Klick auf **webhook** und dann auf **Starten**. Steht die Zeit, drücke *Weiter*. Zähl die Benachrichtigungen, die ankommen.
   - en: What alertmanager-1 does
     de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.

@@ -63,8 +63,8 @@ texts:
     fr: La notification ne doit pas arriver. Arrêtez le webhook, puis cliquez sur « Continuer ».
   - en: Start the receiver again
     fr: Redémarrer le destinataire
-  - en: Click **webhook**, then **Start**. Count the notifications that arrive.
-    fr: Cliquez sur **webhook**, puis sur **Démarrer**. Comptez les notifications qui arrivent.
+  - en: Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
+    fr: Cliquez sur **webhook**, puis sur **Démarrer**. Si le temps est en pause, cliquez sur *Continuer*. Comptez les notifications qui arrivent.
   - en: What alertmanager-1 does
     fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.

@@ -117,14 +117,14 @@ texts:
     de: Kubernetes hat auch einen neuen Pod gestoppt. Das Log von kubernetes nennt die fehlgeschlagene Probe und den Grund.
   - en: Kubernetes still has the old probes.
     de: Kubernetes hat noch die alten Probes.
-  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay.
-    de: Eine Probe gibt nach `periodSeconds` mal `failureThreshold` auf. Gib ihr mehr als 24 Sekunden, oder lass sie etwas fragen, das beim Einlesen antwortet.
+  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay.
+    de: Eine Probe gibt nach `periodSeconds` mal `failureThreshold` auf. Lass eine `startupProbe` über eine Minute warten, oder lass die `livenessProbe` etwas fragen, das beim Einlesen antwortet.
   - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
     de: Ersetze in der `livenessProbe` den Pfad `/-/ready` durch `/-/healthy`. Drücke dann *Anwenden*.
   - en: Test it with a hang
     de: Mit einem Hänger testen
-  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
-    de: Erfüllen deine Probes noch ihren Zweck? Klicke mit der rechten Maustaste auf **prometheus-0** und wähle *Anhalten*, als hätte er einen Deadlock. Setze ihn nicht fort. Kubernetes hat 40 Sekunden, um ihn zu beenden.
+  - en: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    de: Sieh nun deinen Probes bei der Arbeit zu. Klicke mit der rechten Maustaste auf **prometheus-0** und wähle *Anhalten*, als hätte er einen Deadlock. Setze ihn nicht fort. Kubernetes hat 40 Sekunden, um ihn zu beenden.
   - en: What Kubernetes does with prometheus-0
     de: Was Kubernetes mit prometheus-0 macht
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
@@ -170,16 +170,28 @@ texts:
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     de: Das war prometheus-0. Drücke „Schritt wiederholen“ und schieße prometheus-1 ab.
   - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
       Press *Apply*. Replacing both pods takes about a minute.
     de: |-
-      Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird. Der nächste Schritt prüft, ob Kubernetes einen hängenden Prometheus weiterhin binnen 40 Sekunden beendet.
+      Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird, auch wenn es eine Minute dauert. Kubernetes muss einen hängenden Prometheus weiterhin binnen 40 Sekunden beenden.
 
       Prometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
 
       Drücke *Anwenden*. Beide Pods zu ersetzen dauert etwa eine Minute.
-  - en: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
-    de: prometheus-0 hängt. Kubernetes wartet periodSeconds mal failureThreshold, plus die Frist. Ist das mehr als 40 Sekunden, setze den Pod fort und verkürze die livenessProbe. Halte ihn wieder an, wenn beide Pods bereit sind.
+  - en: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+    de: prometheus-0 hängt noch. Kubernetes wartet periodSeconds mal failureThreshold, plus die Frist. Ist das mehr als 40 Sekunden, setze den Pod fort und verkürze die livenessProbe. Halte ihn wieder an, wenn beide Pods bereit sind.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: A crash when the replay takes a minute
+    de: Ein Absturz, wenn das Einlesen eine Minute dauert
+  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container.
+    de: Der Pod war nach 2 Minuten nicht bereit. Eine Probe auf /-/ready muss das Einlesen abwarten oder darf den Container nicht neu starten.
+  - en: A Prometheus hangs
+    de: Ein Prometheus hängt
+  - en: Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late.
+    de: Kubernetes hat das Hängen nicht binnen 40 Sekunden beendet. Die livenessProbe ist zu geduldig oder beginnt zu spät.
+  - en: Your probes waited for the longer replay, and noticed the hang.
+    de: Deine Probes haben das längere Einlesen abgewartet und das Hängen bemerkt.

@@ -117,14 +117,14 @@ texts:
     fr: Kubernetes a aussi arrêté un nouveau pod. Le journal de kubernetes nomme la sonde qui a échoué, et dit pourquoi.
   - en: Kubernetes still has the old probes.
     fr: Kubernetes a encore les anciennes sondes.
-  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either give it more than 24 seconds, or let it ask something that answers during the replay.
-    fr: Une sonde abandonne après `periodSeconds` fois `failureThreshold`. Donnez-lui plus de 24 secondes, ou faites-lui interroger un chemin qui répond pendant la relecture.
+  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay.
+    fr: Une sonde abandonne après `periodSeconds` fois `failureThreshold`. Laissez une `startupProbe` attendre plus d'une minute, ou donnez à la `livenessProbe` un chemin qui répond pendant la relecture.
   - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
     fr: Dans la `livenessProbe`, remplacez `/-/ready` par `/-/healthy`. Cliquez ensuite sur *Appliquer*.
   - en: Test it with a hang
     fr: Tester avec un blocage
-  - en: Do your probes still do their job? Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
-    fr: Vos sondes font-elles encore leur travail ? Faites un clic droit sur **prometheus-0** et choisissez *Suspendre*, comme s'il était bloqué. Ne le relancez pas. Kubernetes a 40 secondes pour l'arrêter.
+  - en: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    fr: Regardez maintenant vos sondes à l'œuvre. Faites un clic droit sur **prometheus-0** et choisissez *Suspendre*, comme s'il était bloqué. Ne le relancez pas. Kubernetes a 40 secondes pour l'arrêter.
   - en: What Kubernetes does with prometheus-0
     fr: Ce que Kubernetes fait de prometheus-0
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
@@ -170,16 +170,28 @@ texts:
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     fr: C'était prometheus-0. Cliquez sur « Recommencer cette étape » et tuez prometheus-1.
   - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish. The next step tests that Kubernetes still ends a hanging Prometheus within 40 seconds.
+      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
       Press *Apply*. Replacing both pods takes about a minute.
     fr: |-
-      Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir. L'étape suivante vérifie que Kubernetes arrête toujours un Prometheus bloqué en 40 secondes au plus.
+      Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir, même si elle dure une minute. Kubernetes doit toujours arrêter un Prometheus bloqué en 40 secondes au plus.
 
       Prometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.
 
       Cliquez sur *Appliquer*. Remplacer les deux pods prend environ une minute.
-  - en: prometheus-0 hangs. Kubernetes waits for periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
-    fr: prometheus-0 est bloqué. Kubernetes attend periodSeconds fois failureThreshold, plus le délai de grâce. Si cela dépasse 40 secondes, faites reprendre le pod et raccourcissez la livenessProbe. Suspendez-le de nouveau quand les deux pods sont prêts.
+  - en: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+    fr: prometheus-0 est toujours bloqué. Kubernetes attend periodSeconds fois failureThreshold, plus le délai de grâce. Si cela dépasse 40 secondes, faites reprendre le pod et raccourcissez la livenessProbe. Suspendez-le de nouveau quand les deux pods sont prêts.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: A crash when the replay takes a minute
+    fr: Un plantage quand la relecture dure une minute
+  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container.
+    fr: Le pod n'était pas prêt après 2 minutes. Une sonde sur /-/ready doit attendre la fin de la relecture, ou ne pas redémarrer le conteneur.
+  - en: A Prometheus hangs
+    fr: Un Prometheus se bloque
+  - en: Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late.
+    fr: Kubernetes n'a pas mis fin au blocage en 40 secondes. La livenessProbe est trop patiente, ou commence trop tard.
+  - en: Your probes waited for the longer replay, and noticed the hang.
+    fr: Vos sondes ont attendu la relecture plus longue et remarqué le blocage.

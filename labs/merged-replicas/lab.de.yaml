@@ -201,3 +201,13 @@ texts:
     de: Anfragen pro Sekunde, gesamt
   - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
     de: "Beim Vereinen folgt der Speicher einem Replikat, und jeder Wechsel hinterlässt eine kurze Lücke. Halte die Uhren gleich und gib `rate` einen Zeitraum von mehreren Scrape-Intervallen.\n\n- Thanos braucht ein Label, das sich zwischen den Replikaten unterscheidet und in `--query.replica-label` steht.\n- VictoriaMetrics braucht gleiche Labels und das Scrape-Intervall in `-dedup.minScrapeInterval`.\n\nDieser Speicher ahmt Thanos nach und wurde nicht damit verglichen."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: prometheus-1 is killed
+    de: prometheus-1 wird abgeschossen
+  - en: Then app failed, and the store did not learn of it. Each server has to send its samples.
+    de: Dann fiel app aus, und der Speicher erfuhr nichts davon. Jeder Server muss seine Messwerte senden.
+  - en: prometheus-2 is killed
+    de: prometheus-2 wird abgeschossen
+  - en: The store kept receiving samples, whichever server was killed.
+    de: Der Speicher bekam weiter Messwerte, egal welcher Server abgeschossen wurde.

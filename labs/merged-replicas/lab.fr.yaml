@@ -201,3 +201,13 @@ texts:
     fr: Total des requêtes par seconde
   - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
     fr: "Une fusion suit un réplica, et chaque changement laisse un petit trou. Gardez les horloges à l'heure, et donnez à `rate` une plage de plusieurs intervalles de collecte.\n\n- Thanos a besoin d'un label qui diffère entre les réplicas, nommé dans `--query.replica-label`.\n- VictoriaMetrics a besoin de labels égaux, et de l'intervalle de collecte dans `-dedup.minScrapeInterval`.\n\nCe stockage imite Thanos, sans lui avoir été comparé."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: prometheus-1 is killed
+    fr: prometheus-1 est tué
+  - en: Then app failed, and the store did not learn of it. Each server has to send its samples.
+    fr: Puis app est tombée en panne, et le stockage ne l'a pas appris. Chaque serveur doit envoyer ses échantillons.
+  - en: prometheus-2 is killed
+    fr: prometheus-2 est tué
+  - en: The store kept receiving samples, whichever server was killed.
+    fr: Le stockage a continué à recevoir des échantillons, quel que soit le serveur tué.

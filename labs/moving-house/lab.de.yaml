@@ -185,8 +185,8 @@ texts:
     de: alertmanager-1 und alertmanager-3 sehen 2 Mitglieder, also erreichen sie einander.
   - en: The metric counts peers, not data. Which Alertmanager has left the cluster?
     de: Die Metrik zählt Peers, keine Daten. Welcher Alertmanager hat das Cluster verlassen?
-  - en: Yes. The others keep trying to reach it for 6 hours. Silence that alert, or restart the Alertmanagers one after the other.
-    de: Ja. Die anderen versuchen 6 Stunden lang weiter, ihn zu erreichen. Schalte diesen Alarm stumm, oder starte die Alertmanager nacheinander neu.
+  - en: Yes. The others keep trying to reach it for 6 hours. Silence that alert. Or remove the old address from every --cluster.peer, and restart the Alertmanagers one after the other.
+    de: Ja. Die anderen versuchen 6 Stunden lang weiter, ihn zu erreichen. Schalte diesen Alarm stumm. Oder entferne die alte Adresse aus jedem --cluster.peer und starte die Alertmanager nacheinander neu.
   - en: Test alertmanager-3 alone
     de: alertmanager-3 allein testen
   - en: Can the new Alertmanager do the work alone? Stop **alertmanager-1**. Then start **app**, and wait for the “resolved” notification.
@@ -238,3 +238,7 @@ texts:
     de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
   - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
     de: Einem Prometheus fehlt alertmanager-1:9093 oder alertmanager-3:9093. Füge die Zeile wieder ein und lade neu.
+  - en: Each alert arrived, also when only alertmanager-3 was left.
+    de: Jeder Alarm kam an, auch als nur alertmanager-3 übrig war.
+  - en: The copy ran without alertmanager-2, and each alert arrived once.
+    de: Die Kopie lief ohne alertmanager-2, und jeder Alarm kam einmal an.

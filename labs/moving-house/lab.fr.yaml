@@ -185,8 +185,8 @@ texts:
     fr: alertmanager-1 et alertmanager-3 voient 2 membres, ils se joignent donc.
   - en: The metric counts peers, not data. Which Alertmanager has left the cluster?
     fr: La métrique compte des pairs, pas des données. Quel Alertmanager a quitté le cluster ?
-  - en: Yes. The others keep trying to reach it for 6 hours. Silence that alert, or restart the Alertmanagers one after the other.
-    fr: Oui. Les autres essaient encore de le joindre pendant 6 heures. Mettez cette alerte en silence, ou redémarrez les Alertmanagers l'un après l'autre.
+  - en: Yes. The others keep trying to reach it for 6 hours. Silence that alert. Or remove the old address from every --cluster.peer, and restart the Alertmanagers one after the other.
+    fr: Oui. Les autres essaient encore de le joindre pendant 6 heures. Mettez cette alerte en silence. Ou retirez l'ancienne adresse de chaque --cluster.peer, et redémarrez les Alertmanagers l'un après l'autre.
   - en: Test alertmanager-3 alone
     fr: Tester alertmanager-3 seul
   - en: Can the new Alertmanager do the work alone? Stop **alertmanager-1**. Then start **app**, and wait for the “resolved” notification.
@@ -238,3 +238,7 @@ texts:
     fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
   - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
     fr: Il manque alertmanager-1:9093 ou alertmanager-3:9093 à un Prometheus. Remettez cette ligne et rechargez.
+  - en: Each alert arrived, also when only alertmanager-3 was left.
+    fr: Chaque alerte est arrivée, même quand il ne restait qu'alertmanager-3.
+  - en: The copy ran without alertmanager-2, and each alert arrived once.
+    fr: La copie a tourné sans alertmanager-2, et chaque alerte est arrivée une fois.

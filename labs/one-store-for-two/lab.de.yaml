@@ -97,8 +97,8 @@ texts:
     de: Beide Server sehen dieselbe App, also zählt die Summe sie mehrfach.
   - en: This line ends when the server with this label is down.
     de: Diese Linie endet, wenn der Server mit diesem Label ausfällt.
-  - en: Right. It returns a value as long as one of the two servers sends samples.
-    de: Richtig. Er liefert einen Wert, solange einer der beiden Server Messwerte sendet.
+  - en: Right. It returns a value as long as one of the two servers sends samples. But the last 1 of a stopped server can hide an outage for five minutes.
+    de: Richtig. Er liefert einen Wert, solange einer der beiden Server Messwerte sendet. Aber die letzte 1 eines gestoppten Servers kann einen Ausfall fünf Minuten lang verdecken.
   - en: Why both should send
     de: Warum beide senden sollen
   - en: A colleague suggests that only one of the two servers should send samples to the store. That would avoid the errors, too.
@@ -143,3 +143,13 @@ texts:
       Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Das Label `replica` unterscheidet sie. Die alte Zeitreihe ohne dieses Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.
 
       Ein Dashboard soll eine einzige Linie zeigen (1, solange die App läuft), auch wenn einer der Server ausgefallen ist.
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: prometheus-1 is killed
+    de: prometheus-1 wird abgeschossen
+  - en: Then app failed, and the store did not learn of it. Each server has to send its samples.
+    de: Dann fiel app aus, und der Speicher erfuhr nichts davon. Jeder Server muss seine Messwerte senden.
+  - en: prometheus-2 is killed
+    de: prometheus-2 wird abgeschossen
+  - en: The store kept receiving samples, whichever server was killed.
+    de: Der Speicher bekam weiter Messwerte, egal welcher Server abgeschossen wurde.

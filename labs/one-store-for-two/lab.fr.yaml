@@ -97,8 +97,8 @@ texts:
     fr: Les deux serveurs voient la même app, la somme la compte donc plusieurs fois.
   - en: This line ends when the server with this label is down.
     fr: Cette ligne s'arrête quand le serveur qui a ce label tombe.
-  - en: Right. It returns a value as long as one of the two servers sends samples.
-    fr: Exact. Elle donne une valeur tant qu'un des deux serveurs envoie des échantillons.
+  - en: Right. It returns a value as long as one of the two servers sends samples. But the last 1 of a stopped server can hide an outage for five minutes.
+    fr: Exact. Elle donne une valeur tant qu'un des deux serveurs envoie des échantillons. Mais le dernier 1 d'un serveur arrêté peut masquer une panne pendant cinq minutes.
   - en: Why both should send
     fr: Pourquoi les deux doivent envoyer
   - en: A colleague suggests that only one of the two servers should send samples to the store. That would avoid the errors, too.
@@ -143,3 +143,13 @@ texts:
       Le stockage reçoit maintenant une série de chaque serveur. Le label `replica` les distingue. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.
 
       Un tableau de bord doit montrer une seule ligne (1 tant que l'app tourne), même quand l'un des serveurs est en panne.
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: prometheus-1 is killed
+    fr: prometheus-1 est tué
+  - en: Then app failed, and the store did not learn of it. Each server has to send its samples.
+    fr: Puis app est tombée en panne, et le stockage ne l'a pas appris. Chaque serveur doit envoyer ses échantillons.
+  - en: prometheus-2 is killed
+    fr: prometheus-2 est tué
+  - en: The store kept receiving samples, whichever server was killed.
+    fr: Le stockage a continué à recevoir des échantillons, quel que soit le serveur tué.

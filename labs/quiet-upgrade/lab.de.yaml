@@ -16,13 +16,13 @@ texts:
   - en: Upgrade all three, and wake nobody
     de: Aktualisiere alle drei, und wecke niemanden
   - en: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
 
       To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     de: |-
-      **app** ist ausgefallen, und die Rufbereitschaft weiß es. Aktualisiere die drei Alertmanager ohne jede weitere Benachrichtigung darüber.
+      **app** ist ausgefallen, und die Rufbereitschaft weiß es. Aktualisiere die drei Alertmanager ohne jede weitere Benachrichtigung darüber. Einer muss immer benachrichtigen können.
 
       Zum Aktualisieren änderst du unter *Konfiguration* das Versions-Flag `--like` auf `0.33` und startest neu. Du darfst auch andere Flags setzen und Silences nutzen. Dateien und alle anderen Knoten bleiben, wie sie sind.
 
@@ -67,3 +67,7 @@ texts:
     de: AppDown kommt nur alle {{slow}}. Ergänze `--dispatch.start-delay={{delay}}`. Starte einen Alertmanager nach dem anderen neu, und warte, bis seine Verzögerung vorbei ist.
   - en: "A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log.\n\nThis lab shortens `--rules.alert.resend-delay`. Its default is 1 minute, so real alerts take longer to come back."
     de: "Ein neu gestarteter Alertmanager hat keine Alarme, also kann NoOrders ankommen, bevor AppDown es unterdrückt. Ohne Volume braucht er außerdem einen laufenden Peer für sein Benachrichtigungsprotokoll.\n\nDieses Lab verkürzt `--rules.alert.resend-delay`. Der Standard ist 1 Minute, echte Alarme kommen also später zurück."
+  - en: All three were in their start delay at once, so nobody could notify. Wait until a delay is over before you restart the next one.
+    de: Alle drei waren zugleich in ihrer Startverzögerung, also konnte keiner benachrichtigen. Warte eine Verzögerung ab, bevor du den nächsten neu startest.
+  - en: Your silence also covers CanaryDown, so nobody could report a new outage. Silence only what is about the app.
+    de: Deine Silence erfasst auch CanaryDown, also könnte niemand einen neuen Ausfall melden. Schalte nur stumm, was die App betrifft.

@@ -16,13 +16,13 @@ texts:
   - en: Upgrade all three, and wake nobody
     fr: Mettre les trois à niveau sans réveiller personne
   - en: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it.
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
 
       To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     fr: |-
-      **app** est en panne, et l'astreinte le sait. Mettez les trois Alertmanager à niveau sans autre notification à ce sujet.
+      **app** est en panne, et l'astreinte le sait. Mettez les trois Alertmanager à niveau sans autre notification à ce sujet. L'un d'eux doit toujours pouvoir notifier.
 
       Pour en mettre un à niveau, passez son option de version `--like` à `0.33` sous *Configuration*, puis redémarrez-le. Vous pouvez aussi régler d'autres options et utiliser des silences. Les fichiers et les autres nœuds restent tels quels.
 
@@ -67,3 +67,7 @@ texts:
     fr: AppDown n'arrive que toutes les {{slow}}. Ajoutez `--dispatch.start-delay={{delay}}`. Redémarrez un Alertmanager à la fois et attendez la fin de son délai.
   - en: "A restarted Alertmanager has no alerts, so NoOrders can arrive before AppDown inhibits it. Without a volume, it also needs a running peer for its notification log.\n\nThis lab shortens `--rules.alert.resend-delay`. Its default is 1 minute, so real alerts take longer to come back."
     fr: "Un Alertmanager redémarré n'a pas d'alertes, donc NoOrders peut arriver avant qu'AppDown ne l'inhibe. Sans volume, il lui faut aussi un pair en marche pour son journal des notifications.\n\nCe lab raccourcit `--rules.alert.resend-delay`. Il vaut 1 minute par défaut, donc les vraies alertes reviennent plus tard."
+  - en: All three were in their start delay at once, so nobody could notify. Wait until a delay is over before you restart the next one.
+    fr: Les trois étaient en même temps dans leur délai de démarrage, donc aucun ne pouvait notifier. Attendez la fin d'un délai avant de redémarrer le suivant.
+  - en: Your silence also covers CanaryDown, so nobody could report a new outage. Silence only what is about the app.
+    fr: Votre silence couvre aussi CanaryDown, donc personne ne pourrait signaler une nouvelle panne. Limitez-le à ce qui concerne l'app.

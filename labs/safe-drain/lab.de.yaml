@@ -45,8 +45,6 @@ texts:
     de: Das Upgrade endete nicht rechtzeitig, weil das Budget einen Pod nicht gehen ließ.
   - en: The upgrade did not end in time.
     de: Das Upgrade endete nicht rechtzeitig.
-  - en: Upgrade the machines, and watch the second eviction. Which object should have refused it, and which pods does that object cover?
-    de: Aktualisiere die Maschinen, und beobachte die zweite Räumung. Welches Objekt hätte sie ablehnen sollen, und für welche Pods gilt es?
   - en: A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?
     de: Ein Budget zählt die bereiten Pods, die sein Selektor erfasst. Wann nennt diese Probe ein Prometheus bereit, und wann beantwortet es Abfragen?
   - en: Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503.
@@ -55,11 +53,21 @@ texts:
     de: "**Deine Readiness-Probe fragt `/-/ready`.** Das Budget zählt einen Pod also erst nach dem Einlesen."
   - en: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
     de: "**Deine Startup-Probe fragt `/-/ready`.** Bis sie bestanden ist, führt Kubernetes keine Readiness-Probe aus."
-  - en: The repair holds for a longer replay, too
-    de: Die Reparatur hält auch bei längerem Einlesen
-  - en: Kubernetes asks Prometheus whether its replay is over.
-    de: Kubernetes fragt Prometheus, ob das Einlesen fertig ist.
-  - en: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
-    de: Keine Probe fragt, ob das Einlesen fertig ist. Auch eine feste Wartezeit hilft nur, bis das Log gewachsen ist.
+  - en: An upgrade when the replay takes a minute
+    de: Ein Upgrade, wenn das Einlesen eine Minute dauert
+  - en: No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown.
+    de: Kein Prometheus antwortete. Eine Probe muss fragen, ob das Einlesen fertig ist. Eine feste Wartezeit hilft nur, bis das Log gewachsen ist.
   - en: "The budget selected no pod, and the probe called a pod ready while it still replayed its log.\n\nOn a real cluster, `kubectl get pdb` shows how many disruptions a budget allows."
     de: "Das Budget erfasste keinen Pod, und die Probe nannte einen Pod bereit, der noch sein Log nachspielte.\n\nIn einem echten Cluster zeigt `kubectl get pdb`, wie viele Unterbrechungen ein Budget erlaubt."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: The upgrade did not end. The probes have to give the replay enough time.
+    de: Das Upgrade endete nicht. Die Probes müssen dem Einlesen genug Zeit lassen.
+  - en: worker-b loses power after an upgrade of worker-a
+    de: Stromausfall von worker-b nach einem Upgrade von worker-a
+  - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different machines.
+    de: Kein Prometheus antwortete. Die Anti-Affinität muss die Pods auf verschiedenen Maschinen halten.
+  - en: One Prometheus answered throughout both trials.
+    de: In beiden Probeläufen antwortete durchgehend ein Prometheus.
+  - en: Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?
+    de: Zwei Dinge müssen stimmen. Welche Pods erfasst das Budget? Und wann zählt es einen Pod als bereit?

@@ -45,8 +45,6 @@ texts:
     fr: La mise à niveau n'a pas fini à temps, car le budget a retenu un pod.
   - en: The upgrade did not end in time.
     fr: La mise à niveau n'a pas fini à temps.
-  - en: Upgrade the machines, and watch the second eviction. Which object should have refused it, and which pods does that object cover?
-    fr: Mettez les machines à niveau et observez la seconde éviction. Quel objet aurait dû la refuser, et quels pods couvre-t-il ?
   - en: A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?
     fr: Un budget compte les pods prêts que retient son sélecteur. Quand cette sonde dit-elle un Prometheus prêt, et quand répond-il aux requêtes ?
   - en: Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503.
@@ -55,11 +53,21 @@ texts:
     fr: "**Votre sonde de disponibilité interroge `/-/ready`.** Le budget ne compte donc un pod qu'après sa relecture."
   - en: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
     fr: "**Votre sonde de démarrage interroge `/-/ready`.** Kubernetes ne lance aucune sonde de disponibilité avant sa réussite."
-  - en: The repair holds for a longer replay, too
-    fr: La réparation tient aussi pour une relecture plus longue
-  - en: Kubernetes asks Prometheus whether its replay is over.
-    fr: Kubernetes demande à Prometheus si sa relecture est finie.
-  - en: No probe asks whether the replay is over. Even a fixed delay would work only until the log has grown.
-    fr: Aucune sonde ne demande si la relecture est finie. Même un délai fixe ne marcherait que jusqu'à ce que le journal grossisse.
+  - en: An upgrade when the replay takes a minute
+    fr: Une mise à niveau quand la relecture dure une minute
+  - en: No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown.
+    fr: Aucun Prometheus ne répondait. Une sonde doit demander si la relecture est finie. Un délai fixe ne suffit plus quand le journal grossit.
   - en: "The budget selected no pod, and the probe called a pod ready while it still replayed its log.\n\nOn a real cluster, `kubectl get pdb` shows how many disruptions a budget allows."
     fr: "Le budget ne retenait aucun pod, et la sonde disait prêt un pod qui rejouait encore son journal.\n\nSur un vrai cluster, `kubectl get pdb` montre combien de perturbations un budget autorise."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: The upgrade did not end. The probes have to give the replay enough time.
+    fr: La mise à niveau n'a pas fini. Les sondes doivent laisser assez de temps à la relecture.
+  - en: worker-b loses power after an upgrade of worker-a
+    fr: Panne de courant de worker-b après une mise à niveau de worker-a
+  - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different machines.
+    fr: Aucun Prometheus ne répondait. L'anti-affinité doit garder les pods sur des machines différentes.
+  - en: One Prometheus answered throughout both trials.
+    fr: Un Prometheus a répondu en permanence pendant les deux essais.
+  - en: Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?
+    fr: Deux choses doivent être justes. Quels pods le budget couvre-t-il ? Et quand compte-t-il un pod comme prêt ?

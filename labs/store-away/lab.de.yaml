@@ -159,8 +159,8 @@ texts:
     de: Rückstand in Sekunden
   - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
     de: Der Wert wächst hier, aber nur, bis die Warteschlange voll ist. Unter Last ist er auch hoch, wenn der Speicher läuft.
-  - en: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
-    de: Richtig. Der Rückstand wächst, solange der Ausfall dauert. Alarmiere also, wenn er 120 Sekunden übersteigt. Ein Alarm auf fehlgeschlagene Messwerte würde diesen Ausfall verpassen.
+  - en: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
+    de: Richtig. Der Rückstand wächst, solange der Ausfall dauert. Alarmiere also, wenn er 5 Minuten lang über 120 Sekunden liegt. Ein Alarm auf fehlgeschlagene Messwerte würde diesen Ausfall verpassen.
   - en: Two lines grow. Which one has an upper limit?
     de: Zwei Linien steigen. Welche hat eine Obergrenze?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.

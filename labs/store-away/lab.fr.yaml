@@ -159,8 +159,8 @@ texts:
     fr: Retard en secondes
   - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
     fr: La valeur croît ici, mais seulement jusqu'à remplir la file. Et sur un serveur chargé, elle est élevée même si le stockage fonctionne.
-  - en: Right. The lag grows for as long as the outage lasts, so alert when it exceeds 120 seconds. An alert on failed samples would miss this outage.
-    fr: "Exact. Le retard croît tant que dure la panne : alertez donc quand il dépasse 120 secondes. Une alerte sur les échantillons en échec manquerait cette panne."
+  - en: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
+    fr: 'Exact. Le retard croît tant que dure la panne : alertez donc quand il dépasse 120 secondes pendant 5 minutes. Une alerte sur les échantillons en échec manquerait cette panne.'
   - en: Two lines grow. Which one has an upper limit?
     fr: Deux lignes montent. Laquelle a un plafond ?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.

@@ -171,3 +171,13 @@ texts:
     de: Die Alertmanager dürfen jetzt Ports erreichen, die sie nicht brauchen. Öffne zwischen ihnen nur Port 9094.
   - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
     de: "- Alertmanager braucht Port 9094 für TCP und UDP. In einer NetworkPolicy heißt ein Port ohne Protokoll nur TCP.\n- Ohne UDP wirkt der Cluster gesund, weil seine Pings auf TCP ausweichen.\n- Einträge reisen dann nur mit dem vollen Austausch, standardmäßig alle 60 Sekunden. Duplikate kommen also oft, aber nicht immer.\n\nOhne UDP wächst `alertmanager_cluster_pings_seconds_count` nicht mehr oder fehlt. `halab check` findet eine solche Policy in deinen Manifesten."
+  - en: A copy of your cluster survives failures
+    de: Eine Kopie deines Clusters übersteht Ausfälle
+  - en: The pod alertmanager-0 is replaced
+    de: Der Pod alertmanager-0 wird ersetzt
+  - en: The webhook received {{count}} notifications instead of one.
+    de: Der Webhook hat {{count}} Benachrichtigungen statt einer empfangen.
+  - en: worker-a loses power
+    de: Stromausfall von worker-a
+  - en: Each trial ended with one notification.
+    de: Jeder Probelauf endete mit einer Benachrichtigung.

@@ -171,3 +171,13 @@ texts:
     fr: Les Alertmanagers peuvent maintenant atteindre des ports inutiles. N'ouvrez que le port 9094 entre eux.
   - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
     fr: "- Alertmanager a besoin du port 9094 en TCP et en UDP. Dans une NetworkPolicy, un port sans protocole signifie TCP seulement.\n- Sans UDP, le cluster semble sain, car ses pings se rabattent sur TCP.\n- Les entrées ne voyagent alors qu'avec l'échange complet, par défaut toutes les 60 secondes. Les doublons sont donc fréquents, mais pas systématiques.\n\nSans UDP, `alertmanager_cluster_pings_seconds_count` cesse de croître ou manque. `halab check` trouve une telle politique dans vos manifestes."
+  - en: A copy of your cluster survives failures
+    fr: Une copie de votre cluster résiste aux pannes
+  - en: The pod alertmanager-0 is replaced
+    fr: Le pod alertmanager-0 est remplacé
+  - en: The webhook received {{count}} notifications instead of one.
+    fr: Le webhook a reçu {{count}} notifications au lieu d'une.
+  - en: worker-a loses power
+    fr: Panne de courant de worker-a
+  - en: Each trial ended with one notification.
+    fr: Chaque essai a donné une seule notification.

@@ -163,8 +163,8 @@ texts:
     de: Beide Alertmanager haben den Alarm über app-3. Halte jetzt alertmanager-1 an und klick dann auf „Weiter“.
   - en: Resume alertmanager-1
     de: alertmanager-1 fortsetzen
-  - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
-    de: Klick auf **alertmanager-1** und dann auf **Fortsetzen**. Beobachte den Webhook.
+  - en: Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
+    de: Klick auf **alertmanager-1** und dann auf **Fortsetzen**. Steht die Zeit, drücke *Weiter*. Beobachte den Webhook.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     de: alertmanager-2 hat den Webhook benachrichtigt. Setz alertmanager-1 jetzt fort und klick dann auf „Weiter“.
   - en: Where the time went

@@ -163,8 +163,8 @@ texts:
     fr: Les deux Alertmanagers ont l'alerte sur app-3. Suspendez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Resume alertmanager-1
     fr: Reprendre alertmanager-1
-  - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
-    fr: Cliquez sur **alertmanager-1**, puis sur **Reprendre**. Observez le webhook.
+  - en: Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
+    fr: Cliquez sur **alertmanager-1**, puis sur **Reprendre**. Si le temps est en pause, cliquez sur *Continuer*. Observez le webhook.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     fr: alertmanager-2 a notifié le webhook. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Where the time went

@@ -35,8 +35,8 @@ texts:
     de: prometheus-1 hat die neuen Regeln noch nicht gelesen. Drücke „Neu laden“.
   - en: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
     de: prometheus-1 hat die Regeln beim Start gelesen. Drücke einmal „Neu laden“, damit sie geprüft werden.
-  - en: A rule is firing. It stops after the next evaluation if the new expressions are right.
-    de: Eine Regel feuert. Sie hört nach der nächsten Auswertung auf, wenn die neuen Ausdrücke stimmen.
+  - en: Wait until prometheus-1 has evaluated the new rules.
+    de: Warte, bis prometheus-1 die neuen Regeln ausgewertet hat.
   - en: No alert is firing
     de: Kein Alarm feuert
   - en: No rule has started to fire since the reload.
@@ -226,22 +226,30 @@ texts:
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
     de: |-
       Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, aber ihre Ausdrücke sind nie wahr.
 
       Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.
 
-      **app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern. Eine Kopie des Clusters testet ProgramDown und ClusterTooSmall.
+      **app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern. Das Labor testet sie mit simulierten Störungen.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     de: Eine Regel hat gefeuert, obwohl nichts kaputt ist. Zeigt die Seite „Alarme“ sie noch, korrigiere sie und lade neu.
   - en: Your rules report failures in a copy of the cluster
     de: Deine Regeln melden Ausfälle in einer Kopie des Clusters
-  - en: Your rules reported both failures.
-    de: Deine Regeln haben beide Ausfälle gemeldet.
+  - en: Your rules reported each fault, and ignored the correct update.
+    de: Deine Regeln haben jede Störung gemeldet und die korrekte Änderung ignoriert.
   - en: prometheus-2 reported the loss of its peer.
     de: prometheus-2 hat den Verlust seines Peers gemeldet.
-  - en: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
-    de: changes() feuert auch nach einem korrekten Update beider und endet, während sie noch verschieden sind. Zähle stattdessen die verschiedenen Hashes.
   - en: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
     de: TooFewAddresses muss auch feuern, wenn ein Prometheus gar keinen Alertmanager kennt.
+  - en: alertmanager-2 alone loads a new file
+    de: Nur alertmanager-2 lädt eine neue Datei
+  - en: ConfigsDiffer did not fire.
+    de: ConfigsDiffer hat nicht gefeuert.
+  - en: Both Alertmanagers load the same new file
+    de: Beide Alertmanager laden dieselbe neue Datei
+  - en: ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes.
+    de: ConfigsDiffer war aktiv, obwohl beide Dateien gleich waren. Zähle die verschiedenen Hashes, nicht ihre Änderungen.
+  - en: prometheus-2 loses both addresses
+    de: prometheus-2 verliert beide Adressen

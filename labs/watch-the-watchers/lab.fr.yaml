@@ -35,8 +35,8 @@ texts:
     fr: prometheus-1 n'a pas encore lu les nouvelles règles. Appuyez sur « Recharger ».
   - en: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
     fr: prometheus-1 a lu les règles à son démarrage. Appuyez une fois sur « Recharger » pour qu'elles soient vérifiées.
-  - en: A rule is firing. It stops after the next evaluation if the new expressions are right.
-    fr: Une règle est « firing ». Elle s'arrête après la prochaine évaluation si les nouvelles expressions sont justes.
+  - en: Wait until prometheus-1 has evaluated the new rules.
+    fr: Attendez que prometheus-1 ait évalué les nouvelles règles.
   - en: No alert is firing
     fr: Aucune alerte « firing »
   - en: No rule has started to fire since the reload.
@@ -226,22 +226,30 @@ texts:
 
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. A copy of the cluster tests ProgramDown and ClusterTooSmall.
+      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
     fr: |-
       Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, mais leurs expressions ne sont jamais vraies.
 
       Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.
 
-      **app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher. Une copie du cluster teste ProgramDown et ClusterTooSmall.
+      **app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher. Le labo les teste en simulant des pannes.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     fr: Une règle s'est déclenchée alors que rien n'est en panne. Si la page « Alertes » la montre encore, corrigez-la et rechargez.
   - en: Your rules report failures in a copy of the cluster
     fr: Vos règles signalent les pannes dans une copie du cluster
-  - en: Your rules reported both failures.
-    fr: Vos règles ont signalé les deux pannes.
+  - en: Your rules reported each fault, and ignored the correct update.
+    fr: Vos règles ont signalé chaque panne et ignoré la mise à jour correcte.
   - en: prometheus-2 reported the loss of its peer.
     fr: prometheus-2 a signalé la perte de son pair.
-  - en: changes() also fires after a correct update of both, and ends while they still differ. Count the different hashes instead.
-    fr: changes() se déclenche aussi après une mise à jour correcte des deux, et cesse alors qu'ils diffèrent encore. Comptez plutôt les hashs différents.
   - en: TooFewAddresses must also fire when a Prometheus knows no Alertmanager at all.
     fr: TooFewAddresses doit aussi se déclencher quand un Prometheus ne connaît aucun Alertmanager.
+  - en: alertmanager-2 alone loads a new file
+    fr: Seul alertmanager-2 charge un nouveau fichier
+  - en: ConfigsDiffer did not fire.
+    fr: ConfigsDiffer ne s'est pas déclenchée.
+  - en: Both Alertmanagers load the same new file
+    fr: Les deux Alertmanagers chargent le même nouveau fichier
+  - en: ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes.
+    fr: ConfigsDiffer était active alors que les deux fichiers étaient identiques. Comptez les hachages différents, pas leurs changements.
+  - en: prometheus-2 loses both addresses
+    fr: prometheus-2 perd les deux adresses

@@ -9364,6 +9364,51 @@
         <source>The drill leaves out the invalid rules or groups at %1.</source>
         <translation>Der Probelauf lässt die ungültigen Regeln oder Gruppen bei %1 weg.</translation>
     </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 again and again: %6 times in this run.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 immer wieder: %6-mal in diesem Lauf.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. No event shows what held it up. This page does not see faults that an exercise has set up.</source>
+        <translation>Gossip braucht meist weniger als eine Sekunde. Kein Ereignis zeigt, was es aufgehalten hat. Diese Seite sieht keine Störungen, die eine Übung vorbereitet hat.</translation>
+    </message>
+    <message>
+        <source>There is a second cause. %1</source>
+        <translation>Es gibt eine zweite Ursache. %1</translation>
+    </message>
+    <message>
+        <source>This trial failed.</source>
+        <translation>Dieser Probelauf ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The copy of your cluster was not ready after %1 minutes.</source>
+        <translation>Die Kopie deines Clusters war nach %1 Minuten nicht bereit.</translation>
+    </message>
+    <message>
+        <source>This trial had no result after %1 minutes.</source>
+        <translation>Dieser Probelauf hatte nach %1 Minuten kein Ergebnis.</translation>
+    </message>
+    <message>
+        <source>until the last flush with nothing due</source>
+        <translation>bis zum letzten Flush ohne Fälliges</translation>
+    </message>
+    <message>
+        <source>“resolved” not sent: %1</source>
+        <translation>„resolved“ nicht gesendet: %1</translation>
+    </message>
+    <message>
+        <source>“resolved” not sent</source>
+        <translation>„resolved“ nicht gesendet</translation>
+    </message>
+    <message>
+        <source>receives a “resolved” entry</source>
+        <translation>empfängt einen „resolved“-Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <comment>a duration</comment>
+        <translation>bisher %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11317,6 +11362,11 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <comment>a receiver</comment>
         <translation>%1, zuletzt</translation>
     </message>
+    <message>
+        <source>arrived %1</source>
+        <comment>a time</comment>
+        <translation>kam %1</translation>
+    </message>
 </context>
 <context>
     <name>StepCard</name>
@@ -12723,6 +12773,22 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Apply</source>
         <translation>Anwenden</translation>
     </message>
+    <message>
+        <source>1 flag differs</source>
+        <translation>1 Flag weicht ab</translation>
+    </message>
+    <message>
+        <source>%1 flags differ</source>
+        <translation>%1 Flags weichen ab</translation>
+    </message>
+    <message>
+        <source>Apply failed: %1</source>
+        <translation>Anwenden fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Apply would fail: error in %1.</source>
+        <translation>Anwenden würde fehlschlagen: Fehler in %1.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -14114,20 +14180,17 @@ ausgefallen für %2</translation>
         <source>was %1</source>
         <translation>vorher %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n changed</source>
-        <translation>
-            <numerusform>%n geändert</numerusform>
-            <numerusform>%n geändert</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The node reads its flags only when it starts</source>
         <translation>Der Knoten liest seine Flags nur beim Start</translation>
     </message>
     <message>
-        <source>changes need a restart</source>
-        <translation>wirken nach Neustart</translation>
+        <source>Flags are read at startup</source>
+        <translation>beim Start gelesen</translation>
+    </message>
+    <message>
+        <source>release that HA Lab imitates</source>
+        <translation>Version, die HA Lab nachahmt</translation>
     </message>
 </context>
 <context>
@@ -17912,10 +17975,6 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StepStoryPanel</name>
     <message>
-        <source>stopped at %1 until you answer the question</source>
-        <translation>angehalten bei %1, bis du die Frage beantwortest</translation>
-    </message>
-    <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>nur das Wichtige · nach links scrollen für frühere Schritte</translation>
     </message>
@@ -17926,6 +17985,10 @@ Zum Ansehen klicken</translation>
     <message>
         <source>● live %1</source>
         <translation>● live %1</translation>
+    </message>
+    <message>
+        <source>not updated until you answer the question</source>
+        <translation>angehalten, bis du die Frage beantwortest</translation>
     </message>
 </context>
 <context>

@@ -364,16 +364,6 @@
     </message>
 </context>
 <context>
-    <name>halab::app::FlagList</name>
-    <message numerus="yes">
-        <source>%n changed</source>
-        <translation>
-            <numerusform>%n changed</numerusform>
-            <numerusform>%n changed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LabConsentDialog</name>
     <message numerus="yes">
         <source>and %n more</source>

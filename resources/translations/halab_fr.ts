@@ -9364,6 +9364,51 @@
         <source>The drill leaves out the invalid rules or groups at %1.</source>
         <translation>L&apos;essai omet les règles ou les groupes non valides dans %1.</translation>
     </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 again and again: %6 times in this run.</source>
+        <translation>Le destinataire %2 reçoit l&apos;alerte %1 sans cesse : %6 fois dans cette exécution.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. No event shows what held it up. This page does not see faults that an exercise has set up.</source>
+        <translation>Le gossip prend d&apos;habitude moins d&apos;une seconde. Aucun événement ne montre ce qui l&apos;a retardé. Cette page ne voit pas les pannes préparées par un exercice.</translation>
+    </message>
+    <message>
+        <source>There is a second cause. %1</source>
+        <translation>Il y a une deuxième cause. %1</translation>
+    </message>
+    <message>
+        <source>This trial failed.</source>
+        <translation>Cet essai a échoué.</translation>
+    </message>
+    <message>
+        <source>The copy of your cluster was not ready after %1 minutes.</source>
+        <translation>La copie de votre cluster n&apos;était pas prête après %1 minutes.</translation>
+    </message>
+    <message>
+        <source>This trial had no result after %1 minutes.</source>
+        <translation>Cet essai n&apos;avait pas de résultat après %1 minutes.</translation>
+    </message>
+    <message>
+        <source>until the last flush with nothing due</source>
+        <translation>jusqu&apos;au dernier flush sans envoi dû</translation>
+    </message>
+    <message>
+        <source>“resolved” not sent: %1</source>
+        <translation>« resolved » non envoyé : %1</translation>
+    </message>
+    <message>
+        <source>“resolved” not sent</source>
+        <translation>« resolved » non envoyé</translation>
+    </message>
+    <message>
+        <source>receives a “resolved” entry</source>
+        <translation>reçoit une entrée « resolved »</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <comment>a duration</comment>
+        <translation>%1 jusqu&apos;ici</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11317,6 +11362,11 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <comment>a receiver</comment>
         <translation>%1, récents</translation>
     </message>
+    <message>
+        <source>arrived %1</source>
+        <comment>a time</comment>
+        <translation>reçue à %1</translation>
+    </message>
 </context>
 <context>
     <name>StepCard</name>
@@ -12723,6 +12773,22 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Apply</source>
         <translation>Appliquer</translation>
     </message>
+    <message>
+        <source>1 flag differs</source>
+        <translation>1 option diffère</translation>
+    </message>
+    <message>
+        <source>%1 flags differ</source>
+        <translation>%1 options diffèrent</translation>
+    </message>
+    <message>
+        <source>Apply failed: %1</source>
+        <translation>Échec de l&apos;application : %1</translation>
+    </message>
+    <message>
+        <source>Apply would fail: error in %1.</source>
+        <translation>L&apos;application échouerait : erreur à la %1.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -14114,20 +14180,17 @@ arrêté pendant %2</translation>
         <source>was %1</source>
         <translation>avant : %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n changed</source>
-        <translation>
-            <numerusform>%n modifiée</numerusform>
-            <numerusform>%n modifiées</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The node reads its flags only when it starts</source>
         <translation>Le nœud ne lit ses options qu&apos;au démarrage</translation>
     </message>
     <message>
-        <source>changes need a restart</source>
-        <translation>après redémarrage</translation>
+        <source>Flags are read at startup</source>
+        <translation>lues au démarrage</translation>
+    </message>
+    <message>
+        <source>release that HA Lab imitates</source>
+        <translation>version imitée par HA Lab</translation>
     </message>
 </context>
 <context>
@@ -17912,10 +17975,6 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StepStoryPanel</name>
     <message>
-        <source>stopped at %1 until you answer the question</source>
-        <translation>arrêté à %1 jusqu&apos;à votre réponse</translation>
-    </message>
-    <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>seulement l&apos;essentiel · défilez à gauche pour les étapes passées</translation>
     </message>
@@ -17926,6 +17985,10 @@ Cliquez pour revoir</translation>
     <message>
         <source>● live %1</source>
         <translation>● direct %1</translation>
+    </message>
+    <message>
+        <source>not updated until you answer the question</source>
+        <translation>figé jusqu&apos;à votre réponse</translation>
     </message>
 </context>
 <context>
