@@ -98,6 +98,15 @@ private Q_SLOTS:
                 changes.contains(QRegularExpression(QString("removed [^;\n]*") + lost)), qPrintable(lost + changes));
     }
 
+    void listsIngressOfOperatorServiceWithoutHost()
+    {
+        auto files = textsOf(exportLab("lose-one-prometheus", "operator").value());
+        files["prometheus.yaml"] += "---\napiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: graphs}\n"
+                                    "spec: {defaultBackend: {service: {name: prometheus-operated}}}\n";
+        const auto changes = changesOf(exportFiles(files, "kubernetes").value());
+        QVERIFY2(changes.contains("`graphs.ingress`"), qPrintable(changes));
+    }
+
     void refusesToDropPasswords()
     {
         auto files = productionPairFiles();

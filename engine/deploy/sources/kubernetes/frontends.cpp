@@ -113,10 +113,11 @@ const ServiceFrontend* findServiceFrontend(
     const ClusterContext& site, const std::string& service, const std::string& nameSpace)
 {
     const auto* manifest = site.cluster.find("Service", nameSpace, service);
-    if (manifest == nullptr)
-        return nullptr;
     const auto found = std::ranges::find_if(site.deployment.frontends, [&](const ServiceFrontend& frontend) {
-        return frontend.site == site.cluster.site && frontend.location == nameLocation(*manifest);
+        // The Services that prometheus-operator creates have no manifest.
+        return frontend.site == site.cluster.site &&
+            (manifest != nullptr ? frontend.location == nameLocation(*manifest)
+                                 : frontend.names == serviceDnsNames(service, nameSpace));
     });
     return found == site.deployment.frontends.end() ? nullptr : &*found;
 }
@@ -132,34 +133,36 @@ Tristate hasStickySessions(const Manifest& ingress)
     return Tristate::No;
 }
 
-void addIngressFrontends(ClusterContext& site, const Manifest& manifest)
+/// Adds a frontend for one backend of an Ingress. Without a known `host`, it is named after the Ingress.
+void addIngressBackend(ClusterContext& site, const Manifest& ingress, const yaml::Node* host, const yaml::Node* backend)
 {
     constexpr std::uint16_t http = 80;
     constexpr std::uint16_t https = 443;
-    for (const auto& rule : itemsOf(memberAt(manifest.root.get(), "spec.rules"))) {
-        const auto* host = memberOf(&rule, "host");
-        if (host == nullptr || isTemplate(host->scalar))
-            continue;
-        for (const auto& path : itemsOf(memberAt(&rule, "http.paths"))) {
-            const auto* service = memberAt(&path, "backend.service");
-            const std::string name = service != nullptr ? memberText(service, "name")
-                                                        : memberText(memberOf(&path, "backend"), "serviceName");
-            const ServiceFrontend* backend = findServiceFrontend(site, name, manifest.nameSpace);
-            if (backend == nullptr)
-                continue;
-            const auto port = numberOf(memberAt(service, "port.number"));
-            const auto targetPort = backend->ports.find(static_cast<std::uint16_t>(port.value_or(0)));
-            ServiceFrontend frontend{.names = {host->scalar},
-                .site = backend->site,
-                .hasSessionAffinity = hasStickySessions(manifest),
-                .servers = backend->servers,
-                .ports = {},
-                .location = locationOf(*host, manifest.location.file)};
-            if (targetPort != backend->ports.end())
-                frontend.ports = {{http, targetPort->second}, {https, targetPort->second}};
-            site.deployment.frontends.push_back(std::move(frontend));
-        }
-    }
+    const auto* reference = memberOf(backend, "service");
+    const std::string name = reference != nullptr ? memberText(reference, "name") : memberText(backend, "serviceName");
+    const ServiceFrontend* service = name.empty() ? nullptr : findServiceFrontend(site, name, ingress.nameSpace);
+    if (service == nullptr)
+        return;
+    const bool hasHost = host != nullptr && !isTemplate(host->scalar);
+    const auto port = numberOf(memberAt(reference, "port.number"));
+    const auto targetPort = service->ports.find(static_cast<std::uint16_t>(port.value_or(0)));
+    ServiceFrontend frontend{.names = {hasHost ? host->scalar : ingress.name + ".ingress"},
+        .site = service->site,
+        .hasSessionAffinity = hasStickySessions(ingress),
+        .servers = service->servers,
+        .ports = {},
+        .location = hasHost ? locationOf(*host, ingress.location.file) : nameLocation(ingress)};
+    if (targetPort != service->ports.end())
+        frontend.ports = {{http, targetPort->second}, {https, targetPort->second}};
+    site.deployment.frontends.push_back(std::move(frontend));
+}
+
+void addIngressFrontends(ClusterContext& site, const Manifest& ingress)
+{
+    addIngressBackend(site, ingress, nullptr, memberAt(ingress.root.get(), "spec.defaultBackend"));
+    for (const auto& rule : itemsOf(memberAt(ingress.root.get(), "spec.rules")))
+        for (const auto& path : itemsOf(memberAt(&rule, "http.paths")))
+            addIngressBackend(site, ingress, memberOf(&rule, "host"), memberOf(&path, "backend"));
 }
 
 } // namespace
