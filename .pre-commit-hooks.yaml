@@ -5,4 +5,4 @@
   entry: halab check
   language: system
   pass_filenames: false
-  files: '\.(ya?ml|env|sh|service|conf|rules)$|(^|/)default/'
+  files: '\.(ya?ml|env|sh|service|conf|rules|container|tmpl)$|(^|/)(default/|Dockerfile)'

@@ -159,8 +159,7 @@ int exportLab(const Arguments& arguments)
     Flags flags("halab export", exportDescription);
     flags.choice("target", target, targetNames, "How the servers will run. --list describes the targets.");
     flags.string("output", folder, "The folder to write to. It must be new or empty. Alias: --to.");
-    flags.boolean(
-        "replace", mayReplace, "Overwrite an older export. A folder with anything else in it is never overwritten.");
+    flags.boolean("replace", mayReplace, "Overwrite an older export. Other folders must be empty.");
     flags.choice("timing", timings, {"production", "lab"},
         "Use production intervals, or keep those in the files. Alias: --timings.");
     flags.strings("machine", options.machineAddresses,
@@ -171,7 +170,7 @@ int exportLab(const Arguments& arguments)
     flags.string("namespace", options.nameSpace,
         "The namespace, with the targets kubernetes, operator and helm. Empty: monitoring.");
     flags.string("notifications", options.notificationUrl,
-        "The URL of the webhook that gets the notifications. Empty: the lab's webhook.");
+        "A URL that replaces the lab's webhook. Your own receivers stay as they are.");
     flags.string("heartbeat", options.heartbeatUrl,
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes. Empty: the lab's webhook.");
     flags.boolean("trial", wantsTrial,

@@ -101,8 +101,9 @@ private Q_SLOTS:
     void listsIngressOfOperatorServiceWithoutHost()
     {
         auto files = textsOf(exportLab("lose-one-prometheus", "operator").value());
-        files["prometheus.yaml"] += "---\napiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: graphs}\n"
-                                    "spec: {defaultBackend: {service: {name: prometheus-operated}}}\n";
+        files["prometheus.yaml"] +=
+            "---\napiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: graphs, namespace: monitoring}\n"
+            "spec: {defaultBackend: {service: {name: prometheus-operated}}}\n";
         const auto changes = changesOf(exportFiles(files, "kubernetes").value());
         QVERIFY2(changes.contains("`graphs.ingress`"), qPrintable(changes));
     }

@@ -32,8 +32,8 @@ const std::array<LinkDegradation, 3>& linkDegradations()
     using std::chrono::milliseconds;
     static const std::array<LinkDegradation, 3> degradations{{
         {QT_TRANSLATE_NOOP("FaultMenu", "Delay by 500 ms"), {.delay = milliseconds{500}}},
-        {QT_TRANSLATE_NOOP("FaultMenu", "Drop every third packet"), {.loss = 0.33}},
-        {QT_TRANSLATE_NOOP("FaultMenu", "Send every third packet twice"), {.duplication = 0.33}},
+        {QT_TRANSLATE_NOOP("FaultMenu", "Drop a third of the packets"), {.loss = 0.33}},
+        {QT_TRANSLATE_NOOP("FaultMenu", "Send a third of the packets twice"), {.duplication = 0.33}},
     }};
     return degradations;
 }
