@@ -133,6 +133,8 @@ private Q_SLOTS:
             << "";
         QTest::newRow("a lesson that is not there")
             << Changes{{"topology:", "expect: cluster-not-connected\ntopology:"}} << "expected-flaw-missing:8 ";
+        QTest::newRow("a narrow window after a target stops")
+            << Changes{{"within: 20s", "within: 3s"}, {"kind: receiver", "kind: target"}} << "narrow-window:26 ";
         QTest::newRow("a window that is too narrow") << Changes{{"within: 20s", "within: 3s"}} << "narrow-window:26 ";
     }
 

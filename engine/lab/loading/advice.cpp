@@ -197,13 +197,13 @@ std::optional<ExpectedWindow> expectedDelayAfterMemberLoss(
 }
 
 /// Predicts when `predicate` becomes true after a scrape target goes down. Applies only if the step's timer is started
-/// by an event on a receiver node, which is then assumed to be that scrape target. Otherwise returns std::nullopt. The
+/// by an event on a target, or on a receiver that is assumed to be scraped. Otherwise returns std::nullopt. The
 /// prediction reuses the calculation for a Prometheus that goes down.
 std::optional<ExpectedWindow> expectedDelayAfterTargetLoss(
     const AdviceContext& context, const Step& step, const Predicate& predicate)
 {
     const auto* node = step.anchor ? context.exercise.node(step.anchor->node) : nullptr;
-    if (!node || node->kind != NodeKind::Receiver)
+    if (!node || (node->kind != NodeKind::Receiver && node->kind != NodeKind::Target))
         return std::nullopt;
     auto stepCopy = step;
     stepCopy.anchor->fields["node_kind"] = "prometheus";
