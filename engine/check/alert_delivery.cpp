@@ -150,8 +150,9 @@ void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& repo
                 entry.targets.staticTargets.empty() ? nullptr : &entry.targets.staticTargets.back();
             CheckFinding& finding = report.add({&server, member}, last == nullptr ? entry.location : last->location,
                 formatText(
-                    I18n::tr("%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone."),
-                    {server.name, member->name, member->name}));
+                    I18n::tr(
+                        "%1 sends no alerts to %2. If the other Alertmanagers fail, the alerts of %3 reach nobody."),
+                    {server.name, member->name, server.name}));
             const std::string name = last == nullptr ? std::string() : hostNameInStyleOf(last->value, *member);
             if (!name.empty())
                 finding.repair = view.files().addElement(

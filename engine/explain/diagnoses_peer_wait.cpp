@@ -151,7 +151,7 @@ Diagnosis checkPeerWaitTooShort(const RepeatedNotification& repeat)
         .inferredEvents = {makeMissedEntryEvent(order, wait)}};
     if (!first.receiverNode.empty() && (first.senderError || first.at > wait.logCheckedAt))
         out.brief = formatText(
-            I18n::tr("%1 had not accepted any notification yet, so there was no entry."), {first.receiverNode});
+            I18n::tr("When the log was read, %1 had not accepted any notification yet."), {first.receiverNode});
     if (isFailing) {
         out.advice = I18n::tr("A receiver can be down for longer than any --cluster.peer-timeout.") + " " +
             expectDuplicatesAdvice();

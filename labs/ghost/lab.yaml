@@ -215,7 +215,7 @@ steps:
         fail:
           - say: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
       - id: c4
-        title: One “resolved” notification
+        title: The last notification says “resolved”
         points: 20
         all:
           - notification: {receiver: webhook, status: resolved, match: {alertname: SecondGhost}}
@@ -227,7 +227,7 @@ steps:
           - not: {event: {kind: config.reloaded}}
           - not: {event: {kind: node.started}}
         eventually: {within: 10m}
-        pass: The end was reported once, {{elapsed}} after you sent the alert. The ghost is gone.
+        pass: The webhook knows that the alert is over.
         fail:
           - say: "“Resolved” comes one group_interval after “firing”. Check the settings, and play the alert again."
       - id: c5

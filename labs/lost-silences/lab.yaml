@@ -261,6 +261,8 @@ steps:
         fail:
           - when: {am.silence: {at: any, covers: *oldAlert, state: active}}
             say: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
+          - when: {node: {name: [alertmanager-1, alertmanager-2], state: away, exactly: 1}}
+            say: Now start the other Alertmanager, too.
           - say: Start both Alertmanagers.
       - id: c6
         title: What the webhook receives

@@ -323,7 +323,7 @@ steps:
     # does not tell of a notification that was not sent, so that is known only after a peer timeout.
     checks:
       - id: z3b
-        title: What the webhook receives
+        title: What alertmanager-1 sends
         points: 0
         notification: &duplicate {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
         count: {min: 0, max: 1, window: {workshop: [0s, 20s], classroom: [0s, 7500ms]}}

@@ -85,7 +85,7 @@ steps:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
+      3. After that nothing changes. A reminder comes at the first flush that is {{repeat}} or more after the last notification.
     kind: predict
     solve:
       - answer: {id: first, value: "{{first_after}}"}

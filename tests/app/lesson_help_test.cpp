@@ -66,6 +66,15 @@ private Q_SLOTS:
         (void)player.play("pictures scripted-trial-replay");
     }
 
+    void saysWhyButtonOfStepEndedEarly()
+    {
+        halab::test::ScriptPlayer player;
+        const auto shown = playAll(player,
+            {"open build-a-pair", "number 2", "click nextStep", "stop app", "wait 1", "click play", "wait 1",
+                "picture play-ended-early"});
+        QVERIFY2(shown.contains("“Play an outage” ended early"), qPrintable(shown));
+    }
+
     void highlightsHintOnceItIsDue()
     {
         halab::test::ScriptPlayer player;

@@ -4,8 +4,10 @@
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
+#include "gui/views/topology/remote_write_history.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/views/topology/state_texts.h"
+#include "host/vocabulary.h"
 #include "support/registry.h"
 
 #include <algorithm>
@@ -90,6 +92,26 @@ class StateHistoryTest : public QObject {
     }
 
 private Q_SLOTS:
+    static void electionOutlastsMetadataAndRestart()
+    {
+        RemoteWriteHistory history;
+        const auto add = [&](int second, const char* eventKind, const std::string& from) {
+            history.add({.at = timeAt(second),
+                .node = "store",
+                .kind = eventKind,
+                .fields = {{"from", from}, {"samples", std::int64_t{0}}},
+                .reason = {},
+                .text = {}});
+        };
+        add(1, kind::replicaElected, "a");
+        add(2, kind::remoteWriteSkipped, "b");
+        add(3, kind::remoteWriteReceived, "b");
+        add(4, kind::nodeStarted, "");
+        add(5, kind::remoteWriteSkipped, "b");
+        QCOMPARE(history.token("b", timeAt(6), timeAt(0)).value_or(CardToken()).status, "since 00:02");
+        QCOMPARE(history.token("store", timeAt(6), timeAt(0)).value_or(CardToken()).title, "keeps only a");
+    }
+
     void classifiesLastNotification_data()
     {
         QTest::addColumn<Events>("events");

@@ -76,6 +76,9 @@ void Autopilot::fillGuideView(GuideView& guide) const
     guide.stepsToResume = m_resumer.remainingSteps();
     guide.playing = m_playSolver.isBusy();
     guide.solveError = solveError();
+    if (m_playedStep && m_playedStep == m_runner.step() && !m_playSolver.error().empty())
+        guide.warnings.push_back(formatText(I18n::tr("The last “%1” ended early: %2. Undo that, and press it again."),
+            {m_exercise.shown(m_playedStep->playTitle), m_playSolver.error()}));
     if (!m_setupSolver.error().empty())
         guide.warnings.push_back(formatText(I18n::tr("The lab cannot start: %1"), {m_setupSolver.error()}));
 }
@@ -122,6 +125,7 @@ Status Autopilot::play()
         return fail(ErrorKind::InvalidInput, "this step has nothing to play");
     if (m_playSolver.isBusy())
         return fail(ErrorKind::InvalidInput, I18n::tr("This is still running. Wait until it has ended."));
+    m_playedStep = step;
     m_runner.beginPlay();
     m_playSolver.begin(step->play);
     return {};

@@ -61,6 +61,7 @@ private:
     Solver m_setupSolver, m_playSolver, m_solver;
     Solver m_drillSolver; ///< Runs the drills that checks need.
     std::map<int, std::shared_ptr<const DrillTrials>> m_trialsByStep;
+    const Step* m_playedStep = nullptr; ///< The step whose button was pressed last.
     EventId m_lastDrillEnd = 0;
     int m_stepAtLastTick = -1;
     ExerciseSetup m_setup;

@@ -10,6 +10,13 @@ namespace halab::app {
 
 void RemoteWriteHistory::add(const Event& event)
 {
+    if (event.kind == kind::remoteWriteReceived && event.fieldNumber("samples") == 0)
+        return; // a store accepts metadata from every replica
+    if (event.kind == kind::remoteWriteSkipped) { // its election has outlasted any restart
+        auto& changes = m_changes[event.node];
+        while (changes.size() > 1 && changes.back().kind == kind::nodeStarted)
+            changes.pop_back();
+    }
     if (event.kind == kind::remoteWriteReceived || event.kind == kind::remoteWriteSkipped ||
         event.kind == kind::remoteWriteRefused)
         append(event.fieldText("from"), event, event.node);
@@ -32,7 +39,7 @@ void RemoteWriteHistory::append(const std::string& node, const Event& event, con
 std::optional<CardToken> RemoteWriteHistory::token(const std::string& node, Time moment, Time labStart) const
 {
     const auto changes = m_changes.find(node);
-    if (changes == m_changes.end() || changes->second.front().at > moment)
+    if (changes == m_changes.end() || changes->second.empty() || changes->second.front().at > moment)
         return std::nullopt;
     const auto& change = *std::prev(std::ranges::upper_bound(changes->second, moment, {}, &Change::at));
     const auto make = [&](const QString& title, const char* color) {
@@ -43,7 +50,7 @@ std::optional<CardToken> RemoteWriteHistory::token(const std::string& node, Time
     if (change.kind == kind::replicaElected)
         return make(tr("keeps only %1"), "gossip");
     if (change.kind == kind::remoteWriteReceived)
-        return make(tr("%1 keeps its samples"), "ok");
+        return make(tr("%1 accepts its samples"), "ok");
     if (change.kind == kind::remoteWriteSkipped)
         return make(tr("%1 drops its samples"), "");
     if (change.kind == kind::remoteWriteRefused)
