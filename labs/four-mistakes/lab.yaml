@@ -305,7 +305,7 @@ steps:
     text: |-
       Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
 
       ```yaml
       expr: up{job="app"} == 0

@@ -289,6 +289,8 @@ steps:
             say: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
+          - when: {not: {config: {at: alertmanager-2, flag: dispatch.start-delay, in_use: true}}}
+            say: This check begins again when the Alertmanager has restarted with the new flag.
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
           - say: The webhook received a notification. Press “Try this step again”.
@@ -345,6 +347,8 @@ steps:
             say: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
+          - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, in_use: true}}}
+            say: This check begins again when the Alertmanager has restarted with the new flag.
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
           - say: The webhook received a notification. Press “Try this step again”.

@@ -133,7 +133,7 @@ steps:
           - when: {node: {name: prometheus-1, state: stopped}}
             say: prometheus-1 is stopped, so no rule is evaluated. Start it, and press “Try this step again”.
           - when: {prom.alert: {at: prometheus-1, match: {instance: "app:8080"}, state: firing}}
-            say: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
+            say: An alert is firing for app, which is not part of the monitoring. It ends soon after you reload a rule that is limited to job="ha".
           - when: {prom.alert: {at: prometheus-1, state: firing}}
             say: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
@@ -171,6 +171,18 @@ steps:
                   prom.query: {at: prometheus-1, expr: 'count(ALERTS{alertname="ConfigsDiffer"}) or vector(0)', op: "==", value: 0}
                   always: {for: 3s}
                   fail: [{say: "ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes."}]
+            - title: A Prometheus loses one address
+              do:
+                - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-one-address.yml}
+                - reload: prometheus-2
+                - wait: {workshop: 45s, classroom: 12s} # the metric is 0 for a moment after each reload
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-1, match: {alertname: TooFewAddresses}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.}]
             - title: prometheus-2 loses both addresses
               do:
                 - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, value: "{}"}
@@ -220,7 +232,22 @@ steps:
       - id: reports-too
         title: Your rules report failures in a copy of the cluster
         points: 0
-        drill: {trials: [{kill: prometheus-1}], promises: [noticed]}
+        drill:
+          promises: [noticed]
+          trials:
+            - kill: prometheus-1
+            - title: A Prometheus loses one address
+              do:
+                - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-one-address.yml}
+                - reload: prometheus-1
+                - wait: {workshop: 45s, classroom: 12s} # the metric is 0 for a moment after each reload
+                - stop: app
+              anchor: {kind: node.stopped, at: app}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-2, match: {alertname: TooFewAddresses}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.}]
         pass: prometheus-2 reported the loss of its peer.
 
   - id: death

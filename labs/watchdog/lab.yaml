@@ -284,10 +284,10 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: "{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat."
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
-            say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
+            say: You stopped both Alertmanagers. Press “Try this step again” and kill only one.
           - when: {all: [{event: {kind: node.stopping, node_kind: alertmanager}}, {not: {event: {kind: node.killed}}}]}
             say: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
           - say: The heartbeat has stopped. Press “Try this step again”.

@@ -1,5 +1,5 @@
-// Tests that progress saved by release 1.0.0 retains its points. The fixture has one line per exercise: its folder, and
-// the saved run of a student at its last step or trial.
+// Tests that progress saved by releases 1.0 and 1.1 retains its points. Each fixture has one line per exercise: its
+// folder, and the saved run of a student at its last step or trial.
 
 #include "exercise/snapshot.h"
 #include "support.h"
@@ -13,17 +13,21 @@ class OldProgressTest : public QObject {
 private Q_SLOTS:
     static void resumedProgressRetainsItsPoints_data()
     {
-        QTest::addColumn<QByteArray>("saved");
-        QFile file(QString::fromStdString(lt::sourceFolder() + "/tests/lab/recordings/progress-of-version-1.txt"));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        for (const auto& line : file.readAll().trimmed().split('\n'))
-            QTest::newRow(line.left(line.indexOf(' ')).constData()) << line.mid(line.indexOf(' ') + 1);
+        QTest::addColumn<QByteArray>("line");
+        for (const char* release : {"1", "1.1"}) {
+            QFile file(QString::fromStdString(
+                lt::sourceFolder() + "/tests/lab/recordings/progress-of-version-" + release + ".txt"));
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            for (const auto& line : file.readAll().trimmed().split('\n'))
+                QTest::addRow("%s of %s", line.left(line.indexOf(' ')).constData(), release) << line;
+        }
     }
 
     static void resumedProgressRetainsItsPoints()
     {
-        QFETCH(const QByteArray, saved);
-        const std::string lab = QTest::currentDataTag();
+        QFETCH(const QByteArray, line);
+        const auto saved = line.mid(line.indexOf(' ') + 1);
+        const std::string lab = line.left(line.indexOf(' ')).toStdString();
         const auto run = halab::lab::parseSavedRun(saved.toStdString());
         QVERIFY(run.has_value() && !run->steps.empty());
         const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/" + lab,

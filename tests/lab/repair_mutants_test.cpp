@@ -34,6 +34,8 @@ const std::vector<SolutionFlaw> flaws{
     {"watch-the-watchers/write", "== 0", {"< 0", "== 2", "== 0\n    for: 30d"}},
     {"watch-the-watchers/write", "members < 2", {"members > 2", "members < 1"}},
     {"watch-the-watchers/write", "discovered < 2", {"discovered == 1"}},
+    {"watch-the-watchers/write", "discovered < 2", {"discovered < 1"}},
+    {"watch-the-watchers/both", "discovered < 2", {"discovered < 1"}},
     {"watch-the-watchers/both", "== 0", {"< 0", "== 0\n    for: 30d"}},
     {"rolling-upgrade/upgrade-1", "^12s$", {"24h", "12m"}},
     {"rolling-upgrade/upgrade-2", "^12s$", {"24h", "12m"}},
