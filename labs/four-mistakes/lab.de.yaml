@@ -174,7 +174,7 @@ texts:
   - en: |-
       Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
 
       ```yaml
       expr: up{job="app"} == 0
@@ -184,7 +184,7 @@ texts:
     de: |-
       Öffne *Konfiguration* von **prometheus-1**. Ändere die zweite Adresse unter `alerting` in `alertmanager-2:9093`.
 
-      Beende dann den nutzlosen Alarm. Lösche den Job `node`, oder behalte ihn für später und schränke die Regel in `rules.yml` ein:
+      Beende dann den nutzlosen Alarm. Nach dem Löschen des Jobs `node` bliebe er noch fünf Minuten. Schränke deshalb die Regel in `rules.yml` ein:
 
       ```yaml
       expr: up{job="app"} == 0

@@ -174,7 +174,7 @@ texts:
   - en: |-
       Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
 
       ```yaml
       expr: up{job="app"} == 0
@@ -184,7 +184,7 @@ texts:
     fr: |-
       Ouvrez *Configuration* de **prometheus-1**. Changez la deuxième adresse sous `alerting` en `alertmanager-2:9093`.
 
-      Mettez ensuite fin à l'alerte inutile. Supprimez le job `node`, ou gardez-le pour plus tard et limitez la règle dans `rules.yml` :
+      Mettez ensuite fin à l'alerte inutile. Après la suppression du job `node`, elle resterait cinq minutes. Limitez donc la règle dans `rules.yml` :
 
       ```yaml
       expr: up{job="app"} == 0

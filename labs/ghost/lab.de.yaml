@@ -93,10 +93,10 @@ texts:
     de: Der Alarm wurde einmal gemeldet.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     de: Es wurde nichts gesendet, weil der Alarm vorbei war, bevor die Gruppe verarbeitet wurde. Das passiert kurz nach einem Neustart oder einem anderen Versuch. Warte {{quiet}} und spiele den Alarm dann noch einmal ab.
-  - en: One “resolved” notification
-    de: Ein „resolved“
-  - en: The end was reported once, {{elapsed}} after you sent the alert. The ghost is gone.
-    de: Das Ende wurde einmal gemeldet, {{elapsed}} nachdem du den Alarm gesendet hast. Der Geist ist weg.
+  - en: The last notification says “resolved”
+    de: Die letzte Benachrichtigung sagt „resolved“
+  - en: The webhook knows that the alert is over.
+    de: Der Webhook weiß, dass der Alarm vorbei ist.
   - en: “Resolved” comes one group_interval after “firing”. Check the settings, and play the alert again.
     de: „Resolved“ kommt ein group_interval nach „firing“. Prüfe die Einstellungen und spiele den Alarm noch einmal ab.
   - en: All three are running

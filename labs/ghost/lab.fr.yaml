@@ -93,10 +93,10 @@ texts:
     fr: L'alerte a été notifiée une fois.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     fr: Rien n'a été envoyé, car l'alerte était terminée avant le traitement du groupe. Cela arrive peu après un redémarrage ou un autre essai. Attendez {{quiet}}, puis rejouez l'alerte.
-  - en: One “resolved” notification
-    fr: Une notification « resolved »
-  - en: The end was reported once, {{elapsed}} after you sent the alert. The ghost is gone.
-    fr: La fin a été notifiée une fois, {{elapsed}} après l'envoi de l'alerte. Le fantôme a disparu.
+  - en: The last notification says “resolved”
+    fr: La dernière notification dit « resolved »
+  - en: The webhook knows that the alert is over.
+    fr: Le webhook sait que l'alerte est terminée.
   - en: “Resolved” comes one group_interval after “firing”. Check the settings, and play the alert again.
     fr: « Resolved » arrive un group_interval après « firing ». Vérifiez les réglages et rejouez l'alerte.
   - en: All three are running

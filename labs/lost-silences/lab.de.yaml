@@ -174,3 +174,5 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: The webhook received a notification. Press “Try this step again”.
     de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
+  - en: Now start the other Alertmanager, too.
+    de: Starte jetzt auch den anderen Alertmanager.

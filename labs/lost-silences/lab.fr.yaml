@@ -174,3 +174,5 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: The webhook received a notification. Press “Try this step again”.
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
+  - en: Now start the other Alertmanager, too.
+    fr: Démarrez maintenant l'autre Alertmanager.

@@ -41,8 +41,8 @@ texts:
     de: Kein Alarm feuert
   - en: No rule has started to fire since the reload.
     de: Seit dem Neuladen hat keine Regel angefangen zu feuern.
-  - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
-    de: Eine Regel feuert wegen app, die nicht zur Überwachung gehört. Beschränke sie auf job="ha" und lade neu.
+  - en: An alert is firing for app, which is not part of the monitoring. It ends soon after you reload a rule that is limited to job="ha".
+    de: Ein Alarm feuert wegen app, die nicht zur Überwachung gehört. Er endet bald, nachdem du eine auf job="ha" beschränkte Regel geladen hast.
   - en: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
     de: Eine Regel feuert, obwohl nichts kaputt ist. Die Seite „Alarme“ von prometheus-1 nennt sie. Prüfe ihren Vergleich und lade neu.
   - en: At least one rule still has the old expression. Complete it, and reload.
@@ -253,3 +253,7 @@ texts:
     de: ConfigsDiffer war aktiv, obwohl beide Dateien gleich waren. Zähle die verschiedenen Hashes, nicht ihre Änderungen.
   - en: prometheus-2 loses both addresses
     de: prometheus-2 verliert beide Adressen
+  - en: A Prometheus loses one address
+    de: Ein Prometheus verliert eine Adresse
+  - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
+    de: TooFewAddresses muss feuern, solange ein Prometheus nur einen Alertmanager kennt.

@@ -41,8 +41,8 @@ texts:
     fr: Aucune alerte « firing »
   - en: No rule has started to fire since the reload.
     fr: Aucune règle ne s'est déclenchée depuis le rechargement.
-  - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
-    fr: Une règle se déclenche pour app, qui ne fait pas partie de la surveillance. Limitez-la à job="ha" et rechargez.
+  - en: An alert is firing for app, which is not part of the monitoring. It ends soon after you reload a rule that is limited to job="ha".
+    fr: Une alerte se déclenche pour app, qui ne fait pas partie de la surveillance. Elle cesse peu après le rechargement d'une règle limitée à job="ha".
   - en: A rule fires although nothing is broken. The page “Alerts” of prometheus-1 names it. Check its comparison, and reload.
     fr: Une règle se déclenche alors que rien n'est en panne. La page « Alertes » de prometheus-1 la nomme. Vérifiez sa comparaison et rechargez.
   - en: At least one rule still has the old expression. Complete it, and reload.
@@ -253,3 +253,7 @@ texts:
     fr: ConfigsDiffer était active alors que les deux fichiers étaient identiques. Comptez les hachages différents, pas leurs changements.
   - en: prometheus-2 loses both addresses
     fr: prometheus-2 perd les deux adresses
+  - en: A Prometheus loses one address
+    fr: Un Prometheus perd une adresse
+  - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
+    fr: TooFewAddresses doit rester active tant qu'un Prometheus ne connaît qu'un Alertmanager.

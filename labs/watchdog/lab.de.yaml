@@ -41,8 +41,8 @@ texts:
     de: Der Heartbeat ist wieder da
   - en: No heartbeat has arrived. Press “Try this step again”.
     de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
-  - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
-    de: Du hast beide Alertmanager gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
+  - en: You stopped both Alertmanagers. Press “Try this step again” and kill only one.
+    de: Du hast beide Alertmanager gestoppt. Klick auf „Schritt wiederholen“ und schieß nur einen ab.
   - en: The heartbeat has stopped. Press “Try this step again”.
     de: Der Heartbeat hat aufgehört. Klick auf „Schritt wiederholen“.
   - en: An Alertmanager is still running. Stop both.
@@ -211,7 +211,7 @@ texts:
     de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Version 3.5. Ab 3.12 entfällt diese Wartezeit.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat.'
-    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Er kommt nur zu spät, wenn du den Absender abgeschossen hast. Das Telefon zeigt die Zeit jedes Heartbeats.'
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
+    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Der Absturz des Absenders kann einen Heartbeat verspäten, denn sein Peer wartet einen Peer-Timeout. Der Absturz des anderen ändert nichts.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     de: Ein Alertmanager, der normal stoppt, sagt es seinem Peer, also ist das kein Absturz. Klick auf „Schritt wiederholen“ und nimm „Abschießen“.

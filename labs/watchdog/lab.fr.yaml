@@ -41,8 +41,8 @@ texts:
     fr: Le signal de vie est revenu
   - en: No heartbeat has arrived. Press “Try this step again”.
     fr: Aucun signal de vie n'est arrivé. Cliquez sur « Recommencer cette étape ».
-  - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
-    fr: Vous avez arrêté les deux Alertmanagers. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
+  - en: You stopped both Alertmanagers. Press “Try this step again” and kill only one.
+    fr: Vous avez arrêté les deux Alertmanagers. Cliquez sur « Recommencer cette étape » et n'en tuez qu'un.
   - en: The heartbeat has stopped. Press “Try this step again”.
     fr: Le signal de vie s'est arrêté. Cliquez sur « Recommencer cette étape ».
   - en: An Alertmanager is still running. Stop both.
@@ -211,7 +211,7 @@ texts:
     fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
     fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a la version 3.5. À partir de 3.12, cette attente disparaît.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. It is late only if you killed the sender. The phone shows the time of each heartbeat.'
-    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Il n''est en retard que si vous avez tué l''expéditeur. Le téléphone montre l''heure de chaque signal.'
+  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
+    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Le plantage de l''expéditeur peut retarder un signal, car son pair attend un peer timeout. Celui de l''autre ne change rien.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     fr: Un Alertmanager qui s'arrête normalement prévient son pair, ce n'est donc pas un plantage. Cliquez sur « Recommencer cette étape » et utilisez « Tuer ».

@@ -134,10 +134,10 @@ texts:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
+      3. After that nothing changes. A reminder comes at the first flush that is {{repeat}} or more after the last notification.
     de: |-
       Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Berechne die drei Zeiten aus dieser Liste:
 
       1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
       2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.
-      3. Danach ändert sich nichts. Eine Erinnerung ist nach {{repeat}} fällig und wartet auf einen Flush.
+      3. Danach ändert sich nichts. Eine Erinnerung ist {{repeat}} nach der letzten Benachrichtigung fällig und wartet auf einen Flush.

@@ -134,10 +134,10 @@ texts:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
-      3. After that nothing changes. A reminder comes at the first flush after {{repeat}} have passed.
+      3. After that nothing changes. A reminder comes at the first flush that is {{repeat}} or more after the last notification.
     fr: |-
       Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Calculez les trois durées à partir de cette liste :
 
       1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
       2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
-      3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}, et attend un flush.
+      3. Ensuite, rien ne change. Un rappel est dû {{repeat}} après la dernière notification, et attend un flush.

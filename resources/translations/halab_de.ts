@@ -1157,14 +1157,6 @@
         <translation>Verbindung zu %1</translation>
     </message>
     <message>
-        <source>Drop every third packet</source>
-        <translation>Jedes dritte Paket verwerfen</translation>
-    </message>
-    <message>
-        <source>Send every third packet twice</source>
-        <translation>Jedes dritte Paket doppelt senden</translation>
-    </message>
-    <message>
         <source>Actions for %1</source>
         <translation>Aktionen für %1</translation>
     </message>
@@ -1191,6 +1183,14 @@
     <message>
         <source>This challenge does not allow that.</source>
         <translation>Diese Challenge erlaubt das nicht.</translation>
+    </message>
+    <message>
+        <source>Drop a third of the packets</source>
+        <translation>Ein Drittel der Pakete verwerfen</translation>
+    </message>
+    <message>
+        <source>Send a third of the packets twice</source>
+        <translation>Ein Drittel der Pakete doppelt senden</translation>
     </message>
 </context>
 <context>
@@ -5634,10 +5634,6 @@
         <translation>Als %1 in sein Benachrichtigungsprotokoll schaute, war der Eintrag von %2 noch nicht da. Also hat %1 selbst benachrichtigt: Zwei Benachrichtigungen sind besser als keine.</translation>
     </message>
     <message>
-        <source>%1 had not accepted any notification yet, so there was no entry.</source>
-        <translation>%1 hatte noch keine Benachrichtigung angenommen, also gab es keinen Eintrag.</translation>
-    </message>
-    <message>
         <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
         <translation>Ein Empfänger kann länger ausfallen als jedes --cluster.peer-timeout.</translation>
     </message>
@@ -6034,10 +6030,6 @@
     <message>
         <source>The Alertmanagers form one cluster.</source>
         <translation>Die Alertmanager bilden einen Cluster.</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes every server.</source>
-        <translation>Prometheus scrapt jeden Server.</translation>
     </message>
     <message>
         <source>A test alert gives one notification.</source>
@@ -9409,6 +9401,22 @@
         <comment>a duration</comment>
         <translation>bisher %1</translation>
     </message>
+    <message>
+        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, the alerts of %3 reach nobody.</source>
+        <translation>%1 schickt keine Alarme an %2. Fallen die anderen Alertmanager aus, erreichen die Alarme von %3 niemanden.</translation>
+    </message>
+    <message>
+        <source>When the log was read, %1 had not accepted any notification yet.</source>
+        <translation>Als das Log gelesen wurde, hatte %1 noch keine Benachrichtigung angenommen.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server and target.</source>
+        <translation>Prometheus scrapt jeden Server und jedes Target.</translation>
+    </message>
+    <message>
+        <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
+        <translation>„%1“ brach zuletzt ab: %2. Mach das rückgängig und drücke noch einmal.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10611,10 +10619,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>behält nur %1</translation>
     </message>
     <message>
-        <source>%1 keeps its samples</source>
-        <translation>%1 behält die Werte</translation>
-    </message>
-    <message>
         <source>%1 drops its samples</source>
         <translation>%1 verwirft die Werte</translation>
     </message>
@@ -10625,6 +10629,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>samples wait for %1</source>
         <translation>Werte warten auf %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts its samples</source>
+        <translation>%1 nimmt die Werte</translation>
     </message>
 </context>
 <context>

@@ -1157,14 +1157,6 @@
         <translation>Liaison vers %1</translation>
     </message>
     <message>
-        <source>Drop every third packet</source>
-        <translation>Perdre un paquet sur trois</translation>
-    </message>
-    <message>
-        <source>Send every third packet twice</source>
-        <translation>Envoyer en double un paquet sur trois</translation>
-    </message>
-    <message>
         <source>Actions for %1</source>
         <translation>Actions pour %1</translation>
     </message>
@@ -1191,6 +1183,14 @@
     <message>
         <source>This challenge does not allow that.</source>
         <translation>Ce défi ne le permet pas.</translation>
+    </message>
+    <message>
+        <source>Drop a third of the packets</source>
+        <translation>Perdre un tiers des paquets</translation>
+    </message>
+    <message>
+        <source>Send a third of the packets twice</source>
+        <translation>Envoyer en double un tiers des paquets</translation>
     </message>
 </context>
 <context>
@@ -5634,10 +5634,6 @@
         <translation>Quand %1 a consulté son journal des notifications, l&apos;entrée de %2 n&apos;était pas encore arrivée. %1 a donc envoyé sa propre notification : mieux vaut deux que pas du tout.</translation>
     </message>
     <message>
-        <source>%1 had not accepted any notification yet, so there was no entry.</source>
-        <translation>%1 n&apos;avait encore accepté aucune notification : il n&apos;y avait donc pas d&apos;entrée.</translation>
-    </message>
-    <message>
         <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
         <translation>Un destinataire peut être en panne plus longtemps que n&apos;importe quel --cluster.peer-timeout.</translation>
     </message>
@@ -6034,10 +6030,6 @@
     <message>
         <source>The Alertmanagers form one cluster.</source>
         <translation>Les Alertmanagers forment un seul cluster.</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes every server.</source>
-        <translation>Prometheus collecte chaque serveur.</translation>
     </message>
     <message>
         <source>A test alert gives one notification.</source>
@@ -9409,6 +9401,22 @@
         <comment>a duration</comment>
         <translation>%1 jusqu&apos;ici</translation>
     </message>
+    <message>
+        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, the alerts of %3 reach nobody.</source>
+        <translation>%1 n&apos;envoie pas d&apos;alertes à %2. Si les autres Alertmanagers tombent, les alertes de %3 n&apos;atteignent personne.</translation>
+    </message>
+    <message>
+        <source>When the log was read, %1 had not accepted any notification yet.</source>
+        <translation>À la lecture du journal, %1 n&apos;avait encore accepté aucune notification.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server and target.</source>
+        <translation>Prometheus collecte chaque serveur et chaque cible.</translation>
+    </message>
+    <message>
+        <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
+        <translation>« %1 » s&apos;est interrompu : %2. Annulez cela, puis recommencez.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10611,10 +10619,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>ne garde que %1</translation>
     </message>
     <message>
-        <source>%1 keeps its samples</source>
-        <translation>%1 garde ses valeurs</translation>
-    </message>
-    <message>
         <source>%1 drops its samples</source>
         <translation>%1 ignore ses valeurs</translation>
     </message>
@@ -10625,6 +10629,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>samples wait for %1</source>
         <translation>en attente de %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts its samples</source>
+        <translation>%1 accepte ses valeurs</translation>
     </message>
 </context>
 <context>

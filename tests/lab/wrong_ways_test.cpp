@@ -278,7 +278,7 @@ private Q_SLOTS:
             "started without --dispatch.start-delay");
         row("watch-the-watchers", "write",
             "set prometheus-1 /etc/prometheus/rules.yml groups.0.rules.0.expr up == 0; reload prometheus-1; wait 8",
-            "A rule fires for app");
+            "An alert is firing for app");
         row("watch-the-watchers", "write",
             "set prometheus-1 /etc/prometheus/rules.yml groups.0.rules.1.expr alertmanager_cluster_failed_peers > 0; "
             "wait 2",
