@@ -227,7 +227,8 @@ void verifyExplanationMatchesFinding(
     if (finding.promise != DrillPromise::Once)
         return;
     QVERIFY2(explain::findCause(name) == explain::findCause(cause.keyword), name.c_str());
-    const std::string counted = count == 1 ? " in one notification." : " " + std::to_string(count) + " times.";
+    const char* unit = count > 9 ? " times in this run." : " times.";
+    const std::string counted = count == 1 ? " in one notification." : " " + std::to_string(count) + unit;
     QVERIFY2(finding.headline.ends_with(counted), (finding.headline + counted).c_str());
 }
 
