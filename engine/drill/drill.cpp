@@ -16,18 +16,18 @@
 
 namespace halab::lab::drill {
 
-namespace {
-
-/// Maximum number of two-failure combinations that a drill tests. If the drill is split into shards, the limit applies
-/// to each shard.
-constexpr std::size_t pairsMax = 20'000;
-
 /// One planned row of the drill report: the failures to inject together, and the alerting guarantees (promises) to
 /// check.
 struct PlannedRow {
     std::vector<DrillFailure> failures;
     DrillPromiseSet promisesToCheck;
 };
+
+namespace {
+
+/// Maximum number of two-failure combinations that a drill tests. If the drill is split into shards, the limit applies
+/// to each shard.
+constexpr std::size_t pairsMax = 20'000;
 
 /// Plays the failure-free run, from which the runs with failures branch off.
 class DrillTrunk final : public SimulationTrunk {

@@ -188,8 +188,9 @@ deploy::Deployment asDeployment(const ClusterObservation& observation, const std
             continue;
         const ServerFacts facts = extractFacts(observed);
         markPortUnknownIfNonDefault(observed, out.servers.emplace_back(toDeploymentServer(observed, facts)));
-        const auto gossip = facts.alertmanager ? facts.alertmanager->gossip : std::nullopt;
-        mayHaveOthers = mayHaveOthers || !observed.compatibleProgram.empty() || (gossip && gossip->failedPeers > 0) ||
+        const bool hasFailedPeers =
+            facts.alertmanager && facts.alertmanager->gossip && facts.alertmanager->gossip->failedPeers > 0;
+        mayHaveOthers = mayHaveOthers || !observed.compatibleProgram.empty() || hasFailedPeers ||
             (facts.prometheus && facts.prometheus->alertmanagers.size() > 1);
     }
     addAlertmanagerResource(observation, mayHaveOthers, out);
