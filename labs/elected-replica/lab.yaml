@@ -199,7 +199,7 @@ steps:
 
       Leave all nodes running, and *Cut* a single link. Which one?
     kind: do
-    production: promtool query instant http://127.0.0.1:9090 up
+    production: promtool query instant http://prometheus-1:9090 up
     anchor: {kind: link.changed, match: {state: cut}}
     charts:
       - &up {title: The app as the store sees it, at: store, expr: up}

@@ -73,7 +73,7 @@ steps:
     text: Press *Play the alert* and watch what the webhook receives. All three Alertmanagers get the same alert.
     kind: do
     production: >-
-      end=$(date -u -d '5 seconds' +%FT%TZ); for a in 127.0.0.1:9093 127.0.0.1:9094 127.0.0.1:9095; do amtool --alertmanager.url=http://$a alert add Ghost --end=$end; done
+      end=$(date -u -d '5 seconds' +%FT%TZ); for a in alertmanager-1:9093 alertmanager-2:9093 alertmanager-3:9093; do amtool --alertmanager.url=http://$a alert add Ghost --end=$end; done
     anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: Ghost}}
     play:
       title: Play the alert

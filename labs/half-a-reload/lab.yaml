@@ -92,7 +92,7 @@ steps:
 
       Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
     kind: do
-    production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://127.0.0.1:9094/-/reload
+    production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
     solve:
       - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, source: alertmanager-by-job.yml}
@@ -196,7 +196,7 @@ steps:
       Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**.
       The step passes if no notification arrives for {{quiet}}.
     kind: repair
-    production: curl -sS --fail-with-body -X POST http://127.0.0.1:9093/-/reload
+    production: curl -sS --fail-with-body -X POST http://alertmanager-1:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
     solve:
       - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, source: alertmanager-by-job.yml}

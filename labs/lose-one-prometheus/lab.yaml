@@ -212,7 +212,7 @@ steps:
       Click **{{not-sender}}** and read its last entry under *Decisions*.
     kind: explain
     production: >-
-      for a in 127.0.0.1:9093 127.0.0.1:9094; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done
+      for a in alertmanager-1:9093 alertmanager-2:9093; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done
     anchor: {kind: notification.received, at: webhook, match: {status: firing, instance: "{{stopped.web}}"}}
     solve:
       - run_until: {check: c7}

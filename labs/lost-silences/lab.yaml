@@ -81,7 +81,7 @@ steps:
       **app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.
     kind: do
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9093 silence add instance=app-old:8080 --duration=2h --comment="switched off"
+      amtool --alertmanager.url=http://alertmanager-1:9093 silence add instance=app-old:8080 --duration=2h --comment="switched off"
     anchor: {kind: silence.created, by: api}
     solve:
       - silence.create: {at: alertmanager-1, match: {instance: "app-old:8080"}, for: 2h, comment: switched off}
@@ -195,7 +195,7 @@ steps:
     text: >-
       Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
     kind: do
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 silence query -o json > silences.json
+    production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json
     solve:
       - silences.save: {at: alertmanager-1}
       - run_until: {check: c9}
@@ -280,7 +280,7 @@ steps:
     text: >-
       Open *Silences* of only **one** Alertmanager, press *Import…*, and choose your file.
     kind: repair
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 silence import silences.json
+    production: amtool --alertmanager.url=http://alertmanager-1:9093 silence import silences.json
     anchor: {kind: silence.created, by: api}
     solve:
       - silences.import: {at: alertmanager-1}

@@ -91,7 +91,7 @@ steps:
       To test this, create a silence for `alertname="Backup"` on **alertmanager-2**.
     kind: do
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=Backup --duration=2h --comment="new disks"
+      amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=Backup --duration=2h --comment="new disks"
     anchor: {kind: silence.created}
     solve:
       - silence.create: {at: alertmanager-2, match: {alertname: Backup}, for: 2h, comment: new disks}

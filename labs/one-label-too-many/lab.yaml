@@ -155,7 +155,7 @@ steps:
 
       An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
     kind: observe
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 alert query --output=extended
+    production: amtool --alertmanager.url=http://alertmanager-1:9093 alert query --output=extended
     solve:
       - answer: {id: label, value: replica}
       - answer: {id: origin, value: external}

@@ -48,7 +48,7 @@ steps:
     text: >-
       Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`. Select **store**, open its page *Expression*, and enter `count(up{job="app"})`.
     kind: observe
-    production: promtool query instant http://127.0.0.1:9092 'count(up{job="app"})'
+    production: promtool query instant http://store:9090 'count(up{job="app"})'
     solve:
       - answer: {id: series, value: "1"}
     checks:
@@ -74,7 +74,7 @@ steps:
     text: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
     kind: observe
     production: >-
-      for a in 127.0.0.1:9090 127.0.0.1:9091; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
+      for a in prometheus-1:9090 prometheus-2:9090; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
     solve:
       - wait: {workshop: 15s, classroom: 15s}
       - answer: {id: refusal, value: order}

@@ -309,7 +309,7 @@ steps:
       add `--dispatch.start-delay={{delay}}` and press **Restart**.
     kind: repair
     production: >-
-      curl -fsS http://127.0.0.1:9094/metrics | grep -x 'alertmanager_cluster_members 2' && amtool --alertmanager.url=http://127.0.0.1:9094 cluster show | grep ready && systemctl restart prometheus-alertmanager
+      curl -fsS http://alertmanager-2:9093/metrics | grep -x 'alertmanager_cluster_members 2' && amtool --alertmanager.url=http://alertmanager-2:9093 cluster show | grep ready && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-1}
     solve:
       - args.set: {node: alertmanager-1, args: {dispatch.start-delay: "{{delay}}"}}

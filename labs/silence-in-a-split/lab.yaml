@@ -75,7 +75,7 @@ steps:
       3. Press *Continue*, and watch the link.
     kind: do
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=AppDown --duration=2h --comment="planned work"
+      amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=AppDown --duration=2h --comment="planned work"
     anchor: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
     solve:
       - partition: {a: alertmanager-1, b: alertmanager-2}
@@ -144,7 +144,7 @@ steps:
     title: Stop the app
     text: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
     kind: do
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 cluster show -o extended
+    production: amtool --alertmanager.url=http://alertmanager-1:9093 cluster show -o extended
     anchor: {kind: node.stopped, at: app}
     solve:
       - stop: {node: app}
@@ -266,7 +266,7 @@ steps:
     kind: do
     evidence: {silence: AppDown}
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9093 silence expire $(amtool --alertmanager.url=http://127.0.0.1:9093 silence query -q alertname=AppDown)
+      amtool --alertmanager.url=http://alertmanager-1:9093 silence expire $(amtool --alertmanager.url=http://alertmanager-1:9093 silence query -q alertname=AppDown)
     anchor: {kind: silence.expired, by: api}
     solve:
       - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}

@@ -76,7 +76,7 @@ steps:
       You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
     kind: do
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=InstanceDown --duration=2h --comment="planned work"
+      amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=InstanceDown --duration=2h --comment="planned work"
     anchor: {kind: silence.created, at: alertmanager-2, match: {alertname: InstanceDown}}
     solve:
       - silence.create: {at: alertmanager-2, match: {alertname: InstanceDown}, for: 2h, comment: planned work}
@@ -122,7 +122,7 @@ steps:
     play:
       title: Send a test alert
       do: [{alert.post: {at: alertmanager-1, labels: {alertname: InstanceDown, job: test}, lasts: {workshop: 15s, classroom: 5s}}}]
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 silence query
+    production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query
     solve:
       - ui.open: alertmanager-1/silences
       - answer: {id: how, value: gossip}
@@ -159,7 +159,7 @@ steps:
       Open the *Silences* page of **alertmanager-1** and click *Expire*. It does not matter that you created the silence on alertmanager-2: every Alertmanager can change it, and the newest change wins.
     kind: do
     production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9093 silence expire $(amtool --alertmanager.url=http://127.0.0.1:9093 silence query -q alertname=InstanceDown)
+      amtool --alertmanager.url=http://alertmanager-1:9093 silence expire $(amtool --alertmanager.url=http://alertmanager-1:9093 silence query -q alertname=InstanceDown)
     anchor: {kind: silence.expired, at: alertmanager-1, by: api, match: {alertname: InstanceDown}}
     solve:
       - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
@@ -205,7 +205,7 @@ steps:
     kind: do
     picture: [silences, phone]
     production: >-
-      diff <(curl -fsS http://127.0.0.1:9093/api/v2/silences) <(curl -fsS http://127.0.0.1:9094/api/v2/silences)
+      diff <(curl -fsS http://alertmanager-1:9093/api/v2/silences) <(curl -fsS http://alertmanager-2:9093/api/v2/silences)
     anchor: {kind: alert.received, at: alertmanager-2, match: {alertname: InstanceDown}}
     play:
       title: Send a test alert

@@ -99,7 +99,7 @@ steps:
     text: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
     kind: observe
     evidence: charts
-    production: promtool query instant http://127.0.0.1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
+    production: promtool query instant http://prometheus-1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
     charts:
       - {title: Failed samples, at: prometheus-1, expr: prometheus_remote_storage_samples_failed_total}
       - {title: Pending samples, at: prometheus-1, expr: prometheus_remote_storage_samples_pending}

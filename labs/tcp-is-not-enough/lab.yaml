@@ -255,7 +255,7 @@ steps:
     title: Test your policy
     text: One good notification would prove little, because some were fine before. Press *Send five alerts* again.
     kind: do
-    production: curl -fsS http://127.0.0.1:9093/metrics | grep alertmanager_cluster_pings_seconds_count
+    production: curl -fsS http://alertmanager-1:9093/metrics | grep alertmanager_cluster_pings_seconds_count
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Proof1}}
     play:
       title: Send five alerts

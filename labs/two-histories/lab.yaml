@@ -205,7 +205,7 @@ steps:
       2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     kind: observe
-    production: promtool query instant http://127.0.0.1:9090 'min_over_time(up{job="app"}[{{range}}])'
+    production: promtool query instant http://prometheus-1:9090 'min_over_time(up{job="app"}[{{range}}])'
     solve:
       - answer: {id: drawn, value: one}
       - answer: {id: two, value: "0"}

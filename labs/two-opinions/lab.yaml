@@ -216,7 +216,7 @@ steps:
     text: 'Open the page *Expression* of each Prometheus and enter `up{job="app"}`.'
     kind: observe
     production: >-
-      for a in 127.0.0.1:9090 127.0.0.1:9091; do curl -gfsS "http://$a/api/v1/query?query=up{job='app'}"; echo; done
+      for a in prometheus-1:9090 prometheus-2:9090; do curl -gfsS "http://$a/api/v1/query?query=up{job='app'}"; echo; done
     solve:
       - answer: {id: one, value: "1"}
       - answer: {id: two, value: "0"}

@@ -361,7 +361,7 @@ steps:
 
       Then somebody changes one Alertmanager and forgets the other. Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
     kind: do
-    production: curl -sS --fail-with-body -X POST http://127.0.0.1:9094/-/reload
+    production: curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
     solve:
       - heal: {a: alertmanager-1, b: alertmanager-2}

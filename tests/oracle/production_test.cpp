@@ -128,19 +128,18 @@ class ProductionTest : public QObject {
     QString path(const QString& name) const { return m_folder.filePath(name); }
     void writeConfig(const QString& name, const QByteArray& text) const { writeFile(path("etc/" + name), text); }
 
-    /// Replaces the default ports and directories in `command` with those of this test's processes.
+    /// Replaces the addresses and directories in `command` with those of this test's processes.
     QString withTestPortsAndPaths(QString command) const
     {
         for (std::size_t i = 0; i < 3; ++i) {
-            command.replace(
-                QStringLiteral("127.0.0.1:%1").arg(9093 + i), "127.0.0.1:\t" + QString::number(m_alertmanagerPorts[i]));
-            command.replace(
-                QStringLiteral("127.0.0.1:%1").arg(9090 + i), "127.0.0.1:\t" + QString::number(m_prometheusPorts[i]));
+            command.replace(QStringLiteral("alertmanager-%1:9093").arg(i + 1), local(m_alertmanagerPorts[i]));
+            command.replace(i == 2 ? QStringLiteral("store:9090") : QStringLiteral("prometheus-%1:9090").arg(i + 1),
+                local(m_prometheusPorts[i]));
         }
         command.replace("alertmanager-1:9094", local(m_gossipPorts[0]))
             .replace("alertmanager-3:9094", local(m_gossipPorts[1]));
         command.replace("/etc/prometheus", path("etc")).replace("/var/lib/prometheus", path("lib"));
-        return command.remove('\t'); // the tab prevented a port from being replaced twice
+        return command;
     }
 
     struct ShellResult : Ran {
@@ -186,7 +185,7 @@ class ProductionTest : public QObject {
     /// Creates a silence on the first Alertmanager and returns its ID.
     QString createSilence(const QString& matchers) const
     {
-        return runInShell("amtool --alertmanager.url=http://127.0.0.1:9093 silence add " + matchers + " --comment=x")
+        return runInShell("amtool --alertmanager.url=http://alertmanager-1:9093 silence add " + matchers + " --comment=x")
             .out.trimmed();
     }
     bool waitForMemberCount(int port, int count) const
@@ -224,7 +223,7 @@ class ProductionTest : public QObject {
         createSilence("alertname=Compared");
         QVERIFY(eventually([&] { return runInShell(command).code == 0; }));
         // the standalone Alertmanager lacks the silence
-        QCOMPARE(runInShell(QString(command).replace(":9094", ":9095")).code, 1);
+        QCOMPARE(runInShell(QString(command).replace("alertmanager-2", "alertmanager-3")).code, 1);
     }
 
     void verifyExportsSilences(const QString& command)
@@ -242,9 +241,9 @@ class ProductionTest : public QObject {
     {
         createSilence("alertname=Saved");
         QCOMPARE(
-            runInShell("amtool --alertmanager.url=http://127.0.0.1:9093 silence query -o json > silences.json").code,
+            runInShell("amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json").code,
             0);
-        const auto imported = runInShell(QString(command).replace(":9093", ":9095"));
+        const auto imported = runInShell(QString(command).replace("alertmanager-1", "alertmanager-3"));
         QVERIFY2(imported.code == 0, imported.err.constData());
         QCOMPARE(fetchApiList(2, "silences").size(),
             QJsonDocument::fromJson(runInShell("cat silences.json").out).array().size());
@@ -293,7 +292,7 @@ class ProductionTest : public QObject {
 
     void verifyReloadsAlertmanager(const QString& command)
     {
-        const std::size_t index = command.contains(":9093") ? 0 : 1;
+        const std::size_t index = command.contains("alertmanager-1") ? 0 : 1;
         const auto loadedConfig = [&] {
             return http(m_alertmanagerPorts[index], "GET", "/api/v2/status")
                 .json()["config"]
@@ -336,7 +335,7 @@ class ProductionTest : public QObject {
     {
         for (const char* replica : {"a", "b"})
             runInShell(
-                QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:9093 alert add Down replica=") + replica);
+                QStringLiteral("amtool --alertmanager.url=http://alertmanager-1:9093 alert add Down replica=") + replica);
         const auto output = runInShell(command).out;
         QVERIFY2(output.contains("replica=\"a\"") && output.contains("replica=\"b\""), output.constData());
     }
@@ -360,8 +359,8 @@ class ProductionTest : public QObject {
         ShellResult ready;
         QVERIFY2(eventually([&] { return (ready = runInShell(command)).code == 0; }), ready.err.constData());
         QCOMPARE(ready.stubCalls, QStringList("systemctl restart prometheus-alertmanager"));
-        // Port 9095 is the standalone Alertmanager. It has no peer, so the command must not restart anything.
-        QCOMPARE(runInShell(QString(command).replace(":9094", ":9095")).stubCalls, QStringList());
+        // alertmanager-3 is the standalone Alertmanager. It has no peer, so the command must not restart anything.
+        QCOMPARE(runInShell(QString(command).replace("alertmanager-2", "alertmanager-3")).stubCalls, QStringList());
     }
 
     void verifyQueriesOneServer(const QString& command)
@@ -513,6 +512,7 @@ private Q_SLOTS:
     void eachCommandDoesWhatItsStepSays()
     {
         QFETCH(QString, command);
+        QVERIFY2(!command.contains("127.0.0.1"), "the lab's published ports mean something else in production");
         const auto verifier = m_verifiers.value(QTest::currentDataTag());
         QVERIFY2(verifier || stubOnlyCommands.contains(command), qPrintable("nobody tries: " + command));
         if (verifier)
