@@ -185,6 +185,8 @@ struct Step {
     std::optional<Slider> slider = {}; ///< offered once the step is done
     std::optional<Challenge> challenge = {}; ///< of the kind "challenge"
     std::vector<StepChart> charts = {};
+    std::string takeaway = {}; ///< The lesson of the step, shown once it is done. May be empty.
+    std::string tryCommand = {}; ///< A shell command that works on the running lab's published ports. May be empty.
 };
 
 struct Narration {

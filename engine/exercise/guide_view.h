@@ -219,6 +219,10 @@ struct StepView {
     std::vector<StepChart> charts = {};
     std::vector<TrialView> trials = {}; ///< The results of the step's latest drill. Empty once a file or flag changes.
     std::shared_ptr<const DrillTrials> trialRuns = {}; ///< The data for replaying `trials`. nullptr in a recording.
+    /// The headline of a passed step: its lesson, or its title if the lab states none. Empty until the step has passed.
+    std::string takeaway = {};
+    /// A shell command that works on the running lab. Empty if the step has none, or if the lab has no real sockets.
+    std::string tryCommand = {};
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration

@@ -310,8 +310,10 @@ Snapshot LabSession::snapshot()
     out.pause = m_stops->lastPause();
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
-    for (auto& step : out.guide.steps)
+    for (auto& step : out.guide.steps) {
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
+        step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
+    }
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
 }

@@ -190,6 +190,8 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     fields.choice("kind", out.kind,
         {"do", "goal", "observe", "predict", "quiz", "explain", "repair", "diagnose", "challenge"});
     challenge(fields, out, reading);
+    fields.text("takeaway", out.takeaway);
+    fields.string("try", out.tryCommand);
     fields.string("production", out.production);
     out.picture = picture(fields, reading);
     readEvidence(node, fields, out, reading);

@@ -102,7 +102,7 @@ private:
         RoundTracker rounds;
         std::vector<bool> hintsShown;
         std::vector<TrialView> trials;
-        std::string title, text; ///< of a step that is done, as it read then
+        std::string title, text, takeaway; ///< of a step that is done, as it read then
         std::optional<std::map<std::string, int>> givenBack; ///< points by check, of another time
     };
 

@@ -171,6 +171,8 @@ StepView Runner::stepView(std::size_t index) const
     out.id = progress.step->id;
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
+    if (isDone)
+        out.takeaway = progress.takeaway.empty() ? progress.title : progress.takeaway;
     out.kind = progress.step->kind;
     out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
     out.topologyOptions.evidence =
@@ -178,6 +180,7 @@ StepView Runner::stepView(std::size_t index) const
     out.topologyOptions.evidenceSubject = progress.step->evidenceSubject;
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
+    out.tryCommand = fillText(progress.step->tryCommand, {}, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))
         out.slider = {.title = fillText(slider->fork.title, {}, m_evidence),
             .description = fillText(slider->fork.say, {}, m_evidence),
