@@ -11,6 +11,8 @@ texts:
     de: beide Alertmanager sind bereit
   - en: prometheus-1 has scraped all three apps
     de: prometheus-1 hat alle drei Apps gescrapt
+  - en: "You are too late: alertmanager-1 has already notified the webhook. Press “Try this step again”, and act while the lab is paused."
+    de: "Du bist zu spät: alertmanager-1 hat den Webhook schon benachrichtigt. Klick auf „Schritt wiederholen“ und handle, solange das Lab steht."
   - en: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
     de: alertmanager-1 hat den Cluster ordentlich verlassen. alertmanager-2 rückt sofort auf Position 0 vor.
   - en: alertmanager-1 has crashed. Watch alertmanager-2.

@@ -11,6 +11,8 @@ texts:
     fr: les deux Alertmanagers soient prêts
   - en: prometheus-1 has scraped all three apps
     fr: prometheus-1 ait collecté les trois applications
+  - en: "You are too late: alertmanager-1 has already notified the webhook. Press “Try this step again”, and act while the lab is paused."
+    fr: "Il est trop tard : alertmanager-1 a déjà notifié le webhook. Cliquez sur « Recommencer cette étape », et agissez pendant que le lab est en pause."
   - en: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
     fr: alertmanager-1 a quitté le cluster proprement. alertmanager-2 passe aussitôt en position 0.
   - en: alertmanager-1 has crashed. Watch alertmanager-2.

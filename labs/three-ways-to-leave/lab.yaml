@@ -66,6 +66,24 @@ ready:
     prom.query: {at: prometheus-1, expr: 'count(up == 1)', op: "==", value: 3}
     eventually: {within: 60s}
 
+# A check explains nothing before the first action, so this tells a student who has only waited.
+invariants:
+  - id: in-time
+    not:
+      all:
+        - node: {name: alertmanager-1, state: running}
+        - any:
+            - all:
+                - newest: {kind: step.started, is: {step: stop}}
+                - notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-1}
+            - all:
+                - newest: {kind: step.started, is: {step: crash}}
+                - notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-1}
+            - all:
+                - newest: {kind: step.started, is: {step: sleep}}
+                - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
+    say: "You are too late: alertmanager-1 has already notified the webhook. Press “Try this step again”, and act while the lab is paused."
+
 narration:
   - on: {kind: node.stopped, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}

@@ -58,3 +58,21 @@
     - resume: alertmanager-1
   for: 10s
   ticks: [z3, z3b]
+- step: stop
+  name: the student waits until alertmanager-1 has notified
+  do: [{wait: 10s}]
+  for: 5s
+  not: [s1]
+  says: You are too late
+- step: crash
+  name: the student waits until alertmanager-1 has notified
+  do: [{wait: 10s}]
+  for: 5s
+  not: [k2]
+  says: You are too late
+- step: sleep
+  name: the student waits until alertmanager-1 has notified
+  do: [{wait: 10s}]
+  for: 5s
+  not: [z2]
+  says: You are too late
