@@ -168,11 +168,13 @@ texts:
   - en: |-
       A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
 
-      Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
+      1. Click either Alertmanager, then **Kill**. The one that sends the heartbeats is the better test. The phone names it.
+      2. Compare the times of the next heartbeats.
     de: |-
       Ein Dienst von außen schlägt Alarm, wenn ein Heartbeat zu spät kommt. Aber der Absturz eines Alertmanagers soll niemanden wecken. Wie sehr kann er einen Heartbeat verspäten?
 
-      Lies am Telefon ab, welcher Alertmanager die Heartbeats schickt. Klick auf ihn und dann auf **Abschießen**. Vergleiche die Zeiten der nächsten Heartbeats.
+      1. Klick auf einen der beiden Alertmanager und dann auf **Abschießen**. Der Absender der Heartbeats ist der bessere Test. Das Telefon nennt ihn.
+      2. Vergleiche die Zeiten der nächsten Heartbeats.
   - en: Stop the last Alertmanager
     de: Den letzten Alertmanager stoppen
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"

@@ -168,11 +168,13 @@ texts:
   - en: |-
       A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
 
-      Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
+      1. Click either Alertmanager, then **Kill**. The one that sends the heartbeats is the better test. The phone names it.
+      2. Compare the times of the next heartbeats.
     fr: |-
       Un service extérieur donne l'alarme quand un signal de vie est en retard. Mais le plantage d'un seul Alertmanager ne doit réveiller personne. De combien peut-il retarder un signal ?
 
-      Lisez sur le téléphone quel Alertmanager envoie les signaux. Cliquez dessus, puis sur **Tuer**. Comparez les heures des signaux suivants.
+      1. Cliquez sur l'un des deux Alertmanagers, puis sur **Tuer**. Celui qui envoie les signaux est le meilleur test. Le téléphone le nomme.
+      2. Comparez les heures des signaux suivants.
   - en: Stop the last Alertmanager
     fr: Arrêter le dernier Alertmanager
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"

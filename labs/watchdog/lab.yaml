@@ -271,7 +271,8 @@ steps:
     text: |-
       A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
 
-      Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
+      1. Click either Alertmanager, then **Kill**. The one that sends the heartbeats is the better test. The phone names it.
+      2. Compare the times of the next heartbeats.
     kind: do
     anchor: {kind: node.killed, node_kind: alertmanager}
     solve:

@@ -56,3 +56,8 @@
   for: 15s
   not: [c5]
   says: that is no crash
+- step: half
+  name: the other Alertmanager is killed, which the text allows
+  do: [{kill: alertmanager-2}]
+  for: 15s
+  ticks: [c5]
