@@ -149,8 +149,18 @@ texts:
       Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Das Telefon markiert sie als „veraltet“. Wir nennen sie einen Geist, und der Testalarm ist danach benannt.
 
       Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
-  - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
-    de: "Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen. Probiere zuerst den Regler unten. Ändere dann eine Einstellung auf allen drei Alertmanagern, auf ihrer Seite *Konfiguration*:\n\n- ein längeres `group_interval` (danach neu laden)\n- oder ein kürzeres `--cluster.peer-timeout` (danach neu starten)\n\nDrücke danach wieder *Alarm abspielen*. Mit Werten unter 20 Sekunden bleibt der Test kurz."
+  - en: |-
+      A short alert should lead to one “firing” and one “resolved” notification.
+
+      1. Try the slider below.
+      2. Change one setting on all three Alertmanagers, under *Configuration*. Choose a longer `group_interval` and reload, or a shorter `--cluster.peer-timeout` and restart. Values below 20 seconds keep the test short.
+      3. Press *Play the alert* again.
+    de: |-
+      Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen.
+
+      1. Probiere den Regler unten.
+      2. Ändere unter *Konfiguration* eine Einstellung auf allen drei Alertmanagern. Wähle ein längeres `group_interval` und lade neu, oder ein kürzeres `--cluster.peer-timeout` und starte neu. Mit Werten unter 20 Sekunden bleibt der Test kurz.
+      3. Drücke wieder *Alarm abspielen*.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also können alle drei benachrichtigen. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
   - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.

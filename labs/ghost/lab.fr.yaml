@@ -149,8 +149,18 @@ texts:
       Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Le téléphone la marque « périmée ». Nous l'appelons un fantôme, d'où le nom de l'alerte de test.
 
       Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
-  - en: "A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:\n\n- a longer `group_interval`, which needs a reload\n- or a shorter `--cluster.peer-timeout`, which needs a restart\n\nThen press *Play the alert* again. Values below 20 seconds keep the test short."
-    fr: "Une alerte brève doit donner un « firing » et un « resolved ». Essayez d'abord le curseur ci-dessous. Modifiez ensuite un réglage sur les trois Alertmanagers, sur leur page *Configuration* :\n\n- un `group_interval` plus long, puis rechargez\n- ou un `--cluster.peer-timeout` plus court, puis redémarrez\n\nAppuyez ensuite de nouveau sur *Jouer l'alerte*. Avec des valeurs de moins de 20 secondes, le test reste court."
+  - en: |-
+      A short alert should lead to one “firing” and one “resolved” notification.
+
+      1. Try the slider below.
+      2. Change one setting on all three Alertmanagers, under *Configuration*. Choose a longer `group_interval` and reload, or a shorter `--cluster.peer-timeout` and restart. Values below 20 seconds keep the test short.
+      3. Press *Play the alert* again.
+    fr: |-
+      Une alerte brève doit donner un « firing » et un « resolved ».
+
+      1. Essayez le curseur ci-dessous.
+      2. Modifiez un réglage sur les trois Alertmanagers, sous *Configuration*. Choisissez un `group_interval` plus long et rechargez, ou un `--cluster.peer-timeout` plus court et redémarrez. Avec moins de 20 secondes, le test reste court.
+      3. Appuyez de nouveau sur *Jouer l'alerte*.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois peuvent notifier. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
   - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.

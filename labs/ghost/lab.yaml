@@ -159,12 +159,11 @@ steps:
   - id: repair
     title: Fix the settings
     text: |-
-      A short alert should lead to one “firing” and one “resolved” notification. Try the slider below first. Then change one setting on all three Alertmanagers, on their page *Configuration*:
+      A short alert should lead to one “firing” and one “resolved” notification.
 
-      - a longer `group_interval`, which needs a reload
-      - or a shorter `--cluster.peer-timeout`, which needs a restart
-
-      Then press *Play the alert* again. Values below 20 seconds keep the test short.
+      1. Try the slider below.
+      2. Change one setting on all three Alertmanagers, under *Configuration*. Choose a longer `group_interval` and reload, or a shorter `--cluster.peer-timeout` and restart. Values below 20 seconds keep the test short.
+      3. Press *Play the alert* again.
     kind: repair
     anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: SecondGhost}}
     play:

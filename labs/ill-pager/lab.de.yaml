@@ -63,8 +63,14 @@ texts:
     de: Die Benachrichtigung darf nicht ankommen. Stopp den Webhook und klick dann auf „Weiter“.
   - en: Start the receiver again
     de: Den Empfänger wieder starten
-  - en: Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
-    de: Klick auf **webhook** und dann auf **Starten**. Steht die Zeit, drücke *Weiter*. Zähl die Benachrichtigungen, die ankommen.
+  - en: |-
+      1. Click **webhook**, then **Start**.
+      2. If time is paused, press *Continue*.
+      3. Count the notifications that arrive.
+    de: |-
+      1. Klick auf **webhook** und dann auf **Starten**.
+      2. Steht die Zeit, klick auf *Weiter*.
+      3. Zähl die Benachrichtigungen, die ankommen.
   - en: What alertmanager-1 does
     de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
@@ -84,13 +90,15 @@ texts:
   - en: |-
       Now make webhook slow: it will work, but take {{slow_time}} to answer. An Alertmanager at position 1 waits only {{turn_time}} for position 0.
 
-      1. Click **webhook** and open *Configuration*. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
-      2. Click **app-2**, then **Stop**.
+      1. Click **webhook** and open *Configuration*.
+      2. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
+      3. Click **app-2**, then **Stop**.
     de: |-
       Mach jetzt den Webhook langsam: Er wird funktionieren, aber {{slow_time}} für seine Antwort brauchen. Ein Alertmanager auf Position 1 wartet nur {{turn_time}} auf Position 0.
 
-      1. Klick auf **webhook** und öffne *Konfiguration*. Setz unter *Flags* `--answer.delay` auf `{{slow}}` und klick auf *Neu starten*.
-      2. Klick auf **app-2** und dann auf **Stoppen**.
+      1. Klick auf **webhook** und öffne *Konfiguration*.
+      2. Setz unter *Flags* `--answer.delay` auf `{{slow}}` und klick auf *Neu starten*.
+      3. Klick auf **app-2** und dann auf **Stoppen**.
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
@@ -198,13 +206,15 @@ texts:
   - en: |-
       You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
 
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
-      2. When it is ready again, do the same on **alertmanager-2**.
+      1. Click **alertmanager-1** and open *Configuration*.
+      2. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
+      3. When it is ready again, do the same on **alertmanager-2**.
     de: |-
       Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert. Mit dem Regler unten kannst du Werte erst ausprobieren.
 
-      1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. Klick auf *Neu starten*.
-      2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
+      1. Klick auf **alertmanager-1** und öffne *Konfiguration*.
+      2. Setz unter *Flags* `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. Klick auf *Neu starten*.
+      3. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Lass auch Zeit für Gossip. Probiere {{enough}} und klick auf „Neu starten“.
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

@@ -63,8 +63,14 @@ texts:
     fr: La notification ne doit pas arriver. Arrêtez le webhook, puis cliquez sur « Continuer ».
   - en: Start the receiver again
     fr: Redémarrer le destinataire
-  - en: Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
-    fr: Cliquez sur **webhook**, puis sur **Démarrer**. Si le temps est en pause, cliquez sur *Continuer*. Comptez les notifications qui arrivent.
+  - en: |-
+      1. Click **webhook**, then **Start**.
+      2. If time is paused, press *Continue*.
+      3. Count the notifications that arrive.
+    fr: |-
+      1. Cliquez sur **webhook**, puis sur **Démarrer**.
+      2. Si le temps est en pause, cliquez sur *Continuer*.
+      3. Comptez les notifications qui arrivent.
   - en: What alertmanager-1 does
     fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
@@ -84,13 +90,15 @@ texts:
   - en: |-
       Now make webhook slow: it will work, but take {{slow_time}} to answer. An Alertmanager at position 1 waits only {{turn_time}} for position 0.
 
-      1. Click **webhook** and open *Configuration*. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
-      2. Click **app-2**, then **Stop**.
+      1. Click **webhook** and open *Configuration*.
+      2. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
+      3. Click **app-2**, then **Stop**.
     fr: |-
       Rendez maintenant le webhook lent : il fonctionnera, mais mettra {{slow_time}} à répondre. Un Alertmanager en position 1 n'attend la position 0 que {{turn_time}}.
 
-      1. Cliquez sur **webhook** et ouvrez *Configuration*. Sous *Options*, mettez `--answer.delay` à `{{slow}}`, et cliquez sur *Redémarrer*.
-      2. Cliquez sur **app-2**, puis sur **Arrêter**.
+      1. Cliquez sur **webhook** et ouvrez *Configuration*.
+      2. Sous *Options*, mettez `--answer.delay` à `{{slow}}`, et cliquez sur *Redémarrer*.
+      3. Cliquez sur **app-2**, puis sur **Arrêter**.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
@@ -198,13 +206,15 @@ texts:
   - en: |-
       You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
 
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
-      2. When it is ready again, do the same on **alertmanager-2**.
+      1. Click **alertmanager-1** and open *Configuration*.
+      2. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
+      3. When it is ready again, do the same on **alertmanager-2**.
     fr: |-
       Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur. Le curseur ci-dessous permet d'essayer d'abord des valeurs.
 
-      1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip. Cliquez sur *Redémarrer*.
-      2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
+      1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*.
+      2. Sous *Options*, mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip. Cliquez sur *Redémarrer*.
+      3. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Laissez aussi du temps au gossip. Essayez {{enough}}, et cliquez sur « Redémarrer ».
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

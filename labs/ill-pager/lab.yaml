@@ -127,7 +127,9 @@ steps:
   - id: back
     title: Start the receiver again
     text: |-
-      Click **webhook**, then **Start**. If time is paused, press *Continue*. Count the notifications that arrive.
+      1. Click **webhook**, then **Start**.
+      2. If time is paused, press *Continue*.
+      3. Count the notifications that arrive.
     kind: do
     anchor: {kind: node.started, at: webhook}
     solve:
@@ -192,8 +194,9 @@ steps:
     text: |-
       Now make webhook slow: it will work, but take {{slow_time}} to answer. An Alertmanager at position 1 waits only {{turn_time}} for position 0.
 
-      1. Click **webhook** and open *Configuration*. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
-      2. Click **app-2**, then **Stop**.
+      1. Click **webhook** and open *Configuration*.
+      2. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
+      3. Click **app-2**, then **Stop**.
     kind: do
     evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
@@ -227,8 +230,9 @@ steps:
     text: |-
       You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. The slider below lets you try values first.
 
-      1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
-      2. When it is ready again, do the same on **alertmanager-2**.
+      1. Click **alertmanager-1** and open *Configuration*.
+      2. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
+      3. When it is ready again, do the same on **alertmanager-2**.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, node_kind: alertmanager}

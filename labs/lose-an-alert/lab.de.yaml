@@ -13,8 +13,8 @@ texts:
     de: Lass dieses Paar einen Alarm verlieren
   - en: Play an outage
     de: Ausfall abspielen
-  - en: The webhook hears nothing of the outage
-    de: Der Webhook erfährt nichts vom Ausfall
+  - en: The webhook is not notified about the outage
+    de: Der Webhook wird nicht über den Ausfall benachrichtigt
   - en: The app was down and came back, and no notification arrived.
     de: Die App war weg und kam zurück, und keine Benachrichtigung kam an.
   - en: "{{from}} notified the webhook. Which ways could this alert have taken, and which of them work?"
@@ -47,8 +47,14 @@ texts:
     de: Der Webhook wurde benachrichtigt, also nahm der Alarm einen Weg, der noch funktioniert. Was passiert mit den Alarmen von prometheus-1?
   - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093.
     de: Die Alarme von prometheus-1 gehen an niemanden, und alertmanager-2 erreicht den Webhook nicht. Sperre auf dem letzten Weg den Port 9093.
-  - en: "Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.\n\nNever hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone."
-    de: "Nur einer der vier Wege funktionierte. Eine Route verwirft die Alarme von prometheus-1, und alertmanager-2 hat einen falschen Port für den Webhook.\n\nVersteck Duplikate nie mit einer Route. Entferne das Label `replica` mit `alert_relabel_configs`, und teste jeden Alertmanager allein."
+  - en: |-
+      A pair can look healthy and have no redundancy. Here only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
+
+      Never hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone.
+    de: |-
+      Ein Paar kann gesund aussehen und keine Redundanz haben. Hier funktionierte nur einer der vier Wege. Eine Route verwirft die Alarme von prometheus-1, und alertmanager-2 hat einen falschen Port für den Webhook.
+
+      Versteck Duplikate nie mit einer Route. Entferne das Label `replica` mit `alert_relabel_configs`, und teste jeden Alertmanager allein.
   - en: '**Your firewall closed the only path.** prometheus-2 could still reach alertmanager-2, but that one cannot notify.'
     de: '**Deine Firewall hat den einzigen Weg versperrt.** prometheus-2 erreichte noch alertmanager-2, aber der kann nicht benachrichtigen.'
   - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?

@@ -13,8 +13,8 @@ texts:
     fr: Faire perdre une alerte à cette paire
   - en: Play an outage
     fr: Jouer une panne
-  - en: The webhook hears nothing of the outage
-    fr: Le webhook n'apprend rien de la panne
+  - en: The webhook is not notified about the outage
+    fr: Le webhook n'est pas notifié de la panne
   - en: The app was down and came back, and no notification arrived.
     fr: L'app est tombée puis revenue, et aucune notification n'est arrivée.
   - en: "{{from}} notified the webhook. Which ways could this alert have taken, and which of them work?"
@@ -47,8 +47,14 @@ texts:
     fr: Le webhook a été notifié, l'alerte a donc pris un chemin qui fonctionne encore. Que deviennent les alertes de prometheus-1 ?
   - en: The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093.
     fr: Les alertes de prometheus-1 ne vont à personne, et alertmanager-2 n'atteint pas le webhook. Sur le dernier chemin, bloquez le port 9093.
-  - en: "Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.\n\nNever hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone."
-    fr: "Un seul des quatre chemins fonctionnait. Une route écarte les alertes de prometheus-1, et alertmanager-2 a un mauvais port pour le webhook.\n\nNe masquez jamais les doublons par une route. Retirez le label `replica` avec `alert_relabel_configs`, et testez chaque Alertmanager seul."
+  - en: |-
+      A pair can look healthy and have no redundancy. Here only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
+
+      Never hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone.
+    fr: |-
+      Une paire peut sembler saine et être sans redondance. Ici, un seul des quatre chemins fonctionnait. Une route écarte les alertes de prometheus-1, et alertmanager-2 a un mauvais port pour le webhook.
+
+      Ne masquez jamais les doublons par une route. Retirez le label `replica` avec `alert_relabel_configs`, et testez chaque Alertmanager seul.
   - en: '**Your firewall closed the only path.** prometheus-2 could still reach alertmanager-2, but that one cannot notify.'
     fr: '**Votre pare-feu a fermé le seul chemin.** prometheus-2 atteignait encore alertmanager-2, mais celui-ci ne peut pas notifier.'
   - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?

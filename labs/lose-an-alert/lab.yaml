@@ -100,7 +100,7 @@ steps:
         say: "**The clock of prometheus-2 is behind.** A Prometheus with such a clock cannot deliver an alert that is still valid."
     checks:
       - id: lost
-        title: The webhook hears nothing of the outage
+        title: The webhook is not notified about the outage
         points: 100
         notification: {receiver: webhook, match: {instance: "app:8080"}}
         never: {until: {workshop: 220s, classroom: 24s}}
@@ -122,7 +122,7 @@ steps:
 
 finish:
   text: |-
-    Only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
+    A pair can look healthy and have no redundancy. Here only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
 
     Never hide duplicates with a route. Drop the label `replica` with `alert_relabel_configs`, and test each Alertmanager alone.
 

@@ -109,8 +109,8 @@ texts:
     de: Du hast die Alarme eines Servers schon geändert. Das kommt später. Klick auf „Schritt wiederholen“.
   - en: The Alertmanagers do not have an alert from each server. Press “Try this step again”, and stop only the app.
     de: Die Alertmanager haben nicht von jedem Server einen Alarm. Klick auf „Schritt wiederholen“ und stopp nur die App.
-  - en: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
-    de: Das Telefon hat für einen Ausfall zweimal geklingelt. Alertmanager hielt die Alarme der beiden Server für zwei verschiedene Alarme.
+  - en: The webhook received two notifications for one failure. Alertmanager treated the alerts of the two servers as different alerts.
+    de: Der Webhook bekam für einen Ausfall zwei Benachrichtigungen. Alertmanager hielt die Alarme der beiden Server für verschiedene Alarme.
   - en: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
     de: "Benachrichtigungen über die App: {{count}}. Klick auf „Schritt wiederholen“ und stopp nur die App."
   - en: Find the cause
@@ -148,11 +148,11 @@ texts:
   - en: Make the alerts equal
     de: Die Alarme gleich machen
   - en: |-
-      Start **app** first, so that its alerts end.
-
       Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
+      1. Start **app**, so that its alerts end.
+      2. Decide which servers need the following rule, which changes alerts on their way out. Add it below `alerting`, with that label's name in place of `LABEL`.
+      3. Click *Reload* on each server that you changed.
 
       ```yaml
       alerting:
@@ -160,14 +160,12 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
-
-      Decide which servers need it. *Reload* makes a server read its file.
     de: |-
-      Starte zuerst **app**, damit ihre Alarme enden.
-
       Dein Ziel: Beide Server schicken gleiche Alarme. **store** braucht das externe Label weiter an den Messwerten, um die Server zu unterscheiden.
 
-      Prometheus kann Alarme beim Senden ändern. Füge unter `alerting` eine Regel ein, mit dem Namen dieses Labels anstelle von `LABEL`:
+      1. Starte **app**, damit ihre Alarme enden.
+      2. Entscheide, welche Server die folgende Regel brauchen. Sie ändert Alarme beim Senden. Füge sie unter `alerting` ein, mit dem Namen dieses Labels anstelle von `LABEL`.
+      3. Klick bei jedem geänderten Server auf *Neu laden*.
 
       ```yaml
       alerting:
@@ -175,8 +173,6 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
-
-      Entscheide, welche Server sie brauchen. Mit *Neu laden* liest ein Server seine Datei.
   - en: The servers will send equal alerts
     de: Die Server werden gleiche Alarme schicken
   - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
@@ -191,10 +187,10 @@ texts:
     de: Ohne „external_labels“ kann ein Langzeitspeicher die beiden Server nicht unterscheiden. Setz das Label wieder ein und entferne es nur von Alarmen.
   - en: Test your repair
     de: Die Reparatur testen
-  - en: Let the app fail again. How often does the phone ring this time?
-    de: Lass die App noch einmal ausfallen. Wie oft klingelt das Telefon diesmal?
-  - en: One app has failed, and the phone rang once.
-    de: Eine App ist ausgefallen, und das Telefon hat einmal geklingelt.
+  - en: Click **app**, then **Stop**. How many notifications arrive this time?
+    de: Klick auf **app** und dann auf **Stoppen**. Wie viele Benachrichtigungen kommen diesmal an?
+  - en: One app has failed, and one notification arrived.
+    de: Eine App ist ausgefallen, und eine Benachrichtigung kam an.
   - en: |-
       Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 
@@ -205,8 +201,8 @@ texts:
       Auf Kubernetes entfernt der Prometheus-Operator sein Label `prometheus_replica` automatisch von Alarmen. In deinen eigenen Dateien musst du das selbst tun.
   - en: The label stays, and the Alertmanagers group by alert name
     de: Das Label bleibt, und die Alertmanager gruppieren nach Alarmnamen
-  - en: How often does the phone ring, and how many alerts does it list?
-    de: Wie oft klingelt das Telefon, und wie viele Alarme nennt es?
+  - en: How many notifications arrive, and how many alerts do they list?
+    de: Wie viele Benachrichtigungen kommen an, und wie viele Alarme nennen sie?
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever server was killed.

@@ -109,8 +109,8 @@ texts:
     fr: Vous avez déjà modifié les alertes d'un serveur. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
   - en: The Alertmanagers do not have an alert from each server. Press “Try this step again”, and stop only the app.
     fr: Les Alertmanagers n'ont pas une alerte de chaque serveur. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
-  - en: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
-    fr: Le téléphone a sonné deux fois pour une seule panne. Alertmanager a pris les alertes des deux serveurs pour deux alertes différentes.
+  - en: The webhook received two notifications for one failure. Alertmanager treated the alerts of the two servers as different alerts.
+    fr: Le webhook a reçu deux notifications pour une seule panne. Alertmanager a traité les alertes des deux serveurs comme des alertes différentes.
   - en: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
     fr: "Notifications sur l'application : {{count}}. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application."
   - en: Find the cause
@@ -148,11 +148,11 @@ texts:
   - en: Make the alerts equal
     fr: Rendre les alertes égales
   - en: |-
-      Start **app** first, so that its alerts end.
-
       Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
+      1. Start **app**, so that its alerts end.
+      2. Decide which servers need the following rule, which changes alerts on their way out. Add it below `alerting`, with that label's name in place of `LABEL`.
+      3. Click *Reload* on each server that you changed.
 
       ```yaml
       alerting:
@@ -160,14 +160,12 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
-
-      Decide which servers need it. *Reload* makes a server read its file.
     fr: |-
-      Démarrez d'abord **app**, pour que ses alertes se terminent.
-
       Votre but : les deux serveurs envoient des alertes égales. **store** a toujours besoin du label externe sur les échantillons, pour distinguer les serveurs.
 
-      Prometheus peut modifier les alertes à l'envoi. Ajoutez une règle sous `alerting`, avec le nom de ce label à la place de `LABEL` :
+      1. Démarrez **app**, pour que ses alertes se terminent.
+      2. Décidez quels serveurs ont besoin de la règle suivante, qui modifie les alertes à l'envoi. Ajoutez-la sous `alerting`, avec le nom de ce label à la place de `LABEL`.
+      3. Cliquez sur *Recharger* sur chaque serveur modifié.
 
       ```yaml
       alerting:
@@ -175,8 +173,6 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
-
-      Décidez quels serveurs en ont besoin. *Recharger* fait lire son fichier à un serveur.
   - en: The servers will send equal alerts
     fr: Les serveurs enverront des alertes égales
   - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
@@ -191,10 +187,10 @@ texts:
     fr: Sans « external_labels », un stockage à long terme ne peut pas distinguer les deux serveurs. Remettez le label et ne le retirez que des alertes.
   - en: Test your repair
     fr: Tester votre réparation
-  - en: Let the app fail again. How often does the phone ring this time?
-    fr: Faites retomber l'application en panne. Combien de fois le téléphone sonne-t-il cette fois ?
-  - en: One app has failed, and the phone rang once.
-    fr: Une application est en panne, et le téléphone a sonné une fois.
+  - en: Click **app**, then **Stop**. How many notifications arrive this time?
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Combien de notifications arrivent cette fois ?
+  - en: One app has failed, and one notification arrived.
+    fr: Une application est en panne, et une seule notification est arrivée.
   - en: |-
       Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 
@@ -205,8 +201,8 @@ texts:
       Sur Kubernetes, l'opérateur Prometheus retire automatiquement son label `prometheus_replica` des alertes. Dans vos propres fichiers, vous devez le faire vous-même.
   - en: The label stays, and the Alertmanagers group by alert name
     fr: Le label reste, et les Alertmanagers groupent par nom d'alerte
-  - en: How often does the phone ring, and how many alerts does it list?
-    fr: Combien de fois le téléphone sonne-t-il, et combien d'alertes liste-t-il ?
+  - en: How many notifications arrive, and how many alerts do they list?
+    fr: Combien de notifications arrivent, et combien d'alertes listent-elles ?
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever server was killed.

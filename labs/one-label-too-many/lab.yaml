@@ -142,7 +142,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 2, max: 2, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
         tolerance: 3s
-        pass: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
+        pass: The webhook received two notifications for one failure. Alertmanager treated the alerts of the two servers as different alerts.
         fail:
           - when: *tooEarly
             say: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
@@ -193,11 +193,11 @@ steps:
   - id: repair
     title: Make the alerts equal
     text: |-
-      Start **app** first, so that its alerts end.
-
       Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
 
-      Prometheus can change alerts on their way out. Add a rule below `alerting`, with that label's name in place of `LABEL`:
+      1. Start **app**, so that its alerts end.
+      2. Decide which servers need the following rule, which changes alerts on their way out. Add it below `alerting`, with that label's name in place of `LABEL`.
+      3. Click *Reload* on each server that you changed.
 
       ```yaml
       alerting:
@@ -205,8 +205,6 @@ steps:
         - action: labeldrop
           regex: LABEL
       ```
-
-      Decide which servers need it. *Reload* makes a server read its file.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -291,8 +289,7 @@ steps:
 
   - id: again
     title: Test your repair
-    text: |-
-      Let the app fail again. How often does the phone ring this time?
+    text: Click **app**, then **Stop**. How many notifications arrive this time?
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
@@ -326,7 +323,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 1, max: 1, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
         tolerance: 3s
-        pass: One app has failed, and the phone rang once.
+        pass: One app has failed, and one notification arrived.
         fail:
           - when: {all: [{am.alert: {at: any, match: {alertname: AppDown}}}, {not: {am.alert: {at: any, match: {instance: "app:8080"}}}}]}
             say: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
@@ -356,5 +353,5 @@ finish:
         - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[alertname]"}
         - reload: {node: alertmanager-2}
         - stop: {node: app}
-      say: How often does the phone ring, and how many alerts does it list?
+      say: How many notifications arrive, and how many alerts do they list?
 grading: {pass: 70}

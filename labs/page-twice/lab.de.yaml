@@ -9,8 +9,8 @@ texts:
     de: beide Alertmanager sehen einander und sind bereit
   - en: both Prometheus servers scrape the app
     de: beide Prometheus-Server scrapen die App
-  - en: Page twice with one action
-    de: Zwei Benachrichtigungen mit einer Aktion
+  - en: Cause a duplicate with one action
+    de: Ein Duplikat mit einer Aktion
   - en: |-
       This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
 
@@ -47,5 +47,5 @@ texts:
     de: "**Du hast den Gossip gestört.** Der Eintrag des Benachrichtigungsprotokolls erreichte den zweiten Alertmanager nicht rechtzeitig."
   - en: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
     de: "**Du hast die Antwort des Webhooks aufgehalten.** Der erste Alertmanager schreibt seinen Eintrag erst nach dieser Antwort. Da wartete der zweite schon nicht mehr."
-  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
-    de: Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat. Im Zweifel ist dem Paar ein Duplikat lieber als eine verlorene Benachrichtigung.
+  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
+    de: Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat. Sonst benachrichtigt er selbst, denn ein Duplikat schadet weniger als eine verlorene Benachrichtigung.

@@ -9,8 +9,8 @@ texts:
     fr: les deux Alertmanager se voient et sont prêts
   - en: both Prometheus servers scrape the app
     fr: les deux serveurs Prometheus scrapent l'app
-  - en: Page twice with one action
-    fr: Notifier deux fois en une action
+  - en: Cause a duplicate with one action
+    fr: Un doublon en une action
   - en: |-
       This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
 
@@ -47,5 +47,5 @@ texts:
     fr: "**Vous avez perturbé le gossip.** L'entrée du journal des notifications n'a pas atteint le second Alertmanager à temps."
   - en: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
     fr: "**Vous avez retenu la réponse du webhook.** Le premier Alertmanager n'écrit son entrée qu'après cette réponse. Le second avait alors cessé d'attendre."
-  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
-    fr: Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié. Dans le doute, la paire préfère un doublon à une notification perdue.
+  - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
+    fr: Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié. Sinon, il notifie lui aussi, car un doublon nuit moins qu'une notification perdue.

@@ -67,7 +67,7 @@ ready:
 # (deduplication stage). It writes its entry only after the receiver has answered (set-notifies stage, after retry).
 steps:
   - id: goal
-    title: Page twice with one action
+    title: Cause a duplicate with one action
     text: |-
       This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
 
@@ -116,7 +116,6 @@ steps:
       - {after: 3m, cost: 15, say: "The entry travels by gossip. Right-click the link between the two Alertmanagers."}
 
 finish:
-  text: |-
-    An Alertmanager stays quiet only if it learns in time that its peer has notified. In doubt, the pair prefers a duplicate to a lost notification.
+  text: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
 
 grading: {pass: 70}

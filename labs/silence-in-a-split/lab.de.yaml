@@ -57,8 +57,12 @@ texts:
     de: alertmanager-1 bekam die Silence {{elapsed}} nach dem Wiederherstellen der Verbindung. Sie hat auf beiden Seiten dieselbe ID. In einem echten Netz kann sie Sekunden später ankommen, weil TCP vor dem nächsten Versuch wartet.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     de: alertmanager-1 hat die Silence nicht bekommen. Stelle die Verbindung in beiden Richtungen wieder her.
-  - en: What the webhook receives
-    de: Was der Webhook bekommt
+  - en: Whether “resolved” arrives now
+    de: Ob „resolved“ jetzt ankommt
+  - en: Whether “resolved” arrives
+    de: Ob „resolved“ ankommt
+  - en: Whether the webhook is notified again
+    de: Ob der Webhook noch einmal benachrichtigt wird
   - en: The notification that was sent is neither repeated nor taken back.
     de: Die gesendete Benachrichtigung wird weder wiederholt noch zurückgenommen.
   - en: The webhook received another notification.
@@ -75,8 +79,18 @@ texts:
     de: Der Webhook hat „resolved“ bekommen. Klick auf „Schritt wiederholen“ und starte nur app.
   - en: Expire the silence
     de: Die Silence beenden
-  - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
-    de: Öffne die Seite *Silences* eines der beiden Alertmanager und beende die Silence. Beobachte den Webhook.
+  - en: |-
+      Prometheus resends a resolved alert for 15 minutes, even when it has no firing alerts.
+
+      1. Click either Alertmanager and open *Silences*.
+      2. Click *Expire* on the silence.
+      3. Watch the webhook.
+    de: |-
+      Prometheus schickt einen beendeten Alarm 15 Minuten lang weiter, auch wenn bei ihm kein Alarm feuert.
+
+      1. Klick auf einen der beiden Alertmanager und öffne *Silences*.
+      2. Klick bei der Silence auf *Beenden*.
+      3. Beobachte den Webhook.
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     de: „Resolved“ kam {{elapsed}} nach dem Ende der Silence. Prometheus sendet einen beendeten Alarm 15 Minuten lang immer wieder, das hat noch gereicht.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -155,8 +169,8 @@ texts:
     de: Die Verbindung ist getrennt, und noch hat es kein Alertmanager bemerkt. Leg jetzt die Silence auf alertmanager-2 an und klick dann auf „Weiter“.
   - en: Where the silence arrives
     de: Wo die Silence ankommt
-  - en: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
-    de: Nur alertmanager-2 hat die Silence. Gossip kommt nicht über die Trennung.
+  - en: Only alertmanager-2 has the silence. The cut drops the gossip packets that would copy it.
+    de: Nur alertmanager-2 hat die Silence. Die Trennung verwirft die Gossip-Pakete, die sie kopieren würden.
   - en: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
     de: Beide Alertmanager haben eine Silence für AppDown. Klick auf „Schritt wiederholen“ und trenne die Verbindung, bevor du sie anlegst.
   - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown".

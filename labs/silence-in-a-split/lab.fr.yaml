@@ -57,8 +57,12 @@ texts:
     fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Il a le même ID des deux côtés. Sur un vrai réseau, il peut arriver quelques secondes plus tard, car TCP attend avant de réessayer.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     fr: alertmanager-1 n'a pas reçu le silence. Rétablissez la liaison dans les deux sens.
-  - en: What the webhook receives
-    fr: Ce que reçoit le webhook
+  - en: Whether “resolved” arrives now
+    fr: Si « resolved » arrive maintenant
+  - en: Whether “resolved” arrives
+    fr: Si « resolved » arrive
+  - en: Whether the webhook is notified again
+    fr: Si le webhook est de nouveau notifié
   - en: The notification that was sent is neither repeated nor taken back.
     fr: La notification envoyée n'est ni répétée ni retirée.
   - en: The webhook received another notification.
@@ -75,8 +79,18 @@ texts:
     fr: Le webhook a reçu « resolved ». Cliquez sur « Recommencer cette étape » et démarrez seulement app.
   - en: Expire the silence
     fr: Terminer le silence
-  - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
-    fr: Ouvrez la page *Silences* d'un des deux Alertmanagers et terminez le silence. Observez le webhook.
+  - en: |-
+      Prometheus resends a resolved alert for 15 minutes, even when it has no firing alerts.
+
+      1. Click either Alertmanager and open *Silences*.
+      2. Click *Expire* on the silence.
+      3. Watch the webhook.
+    fr: |-
+      Prometheus renvoie une alerte résolue pendant 15 minutes, même s'il n'a aucune alerte active.
+
+      1. Cliquez sur l'un des deux Alertmanagers et ouvrez *Silences*.
+      2. Cliquez sur *Terminer* pour ce silence.
+      3. Observez le webhook.
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     fr: « Resolved » est arrivé {{elapsed}} après la fin du silence. Prometheus renvoie une alerte résolue pendant 15 minutes, c'était donc encore à temps.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -155,8 +169,8 @@ texts:
     fr: Le lien est coupé, et aucun Alertmanager ne l'a encore remarqué. Créez maintenant le silence sur alertmanager-2, puis cliquez sur « Continuer ».
   - en: Where the silence arrives
     fr: Où le silence arrive
-  - en: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
-    fr: Seul alertmanager-2 a le silence. Le gossip ne peut pas franchir la coupure.
+  - en: Only alertmanager-2 has the silence. The cut drops the gossip packets that would copy it.
+    fr: Seul alertmanager-2 a le silence. La coupure rejette les paquets de gossip qui le copieraient.
   - en: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
     fr: Les deux Alertmanagers ont un silence pour AppDown. Cliquez sur « Recommencer cette étape » et coupez le lien avant de le créer.
   - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown".

@@ -93,7 +93,7 @@ steps:
         all:
           - am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}
           - not: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
-        pass: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
+        pass: Only alertmanager-2 has the silence. The cut drops the gossip packets that would copy it.
         fail:
           - when: {am.silence: {at: [alertmanager-1, alertmanager-2], covers: *appDown, state: active}}
             say: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
@@ -214,7 +214,7 @@ steps:
         fail:
           - say: alertmanager-1 has not received the silence. Restore the link in both directions.
       - id: c4
-        title: What the webhook receives
+        title: Whether the webhook is notified again
         points: 5
         any:
           - notification: {receiver: webhook}
@@ -240,7 +240,7 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: What the webhook receives
+        title: Whether “resolved” arrives
         points: 20
         any:
           - notification: {receiver: webhook, status: resolved}
@@ -262,7 +262,12 @@ steps:
 
   - id: expire
     title: Expire the silence
-    text: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
+    text: |-
+      Prometheus resends a resolved alert for 15 minutes, even when it has no firing alerts.
+
+      1. Click either Alertmanager and open *Silences*.
+      2. Click *Expire* on the silence.
+      3. Watch the webhook.
     kind: do
     evidence: {silence: AppDown}
     production: >-
@@ -273,7 +278,7 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c6
-        title: What the webhook receives
+        title: Whether “resolved” arrives now
         points: 10
         notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}
         eventually: {within: {workshop: 130s, classroom: 14s}}

@@ -39,8 +39,14 @@ texts:
     de: Wie viele Sekunden liegen zwischen der ersten und der letzten?
   - en: Cut the link, then stop an app
     de: Verbindung trennen, dann eine App stoppen
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. The lab then pauses, so that you can act before the Alertmanagers notice. Stop **app-1** and press *Continue*.
-    de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält dann an, damit du handeln kannst, bevor die Alertmanager etwas merken. Stoppe **app-1** und drücke *Weiter*.
+  - en: |-
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses, so that you can act before the Alertmanagers notice.
+      2. Click **app-1**, then **Stop**.
+      3. Press *Continue*, and watch the webhook.
+    de: |-
+      1. Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält an, damit du handeln kannst, bevor die Alertmanager etwas merken.
+      2. Klicke auf **app-1** und dann auf **Stoppen**.
+      3. Drücke *Weiter* und beobachte den Webhook.
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     de: Die zweite Benachrichtigung kam {{apart}} nach der ersten. Ihr Absender hatte {{turn}} gewartet und im Benachrichtigungsprotokoll keinen Eintrag seines Peers gefunden.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.

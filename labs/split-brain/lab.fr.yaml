@@ -39,8 +39,14 @@ texts:
     fr: Combien de secondes sépareront la première de la dernière ?
   - en: Cut the link, then stop an app
     fr: Couper la liaison, puis arrêter une app
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. The lab then pauses, so that you can act before the Alertmanagers notice. Stop **app-1** and press *Continue*.
-    fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Le lab se met alors en pause, pour que vous puissiez agir avant que les Alertmanagers le remarquent. Arrêtez **app-1** et appuyez sur *Continuer*.
+  - en: |-
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses, so that you can act before the Alertmanagers notice.
+      2. Click **app-1**, then **Stop**.
+      3. Press *Continue*, and watch the webhook.
+    fr: |-
+      1. Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2**, et choisissez *Couper*. Le lab se met en pause, pour que vous puissiez agir avant que les Alertmanagers le remarquent.
+      2. Cliquez sur **app-1**, puis sur **Arrêter**.
+      3. Appuyez sur *Continuer*, et observez le webhook.
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     fr: La seconde notification est arrivée {{apart}} après la première. Son expéditeur avait attendu {{turn}} sans trouver d'entrée de son pair dans le journal des notifications.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.

@@ -99,9 +99,10 @@ steps:
 
   - id: cut
     title: Cut the link, then stop an app
-    text: >-
-      Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. The lab then pauses, so that you can act before the Alertmanagers notice.
-      Stop **app-1** and press *Continue*.
+    text: |-
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses, so that you can act before the Alertmanagers notice.
+      2. Click **app-1**, then **Stop**.
+      3. Press *Continue*, and watch the webhook.
     kind: do
     production: >-
       nft 'table inet cut { chain in { type filter hook input priority 0; th dport 9094 drop; }; chain out { type filter hook output priority 0; th dport 9094 drop; }; }'

@@ -80,15 +80,21 @@ texts:
   - en: Stop alertmanager-1
     de: alertmanager-1 stoppen
   - en: |-
-      Click **alertmanager-1**, then **Stop**. Do it before it notifies the webhook.
+      Stop alertmanager-1 before it notifies the webhook. During a proper stop, it tells its peer that it leaves.
 
-      An Alertmanager that is stopped tells its peer that it leaves. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Stop**.
+      2. If time is paused, press *Continue*.
+      3. Watch who sends the notification, and when.
     de: |-
-      Klick auf **alertmanager-1** und dann auf **Stoppen**, bevor er den Webhook benachrichtigt.
+      Stopp alertmanager-1, bevor er den Webhook benachrichtigt. Bei einem ordentlichen Stopp sagt er seinem Peer, dass er geht.
 
-      Ein Alertmanager, der gestoppt wird, sagt seinem Peer, dass er geht. Beobachte, wann die Benachrichtigung ankommt.
-  - en: What the webhook receives
-    de: Was der Webhook bekommt
+      1. Klick auf **alertmanager-1** und dann auf **Stoppen**.
+      2. Steht die Zeit, klick auf *Weiter*.
+      3. Beobachte, wer die Benachrichtigung schickt und wann.
+  - en: How many notifications about app-2 arrive
+    de: Wie viele Benachrichtigungen über app-2 ankommen
+  - en: How many notifications about app-1 arrive
+    de: Wie viele Benachrichtigungen über app-1 ankommen
   - en: One notification arrived, {{elapsed}} after the stop. alertmanager-2 had the alert, too, and sent it as soon as its {{group_wait}} were over.
     de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. alertmanager-2 hatte den Alarm auch und schickte sie, sobald seine {{group_wait}} um waren.
   - en: You killed alertmanager-1, and this step needs a proper stop. Press “Try this step again”, then “Stop”.
@@ -101,8 +107,8 @@ texts:
     de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm, und keiner hat ihn schon gemeldet. Stopp jetzt alertmanager-1 und klick dann auf „Weiter“.
-  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card.
-    de: Klick im Bild auf **alertmanager-1**. **Stoppen**, **Abschießen** und **Anhalten** erscheinen neben seiner Karte.
+  - en: Click **alertmanager-1** in the picture to see its actions. Choose **Stop**, not **Kill** or **Pause**.
+    de: Klick im Bild auf **alertmanager-1**, um seine Aktionen zu sehen. Wähle **Stoppen**, nicht **Abschießen** oder **Anhalten**.
   - en: Both Alertmanagers have the second alert
     de: Beide Alertmanager haben den zweiten Alarm
   - en: alertmanager-1 is still stopped. Start it first.
@@ -116,13 +122,17 @@ texts:
   - en: Kill alertmanager-1
     de: alertmanager-1 abschießen
   - en: |-
-      Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
+      Kill alertmanager-1 before it notifies the webhook. This time it cannot tell its peer.
 
-      This time it cannot tell its peer. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Kill**.
+      2. If time is paused, press *Continue*.
+      3. Watch when the notification arrives.
     de: |-
-      Klick auf **alertmanager-1** und dann auf **Abschießen**. Tu es, bevor er den Webhook benachrichtigt.
+      Schieß alertmanager-1 ab, bevor er den Webhook benachrichtigt. Diesmal kann er seinem Peer nichts sagen.
 
-      Diesmal kann er seinem Peer nichts sagen. Beobachte, wann die Benachrichtigung ankommt.
+      1. Klick auf **alertmanager-1** und dann auf **Abschießen**.
+      2. Steht die Zeit, klick auf *Weiter*.
+      3. Beobachte, wann die Benachrichtigung ankommt.
   - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
     de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Absturz. alertmanager-2 schickte sie, weil alertmanager-1 es nicht getan hatte.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -135,8 +145,8 @@ texts:
     de: Beide Alertmanager haben den Alarm über app-2. Schieß jetzt alertmanager-1 ab und klick dann auf „Weiter“.
   - en: Both Alertmanagers have the third alert
     de: Beide Alertmanager haben den dritten Alarm
-  - en: alertmanager-1 is still away. Start it first.
-    de: alertmanager-1 ist noch weg. Starte ihn zuerst.
+  - en: alertmanager-1 is still down. Start it first.
+    de: alertmanager-1 läuft noch nicht. Starte ihn zuerst.
   - en: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
     de: alertmanager-1 war nicht bereit, als du app-3 gestoppt hast. Klick auf „Schritt wiederholen“ und starte ihn zuerst.
   - en: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
@@ -144,13 +154,17 @@ texts:
   - en: Pause alertmanager-1
     de: alertmanager-1 anhalten
   - en: |-
-      Click **alertmanager-1**, then **Pause**. Do it before it notifies the webhook.
+      Freeze alertmanager-1 before it notifies the webhook. In production, this happens when a host suspends a virtual machine.
 
-      The same happens when a host freezes a virtual machine. Leave it paused until **alertmanager-2** has notified the webhook.
+      1. Click **alertmanager-1**, then **Pause**. Use the node's button, not the one that pauses time.
+      2. If time is paused, press *Continue*.
+      3. Leave alertmanager-1 frozen, and wait until **alertmanager-2** notifies the webhook.
     de: |-
-      Klick auf **alertmanager-1** und dann auf **Anhalten**, bevor er den Webhook benachrichtigt.
+      Frier alertmanager-1 ein, bevor er den Webhook benachrichtigt. In der Praxis passiert das, wenn ein Host eine virtuelle Maschine anhält.
 
-      Dasselbe passiert, wenn ein Host eine virtuelle Maschine einfriert. Lass ihn angehalten, bis **alertmanager-2** den Webhook benachrichtigt hat.
+      1. Klick auf **alertmanager-1** und dann auf **Anhalten**. Nimm den Knopf des Knotens, nicht den für die Zeit.
+      2. Steht die Zeit, klick auf *Weiter*.
+      3. Lass alertmanager-1 eingefroren und warte, bis **alertmanager-2** den Webhook benachrichtigt.
   - en: alertmanager-2 notifies
     de: alertmanager-2 benachrichtigt
   - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
@@ -165,8 +179,14 @@ texts:
     de: Beide Alertmanager haben den Alarm über app-3. Halte jetzt alertmanager-1 an und klick dann auf „Weiter“.
   - en: Resume alertmanager-1
     de: alertmanager-1 fortsetzen
-  - en: Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
-    de: Klick auf **alertmanager-1** und dann auf **Fortsetzen**. Steht die Zeit, drücke *Weiter*. Beobachte den Webhook.
+  - en: |-
+      1. Click **alertmanager-1**, then **Resume**.
+      2. If time is paused, press *Continue*.
+      3. Watch the webhook.
+    de: |-
+      1. Klick auf **alertmanager-1** und dann auf **Fortsetzen**.
+      2. Steht die Zeit, klick auf *Weiter*.
+      3. Beobachte den Webhook.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     de: alertmanager-2 hat den Webhook benachrichtigt. Setz alertmanager-1 jetzt fort und klick dann auf „Weiter“.
   - en: Where the time went
@@ -219,7 +239,21 @@ texts:
     de: alertmanager-1 schickte ein falsches „resolved“, weil ein Alarm während der langen Pause abgelaufen war. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
   - en: "Duplicates from alertmanager-1: {{count}}. Its wait ran out while it was frozen, so it usually sends before it reads its peer's log entry. If it reads the entry first, it sends nothing."
     de: "Duplikate von alertmanager-1: {{count}}. Seine Wartezeit lief ab, während er eingefroren war. Meist sendet er also, bevor er den Protokolleintrag seines Peers liest. Liest er zuerst den Eintrag, schickt er nichts."
-  - en: "All three happen in practice:\n\n- **Stopped**, for example by an upgrade: one notification, on time.\n- **Crashed**, for example when memory runs out: one notification, {{turn}} late.\n- **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.\n\nThis lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late."
-    de: "Alle drei Fälle kommen in der Praxis vor:\n\n- **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.\n- **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.\n- **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und meist ein Duplikat, sobald er weiterläuft.\n\nDieses Lab verlangsamt die Ausfallerkennung. Standardmäßig bemerkt der Peer einen Absturz nach etwa 6 Sekunden. Nur eine Benachrichtigung, die in dieser Zeit fällig ist, kommt zu spät."
+  - en: |-
+      The peer takes over in all three cases, but a notification can come late or twice:
+
+      - **Stopped**, for example by an upgrade: one notification, on time.
+      - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
+      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
+
+      This lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late.
+    de: |-
+      Der Peer übernimmt in allen drei Fällen, aber eine Benachrichtigung kann spät oder doppelt kommen:
+
+      - **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.
+      - **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.
+      - **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und meist ein Duplikat, sobald er weiterläuft.
+
+      Dieses Lab verlangsamt die Ausfallerkennung. Standardmäßig bemerkt der Peer einen Absturz nach etwa 6 Sekunden. Nur eine Benachrichtigung, die in dieser Zeit fällig ist, kommt zu spät.
   - en: What alertmanager-1 sends
     de: Was alertmanager-1 sendet

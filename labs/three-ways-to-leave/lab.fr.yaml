@@ -80,15 +80,21 @@ texts:
   - en: Stop alertmanager-1
     fr: Arrêter alertmanager-1
   - en: |-
-      Click **alertmanager-1**, then **Stop**. Do it before it notifies the webhook.
+      Stop alertmanager-1 before it notifies the webhook. During a proper stop, it tells its peer that it leaves.
 
-      An Alertmanager that is stopped tells its peer that it leaves. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Stop**.
+      2. If time is paused, press *Continue*.
+      3. Watch who sends the notification, and when.
     fr: |-
-      Cliquez sur **alertmanager-1**, puis sur **Arrêter**, avant qu'il notifie le webhook.
+      Arrêtez alertmanager-1 avant qu'il notifie le webhook. Lors d'un arrêt propre, il prévient son pair qu'il s'en va.
 
-      Un Alertmanager qu'on arrête prévient son pair qu'il s'en va. Observez quand la notification arrive.
-  - en: What the webhook receives
-    fr: Ce que reçoit le webhook
+      1. Cliquez sur **alertmanager-1**, puis sur **Arrêter**.
+      2. Si le temps est en pause, cliquez sur *Continuer*.
+      3. Observez qui envoie la notification, et quand.
+  - en: How many notifications about app-2 arrive
+    fr: Combien de notifications sur app-2 arrivent
+  - en: How many notifications about app-1 arrive
+    fr: Combien de notifications sur app-1 arrivent
   - en: One notification arrived, {{elapsed}} after the stop. alertmanager-2 had the alert, too, and sent it as soon as its {{group_wait}} were over.
     fr: Une notification est arrivée, {{elapsed}} après l'arrêt. alertmanager-2 avait aussi l'alerte, et l'a envoyée dès la fin de ses {{group_wait}}.
   - en: You killed alertmanager-1, and this step needs a proper stop. Press “Try this step again”, then “Stop”.
@@ -101,8 +107,8 @@ texts:
     fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte, et aucun ne l'a encore signalée. Arrêtez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
-  - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card.
-    fr: Cliquez sur **alertmanager-1** dans l'image. **Arrêter**, **Tuer** et **Suspendre** apparaissent à côté de sa carte.
+  - en: Click **alertmanager-1** in the picture to see its actions. Choose **Stop**, not **Kill** or **Pause**.
+    fr: Cliquez sur **alertmanager-1** dans l'image pour voir ses actions. Choisissez **Arrêter**, et non **Tuer** ou **Suspendre**.
   - en: Both Alertmanagers have the second alert
     fr: Les deux Alertmanagers ont la deuxième alerte
   - en: alertmanager-1 is still stopped. Start it first.
@@ -116,13 +122,17 @@ texts:
   - en: Kill alertmanager-1
     fr: Tuer alertmanager-1
   - en: |-
-      Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
+      Kill alertmanager-1 before it notifies the webhook. This time it cannot tell its peer.
 
-      This time it cannot tell its peer. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Kill**.
+      2. If time is paused, press *Continue*.
+      3. Watch when the notification arrives.
     fr: |-
-      Cliquez sur **alertmanager-1**, puis sur **Tuer**. Faites-le avant qu'il ne notifie le webhook.
+      Tuez alertmanager-1 avant qu'il notifie le webhook. Cette fois, il ne peut pas prévenir son pair.
 
-      Cette fois, il ne peut pas prévenir son pair. Observez quand la notification arrive.
+      1. Cliquez sur **alertmanager-1**, puis sur **Tuer**.
+      2. Si le temps est en pause, cliquez sur *Continuer*.
+      3. Observez quand la notification arrive.
   - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
     fr: Une notification est arrivée, {{elapsed}} après le plantage. alertmanager-2 l'a envoyée, car alertmanager-1 ne l'avait pas fait.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -135,8 +145,8 @@ texts:
     fr: Les deux Alertmanagers ont l'alerte sur app-2. Tuez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Both Alertmanagers have the third alert
     fr: Les deux Alertmanagers ont la troisième alerte
-  - en: alertmanager-1 is still away. Start it first.
-    fr: alertmanager-1 est encore absent. Démarrez-le d'abord.
+  - en: alertmanager-1 is still down. Start it first.
+    fr: alertmanager-1 ne tourne toujours pas. Démarrez-le d'abord.
   - en: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
     fr: alertmanager-1 n'était pas prêt quand vous avez arrêté app-3. Cliquez sur « Recommencer cette étape » et démarrez-le d'abord.
   - en: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
@@ -144,13 +154,17 @@ texts:
   - en: Pause alertmanager-1
     fr: Suspendre alertmanager-1
   - en: |-
-      Click **alertmanager-1**, then **Pause**. Do it before it notifies the webhook.
+      Freeze alertmanager-1 before it notifies the webhook. In production, this happens when a host suspends a virtual machine.
 
-      The same happens when a host freezes a virtual machine. Leave it paused until **alertmanager-2** has notified the webhook.
+      1. Click **alertmanager-1**, then **Pause**. Use the node's button, not the one that pauses time.
+      2. If time is paused, press *Continue*.
+      3. Leave alertmanager-1 frozen, and wait until **alertmanager-2** notifies the webhook.
     fr: |-
-      Cliquez sur **alertmanager-1**, puis sur **Suspendre**, avant qu'il notifie le webhook.
+      Figez alertmanager-1 avant qu'il notifie le webhook. En production, cela arrive quand un hôte suspend une machine virtuelle.
 
-      La même chose arrive quand un hôte fige une machine virtuelle. Laissez-le suspendu jusqu'à ce qu'**alertmanager-2** ait notifié le webhook.
+      1. Cliquez sur **alertmanager-1**, puis sur **Suspendre**. Utilisez le bouton du nœud, pas celui qui arrête le temps.
+      2. Si le temps est en pause, cliquez sur *Continuer*.
+      3. Laissez alertmanager-1 figé, et attendez qu'**alertmanager-2** notifie le webhook.
   - en: alertmanager-2 notifies
     fr: alertmanager-2 notifie
   - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
@@ -165,8 +179,14 @@ texts:
     fr: Les deux Alertmanagers ont l'alerte sur app-3. Suspendez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Resume alertmanager-1
     fr: Reprendre alertmanager-1
-  - en: Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
-    fr: Cliquez sur **alertmanager-1**, puis sur **Reprendre**. Si le temps est en pause, cliquez sur *Continuer*. Observez le webhook.
+  - en: |-
+      1. Click **alertmanager-1**, then **Resume**.
+      2. If time is paused, press *Continue*.
+      3. Watch the webhook.
+    fr: |-
+      1. Cliquez sur **alertmanager-1**, puis sur **Reprendre**.
+      2. Si le temps est en pause, cliquez sur *Continuer*.
+      3. Observez le webhook.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     fr: alertmanager-2 a notifié le webhook. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Where the time went
@@ -219,7 +239,21 @@ texts:
     fr: alertmanager-1 a envoyé un faux « resolved », car une alerte avait expiré pendant la longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
   - en: "Duplicates from alertmanager-1: {{count}}. Its wait ran out while it was frozen, so it usually sends before it reads its peer's log entry. If it reads the entry first, it sends nothing."
     fr: "Doublons d'alertmanager-1 : {{count}}. Son attente a expiré pendant qu'il était figé. Il envoie donc en général avant de lire l'entrée de journal de son pair. S'il lit d'abord l'entrée, il n'envoie rien."
-  - en: "All three happen in practice:\n\n- **Stopped**, for example by an upgrade: one notification, on time.\n- **Crashed**, for example when memory runs out: one notification, {{turn}} late.\n- **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.\n\nThis lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late."
-    fr: "Les trois cas existent en pratique :\n\n- **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.\n- **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.\n- **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et le plus souvent un doublon quand il reprend.\n\nCe lab ralentit la détection des pannes. Par défaut, le pair remarque un plantage après environ 6 secondes. Seule une notification due pendant ce temps arrive en retard."
+  - en: |-
+      The peer takes over in all three cases, but a notification can come late or twice:
+
+      - **Stopped**, for example by an upgrade: one notification, on time.
+      - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
+      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
+
+      This lab slows down failure detection. By default, the peer notices a crash after about 6 seconds. Only a notification that is due in that time comes late.
+    fr: |-
+      Le pair prend le relais dans les trois cas, mais une notification peut arriver en retard ou en double :
+
+      - **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.
+      - **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.
+      - **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et le plus souvent un doublon quand il reprend.
+
+      Ce lab ralentit la détection des pannes. Par défaut, le pair remarque un plantage après environ 6 secondes. Seule une notification due pendant ce temps arrive en retard.
   - en: What alertmanager-1 sends
     fr: Ce qu'envoie alertmanager-1

@@ -162,9 +162,11 @@ steps:
   - id: stop
     title: Stop alertmanager-1
     text: |-
-      Click **alertmanager-1**, then **Stop**. Do it before it notifies the webhook.
+      Stop alertmanager-1 before it notifies the webhook. During a proper stop, it tells its peer that it leaves.
 
-      An Alertmanager that is stopped tells its peer that it leaves. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Stop**.
+      2. If time is paused, press *Continue*.
+      3. Watch who sends the notification, and when.
     kind: do
     production: systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopping, at: alertmanager-1, node_kind: alertmanager} # a kill is none
@@ -173,7 +175,7 @@ steps:
       - run_until: {check: s1}
     checks:
       - id: s1
-        title: What the webhook receives
+        title: How many notifications about app-1 arrive
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [0s, 30s], classroom: [0s, 8s]}}
@@ -195,7 +197,7 @@ steps:
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
         say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     hints:
-      - {after: 30s, say: "Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** appear beside its card."}
+      - {after: 30s, say: "Click **alertmanager-1** in the picture to see its actions. Choose **Stop**, not **Kill** or **Pause**."}
 
   - id: break-2
     title: Prepare the crash
@@ -230,9 +232,11 @@ steps:
   - id: crash
     title: Kill alertmanager-1
     text: |-
-      Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
+      Kill alertmanager-1 before it notifies the webhook. This time it cannot tell its peer.
 
-      This time it cannot tell its peer. Watch when the notification arrives.
+      1. Click **alertmanager-1**, then **Kill**.
+      2. If time is paused, press *Continue*.
+      3. Watch when the notification arrives.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.killed, at: alertmanager-1, node_kind: alertmanager}
@@ -241,7 +245,7 @@ steps:
       - run_until: {check: k2}
     checks:
       - id: k2
-        title: What the webhook receives
+        title: How many notifications about app-2 arrive
         points: 22
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [15s, 45s], classroom: [3s, 11s]}}
@@ -286,7 +290,7 @@ steps:
         pass: Both Alertmanagers had the alert {{elapsed}} after the stop.
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: app-3, state: running}}]}
-            say: alertmanager-1 is still away. Start it first.
+            say: alertmanager-1 is still down. Start it first.
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-3:8080"}}}]}
             say: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
           - say: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
@@ -294,9 +298,11 @@ steps:
   - id: sleep
     title: Pause alertmanager-1
     text: |-
-      Click **alertmanager-1**, then **Pause**. Do it before it notifies the webhook.
+      Freeze alertmanager-1 before it notifies the webhook. In production, this happens when a host suspends a virtual machine.
 
-      The same happens when a host freezes a virtual machine. Leave it paused until **alertmanager-2** has notified the webhook.
+      1. Click **alertmanager-1**, then **Pause**. Use the node's button, not the one that pauses time.
+      2. If time is paused, press *Continue*.
+      3. Leave alertmanager-1 frozen, and wait until **alertmanager-2** notifies the webhook.
     kind: do
     production: systemctl kill -s STOP prometheus-alertmanager
     anchor: {kind: node.paused, at: alertmanager-1, node_kind: alertmanager}
@@ -330,7 +336,9 @@ steps:
   - id: wake
     title: Resume alertmanager-1
     text: |-
-      Click **alertmanager-1**, then **Resume**. If time is paused, press *Continue*. Watch the webhook.
+      1. Click **alertmanager-1**, then **Resume**.
+      2. If time is paused, press *Continue*.
+      3. Watch the webhook.
     kind: do
     production: systemctl kill -s CONT prometheus-alertmanager
     anchor: {kind: node.resumed, at: alertmanager-1, node_kind: alertmanager}
@@ -401,7 +409,7 @@ steps:
 
 finish:
   text: |-
-    All three happen in practice:
+    The peer takes over in all three cases, but a notification can come late or twice:
 
     - **Stopped**, for example by an upgrade: one notification, on time.
     - **Crashed**, for example when memory runs out: one notification, {{turn}} late.

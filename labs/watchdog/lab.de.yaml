@@ -64,11 +64,11 @@ texts:
   - en: Then a whole day can pass without any alerts before somebody notices.
     de: Dann kann ein ganzer Tag ohne Alarme vergehen, bevor es jemand merkt.
   - en: |-
-      No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
+      If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
       Expect a delay. By default the resend delay is one minute, so the heartbeat continues for up to four minutes after all Prometheus servers have failed.
     de: |-
-      Keine Benachrichtigung kann zweierlei heißen: Alles funktioniert, oder niemand ist mehr da, der dich benachrichtigt. Eine Regel, eine Route und ein Dienst von außen sagen dir, was davon stimmt.
+      Kommt keine Benachrichtigung, dann funktioniert entweder alles, oder niemand ist mehr da, der dich benachrichtigt. Eine Regel, eine Route und ein Dienst von außen sagen dir, was davon stimmt.
 
       Rechne mit einer Verzögerung. Das Resend-Delay ist normalerweise eine Minute. Darum geht der Heartbeat noch bis zu vier Minuten weiter, nachdem alle Prometheus-Server ausgefallen sind.
   - en: One Prometheus is still stopped. Start it, too.
@@ -84,11 +84,15 @@ texts:
   - en: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      Read on the phone how far apart the heartbeats are. Then click an Alertmanager, open *Configuration*, and find that time.
+      1. Read on the phone how far apart the heartbeats are.
+      2. Click an Alertmanager and open *Configuration*.
+      3. Find that time in the file.
     de: |-
       Wenn dein Monitoring ausfällt, kann es dir das nicht sagen. Darum schickt es einen *Heartbeat*, solange es läuft: Der Alarm `Watchdog` feuert immer und wird immer wieder gemeldet.
 
-      Lies am Telefon ab, wie weit die Heartbeats auseinanderliegen. Klick dann auf einen Alertmanager, öffne *Konfiguration* und such diese Zeit.
+      1. Lies am Telefon ab, wie weit die Heartbeats auseinanderliegen.
+      2. Klick auf einen Alertmanager und öffne *Konfiguration*.
+      3. Such diese Zeit in der Datei.
   - en: The setting
     de: Die Einstellung
   - en: Which setting equals the time between two heartbeats?

@@ -64,11 +64,11 @@ texts:
   - en: Then a whole day can pass without any alerts before somebody notices.
     fr: Une journée entière peut alors passer sans alertes avant que quelqu'un le remarque.
   - en: |-
-      No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
+      If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
       Expect a delay. By default the resend delay is one minute, so the heartbeat continues for up to four minutes after all Prometheus servers have failed.
     fr: |-
-      L'absence de notification peut vouloir dire deux choses : tout fonctionne, ou plus personne ne peut vous notifier. Une règle, une route et un service extérieur vous disent laquelle est vraie.
+      Si aucune notification n'arrive, soit tout fonctionne, soit plus personne ne peut vous notifier. Une règle, une route et un service extérieur vous disent ce qu'il en est.
 
       Attendez-vous à un délai. Par défaut, le délai de renvoi est d'une minute. Le signal de vie continue donc jusqu'à quatre minutes après la panne de tous les serveurs Prometheus.
   - en: One Prometheus is still stopped. Start it, too.
@@ -84,11 +84,15 @@ texts:
   - en: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      Read on the phone how far apart the heartbeats are. Then click an Alertmanager, open *Configuration*, and find that time.
+      1. Read on the phone how far apart the heartbeats are.
+      2. Click an Alertmanager and open *Configuration*.
+      3. Find that time in the file.
     fr: |-
       Si votre supervision tombe en panne, elle ne peut pas vous le dire. Elle envoie donc un *signal de vie* tant qu'elle marche : l'alerte `Watchdog` est toujours active, et signalée sans cesse.
 
-      Lisez sur le téléphone l'écart entre les signaux. Cliquez ensuite sur un Alertmanager, ouvrez *Configuration* et cherchez cette durée.
+      1. Lisez sur le téléphone l'écart entre les signaux.
+      2. Cliquez sur un Alertmanager et ouvrez *Configuration*.
+      3. Cherchez cette durée dans le fichier.
   - en: The setting
     fr: Le réglage
   - en: Which setting equals the time between two heartbeats?

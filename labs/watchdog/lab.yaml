@@ -79,7 +79,9 @@ steps:
     text: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      Read on the phone how far apart the heartbeats are. Then click an Alertmanager, open *Configuration*, and find that time.
+      1. Read on the phone how far apart the heartbeats are.
+      2. Click an Alertmanager and open *Configuration*.
+      3. Find that time in the file.
     kind: observe
     solve:
       - answer: {id: rhythm, value: interval}
@@ -345,7 +347,7 @@ steps:
 
 finish:
   text: |-
-    No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
+    If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
     Expect a delay. By default the resend delay is one minute, so the heartbeat continues for up to four minutes after all Prometheus servers have failed.
 grading: {pass: 70}
