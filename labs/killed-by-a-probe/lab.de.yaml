@@ -16,21 +16,21 @@ texts:
   - en: Predict
     de: Vorhersagen
   - en: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. It runs two Prometheus pods, and tests them with probes: requests that it repeats every few seconds. Its page *Configuration* has the manifest.
+      **kubernetes** is the control plane, here a small model of the real one. Its *Configuration* has the manifest for two Prometheus pods. Kubernetes tests them with probes: requests that it repeats every few seconds.
 
-      After each start, Prometheus replays its write-ahead log to get its recent samples back. These logs have grown large.
+      After each start, Prometheus replays its write-ahead log (WAL) to get its recent samples back. This is the WAL replay. Both pods have a large WAL.
     de: |-
-      Der Knoten **kubernetes** ist ein kleines Modell von Kubernetes, nicht das echte. Es betreibt zwei Prometheus-Pods und prüft sie mit Probes: Anfragen, die es alle paar Sekunden wiederholt. Auf seiner Seite *Konfiguration* steht das Manifest.
+      **kubernetes** ist die Control Plane, hier ein kleines Modell der echten. Ihre *Konfiguration* enthält das Manifest für zwei Prometheus-Pods. Kubernetes prüft sie mit Probes: Anfragen, die es alle paar Sekunden wiederholt.
 
-      Nach jedem Start liest Prometheus sein Write-Ahead-Log ein, um seine jüngsten Samples zurückzubekommen. Diese Logs sind groß geworden.
+      Nach jedem Start liest Prometheus sein Write-Ahead-Log (WAL) ein, um seine jüngsten Samples zurückzubekommen. Das ist das WAL-Replay. Beide Pods haben ein großes WAL.
   - en: Your prediction
     de: Deine Vorhersage
   - en: prometheus-1 crashes once. What happens next?
     de: prometheus-1 stürzt einmal ab. Was passiert dann?
-  - en: It is started once, and works again after the replay
-    de: Er wird einmal gestartet und arbeitet nach dem Einlesen wieder
-  - en: It moves to the other machine
-    de: Er zieht auf die andere Maschine um
+  - en: It is started once, and works again after the WAL replay
+    de: Er wird einmal gestartet und arbeitet nach dem WAL-Replay wieder
+  - en: It moves to the other node
+    de: Er zieht auf den anderen Knoten um
   - en: It is started again and again, and never gets ready
     de: Er wird immer wieder gestartet und wird nie bereit
   - en: Saved. Now try it.
@@ -39,10 +39,10 @@ texts:
     de: Einen Prometheus abstürzen lassen
   - en: Right-click **prometheus-1** and choose *Kill*. Then leave it alone, and watch its card for 10 seconds.
     de: Klicke mit der rechten Maustaste auf **prometheus-1** und wähle *Abschießen*. Lass ihn dann in Ruhe und beobachte 10 Sekunden lang seine Karte.
-  - en: What Kubernetes does with prometheus-1
-    de: Was Kubernetes mit prometheus-1 macht
-  - en: Kubernetes started it, and stopped it before the replay was over. Each further start ends the same way. This is a crash loop.
-    de: Kubernetes hat ihn gestartet und gestoppt, bevor das Einlesen fertig war. Jeder weitere Start endet genauso. Das ist eine Absturzschleife.
+  - en: Kubernetes reacts to the crash
+    de: Kubernetes reagiert auf den Absturz
+  - en: Kubernetes started it, and stopped it before the WAL replay was over. Each further start ends the same way. This is a crash loop.
+    de: Kubernetes hat ihn gestartet und gestoppt, bevor das WAL-Replay fertig war. Jeder weitere Start endet genauso. Das ist eine Absturzschleife.
   - en: You have changed the manifest already. This step needs the original one, so press “Try this step again”.
     de: Du hast das Manifest schon geändert. Dieser Schritt braucht das ursprüngliche, drücke also „Schritt wiederholen“.
   - en: prometheus-1 has started again. Keep watching its card.
@@ -55,12 +55,12 @@ texts:
       Collect the evidence from two places:
 
       - The *Log* of **kubernetes** has each decision and its reason.
-      - The *Log* of **prometheus-1** shows how far the replay gets, and how fast.
+      - The *Log* of **prometheus-1** shows how far the WAL replay gets, and how fast.
     de: |-
       Sammle die Belege an zwei Stellen:
 
       - Im *Log* von **kubernetes** steht jede Entscheidung mit ihrem Grund.
-      - Das *Log* von **prometheus-1** zeigt, wie weit das Einlesen kommt und wie schnell.
+      - Das *Log* von **prometheus-1** zeigt, wie weit das WAL-Replay kommt und wie schnell.
   - en: The reason for the stop
     de: Der Grund für den Stopp
   - en: Why does Kubernetes stop the container?
@@ -75,12 +75,12 @@ texts:
     de: Die schlägt auch fehl, aber sie stoppt nie einen Container. Sie hält nur den Verkehr eines Service fern.
   - en: That time begins when Kubernetes has decided to stop the container. Look for the decision in its log.
     de: Diese Zeit beginnt, wenn Kubernetes entschieden hat, den Container zu stoppen. Suche die Entscheidung in seinem Log.
-  - en: Right. It asks /-/ready, which answers 503 during the replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
-    de: Richtig. Sie fragt /-/ready, das während des Einlesens mit 503 antwortet. Nach 3 Fehlschlägen im Abstand von 3 Sekunden gibt Kubernetes auf.
-  - en: The length of the replay
-    de: Die Dauer des Einlesens
-  - en: How long would the whole replay take?
-    de: Wie lange würde das ganze Einlesen dauern?
+  - en: Right. It asks /-/ready, which answers 503 during the WAL replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
+    de: Richtig. Sie fragt /-/ready, das während des WAL-Replays mit 503 antwortet. Nach 3 Fehlschlägen im Abstand von 3 Sekunden gibt Kubernetes auf.
+  - en: The length of the WAL replay
+    de: Die Dauer des WAL-Replays
+  - en: How long would the whole WAL replay take?
+    de: Wie lange würde das ganze WAL-Replay dauern?
   - en: About 9 seconds
     de: Etwa 9 Sekunden
   - en: About 12 seconds
@@ -103,30 +103,30 @@ texts:
     de: Ihn fertig werden lassen
   - en: Both pods run with your probes
     de: Beide Pods laufen mit deinen Probes
-  - en: Both replays have finished, and both pods are ready.
-    de: Beide haben ihr Log eingelesen, und beide Pods sind bereit.
+  - en: Both pods have finished their WAL replay and are ready.
+    de: Beide Pods haben ihr WAL-Replay beendet und sind bereit.
   - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
     de: Kubernetes hat deine Änderungen nicht angewendet. Behebe etwaige Fehler und drücke „Anwenden“.
   - en: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
     de: Behalte eine livenessProbe mit httpGet. Ohne sie bemerkt Kubernetes keinen Prometheus, der hängt.
-  - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its replay, and an update takes both at once.
-    de: Lass die readinessProbe auf /-/ready. Sonst gilt ein Pod schon beim Einlesen als bereit, und ein Update nimmt beide zugleich.
+  - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its WAL replay, and an update takes both at once.
+    de: Lass die readinessProbe auf /-/ready. Sonst gilt ein Pod schon beim WAL-Replay als bereit, und ein Update nimmt beide zugleich.
   - en: Kubernetes is replacing the pods. If one stays unready, the log of kubernetes says why.
     de: Kubernetes ersetzt die Pods. Wenn einer nicht bereit wird, steht der Grund im Log von kubernetes.
   - en: Kubernetes has stopped a new pod, too. The log of kubernetes names the probe that failed, and why.
     de: Kubernetes hat auch einen neuen Pod gestoppt. Das Log von kubernetes nennt die fehlgeschlagene Probe und den Grund.
   - en: Kubernetes still has the old probes.
     de: Kubernetes hat noch die alten Probes.
-  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay.
-    de: Eine Probe gibt nach `periodSeconds` mal `failureThreshold` auf. Lass eine `startupProbe` über eine Minute warten, oder lass die `livenessProbe` etwas fragen, das beim Einlesen antwortet.
+  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the WAL replay.
+    de: Eine Probe gibt nach `periodSeconds` mal `failureThreshold` auf. Lass eine `startupProbe` über eine Minute warten, oder lass die `livenessProbe` etwas fragen, das beim WAL-Replay antwortet.
   - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
     de: Ersetze in der `livenessProbe` den Pfad `/-/ready` durch `/-/healthy`. Drücke dann *Anwenden*.
   - en: Test it with a hang
     de: Mit einem Hänger testen
   - en: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
     de: Sieh nun deinen Probes bei der Arbeit zu. Klicke mit der rechten Maustaste auf **prometheus-0** und wähle *Anhalten*, als hätte er einen Deadlock. Setze ihn nicht fort. Kubernetes hat 40 Sekunden, um ihn zu beenden.
-  - en: What Kubernetes does with prometheus-0
-    de: Was Kubernetes mit prometheus-0 macht
+  - en: Kubernetes ends the hanging container
+    de: Kubernetes beendet den hängenden Container
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
     de: Deine Probe hat das Hängen bemerkt. Das eingefrorene Programm hat SIGTERM ignoriert, also hat Kubernetes es nach der Frist abgeschossen.
   - en: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
@@ -139,59 +139,73 @@ texts:
     de: Mit dem Operator
   - en: prometheus-operator writes the probes for you. Its `livenessProbe` asks `/-/healthy`. Its `startupProbe` asks `/-/ready` and waits 15 minutes.
     de: prometheus-operator schreibt die Probes für dich. Seine `livenessProbe` fragt `/-/healthy`. Seine `startupProbe` fragt `/-/ready` und wartet 15 Minuten.
-  - en: A very large log
-    de: Ein sehr großes Log
-  - en: One day the replay takes 20 minutes. What happens?
-    de: Eines Tages dauert das Einlesen 20 Minuten. Was passiert?
+  - en: A very large WAL
+    de: Ein sehr großes WAL
+  - en: One day the WAL replay takes 20 minutes. What happens?
+    de: Eines Tages dauert das WAL-Replay 20 Minuten. Was passiert?
   - en: The startupProbe causes the same crash loop
     de: Die startupProbe verursacht dieselbe Absturzschleife
   - en: Nothing bad, because /-/healthy answers
     de: Nichts Schlimmes, denn /-/healthy antwortet
-  - en: The second start is faster, because it continues the replay
-    de: Der zweite Start ist schneller, weil er das Einlesen fortsetzt
+  - en: The second start is faster, because it continues the WAL replay
+    de: Der zweite Start ist schneller, weil er das WAL-Replay fortsetzt
   - en: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.
     de: Die livenessProbe läuft gar nicht, bevor die startupProbe bestanden ist. Und eine fehlgeschlagene startupProbe startet den Container neu.
   - en: You saw in the log of prometheus-1 where each start begins.
     de: Im Log von prometheus-1 hast du gesehen, wo jeder Start beginnt.
-  - en: Right. Raise maximumStartupDurationSeconds before the log grows that large.
-    de: Richtig. Erhöhe maximumStartupDurationSeconds, bevor das Log so groß wird.
+  - en: Right. Raise maximumStartupDurationSeconds before the WAL grows that large.
+    de: Richtig. Erhöhe maximumStartupDurationSeconds, bevor das WAL so groß wird.
   - en: |-
-      - A failed `livenessProbe` or `startupProbe` restarts the container, and the replay begins again.
+      - A failed `livenessProbe` or `startupProbe` restarts the container, and the WAL replay begins again.
       - Let the `livenessProbe` ask `/-/healthy`, and the `readinessProbe` ask `/-/ready`.
-      - The second replica is little help: its log is as large, so its next restart ends the same way.
+      - The second replica is little help: its WAL is as large, so its next restart ends the same way.
 
       In a real cluster, `kubectl describe pod` shows these decisions. `halab check` finds such probes in your manifests.
     de: |-
-      - Eine fehlgeschlagene `livenessProbe` oder `startupProbe` startet den Container neu, und das Einlesen beginnt von vorn.
+      - Eine fehlgeschlagene `livenessProbe` oder `startupProbe` startet den Container neu, und das WAL-Replay beginnt von vorn.
       - Lass die `livenessProbe` nach `/-/healthy` fragen und die `readinessProbe` nach `/-/ready`.
-      - Das zweite Replikat hilft wenig: Sein Log ist genauso groß, sein nächster Neustart endet also genauso.
+      - Das zweite Replikat hilft wenig: Sein WAL ist genauso groß, sein nächster Neustart endet also genauso.
 
       In einem echten Cluster zeigt `kubectl describe pod` diese Entscheidungen. `halab check` findet solche Probes in deinen Manifesten.
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     de: Das war prometheus-0. Drücke „Schritt wiederholen“ und schieße prometheus-1 ab.
   - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
+      Your goal: the WAL replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Apply*. Replacing both pods takes about a minute.
+      1. Open *Configuration* of **kubernetes**.
+      2. Change the probes.
+      3. Press *Apply*. Replacing both pods takes about a minute.
     de: |-
-      Öffne die *Konfiguration* von **kubernetes** und ändere die Probes so, dass das Einlesen fertig wird, auch wenn es eine Minute dauert. Kubernetes muss einen hängenden Prometheus weiterhin binnen 40 Sekunden beenden.
+      Dein Ziel: Das WAL-Replay wird fertig, auch wenn es eine Minute dauert. Kubernetes muss einen hängenden Prometheus weiterhin binnen 40 Sekunden beenden.
 
-      Prometheus beantwortet `/-/ready` erst nach dem Einlesen, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
+      Prometheus beantwortet `/-/ready` erst nach dem Replay, `/-/healthy` aber vom Start an. Ein Container kann auch eine `startupProbe` haben, geschrieben wie die anderen. Die anderen Probes warten, bis sie bestanden ist.
 
-      Drücke *Anwenden*. Beide Pods zu ersetzen dauert etwa eine Minute.
+      1. Öffne die *Konfiguration* von **kubernetes**.
+      2. Ändere die Probes.
+      3. Drücke *Anwenden*. Beide Pods zu ersetzen dauert etwa eine Minute.
   - en: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
     de: prometheus-0 hängt noch. Kubernetes wartet periodSeconds mal failureThreshold, plus die Frist. Ist das mehr als 40 Sekunden, setze den Pod fort und verkürze die livenessProbe. Halte ihn wieder an, wenn beide Pods bereit sind.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
-  - en: A crash when the replay takes a minute
-    de: Ein Absturz, wenn das Einlesen eine Minute dauert
-  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container.
-    de: Der Pod war nach 2 Minuten nicht bereit. Eine Probe auf /-/ready muss das Einlesen abwarten oder darf den Container nicht neu starten.
+  - en: A crash when the WAL replay takes a minute
+    de: Ein Absturz, wenn das WAL-Replay eine Minute dauert
+  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the WAL replay, or must not restart the container.
+    de: Der Pod war nach 2 Minuten nicht bereit. Eine Probe auf /-/ready muss das WAL-Replay abwarten oder darf den Container nicht neu starten.
   - en: A Prometheus hangs
     de: Ein Prometheus hängt
   - en: Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late.
     de: Kubernetes hat das Hängen nicht binnen 40 Sekunden beendet. Die livenessProbe ist zu geduldig oder beginnt zu spät.
-  - en: Your probes waited for the longer replay, and noticed the hang.
-    de: Deine Probes haben das längere Einlesen abgewartet und das Hängen bemerkt.
+  - en: Your probes waited for the longer WAL replay, and noticed the hang.
+    de: Deine Probes haben das längere WAL-Replay abgewartet und das Hängen bemerkt.
+  - en: A single crash can turn into a crash loop.
+    de: Aus einem einzigen Absturz kann eine Absturzschleife werden.
+  - en: If the liveness probe gives up during the WAL replay, Prometheus never gets ready.
+    de: Gibt die Liveness-Probe während des WAL-Replays auf, wird Prometheus nie bereit.
+  - en: Good probes allow a slow start and still catch a hang.
+    de: Gute Probes erlauben einen langsamen Start und erkennen trotzdem ein Hängen.
+  - en: The job of a liveness probe is to restart a container that hangs.
+    de: Eine Liveness-Probe ist dazu da, einen hängenden Container neu zu starten.
+  - en: A startup probe has a limit, too. It must outlast the WAL replay.
+    de: Auch eine Startup-Probe hat eine Frist. Sie muss länger sein als das WAL-Replay.

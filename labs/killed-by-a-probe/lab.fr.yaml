@@ -16,21 +16,21 @@ texts:
   - en: Predict
     fr: Prédire
   - en: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. It runs two Prometheus pods, and tests them with probes: requests that it repeats every few seconds. Its page *Configuration* has the manifest.
+      **kubernetes** is the control plane, here a small model of the real one. Its *Configuration* has the manifest for two Prometheus pods. Kubernetes tests them with probes: requests that it repeats every few seconds.
 
-      After each start, Prometheus replays its write-ahead log to get its recent samples back. These logs have grown large.
+      After each start, Prometheus replays its write-ahead log (WAL) to get its recent samples back. This is the WAL replay. Both pods have a large WAL.
     fr: |-
-      Le nœud **kubernetes** est un petit modèle de Kubernetes, pas le vrai. Il fait tourner deux pods Prometheus et les teste avec des sondes : des requêtes répétées toutes les quelques secondes. Sa page *Configuration* contient le manifeste.
+      **kubernetes** est le plan de contrôle, ici un petit modèle du vrai. Sa *Configuration* contient le manifeste de deux pods Prometheus. Kubernetes les teste avec des sondes : des requêtes répétées à quelques secondes d'intervalle.
 
-      Après chaque démarrage, Prometheus relit son journal d'écriture (WAL) pour retrouver ses échantillons récents. Ces journaux sont devenus gros.
+      Après chaque démarrage, Prometheus relit son journal d'écriture (WAL) pour retrouver ses échantillons récents. C'est la relecture du WAL. Les deux pods ont un gros WAL.
   - en: Your prediction
     fr: Votre prédiction
   - en: prometheus-1 crashes once. What happens next?
     fr: prometheus-1 plante une fois. Que se passe-t-il ensuite ?
-  - en: It is started once, and works again after the replay
-    fr: Il est démarré une fois et fonctionne de nouveau après la relecture
-  - en: It moves to the other machine
-    fr: Il passe sur l'autre machine
+  - en: It is started once, and works again after the WAL replay
+    fr: Il est démarré une fois et fonctionne de nouveau après la relecture du WAL
+  - en: It moves to the other node
+    fr: Il passe sur l'autre nœud
   - en: It is started again and again, and never gets ready
     fr: Il est démarré encore et encore, sans jamais être prêt
   - en: Saved. Now try it.
@@ -39,10 +39,10 @@ texts:
     fr: Faire planter un Prometheus
   - en: Right-click **prometheus-1** and choose *Kill*. Then leave it alone, and watch its card for 10 seconds.
     fr: Faites un clic droit sur **prometheus-1** et choisissez *Tuer*. Puis n'y touchez plus et observez sa carte pendant 10 secondes.
-  - en: What Kubernetes does with prometheus-1
-    fr: Ce que Kubernetes fait de prometheus-1
-  - en: Kubernetes started it, and stopped it before the replay was over. Each further start ends the same way. This is a crash loop.
-    fr: Kubernetes l'a démarré, puis arrêté avant la fin de la relecture. Chaque démarrage suivant finit de même. C'est une boucle de plantages.
+  - en: Kubernetes reacts to the crash
+    fr: Kubernetes réagit au plantage
+  - en: Kubernetes started it, and stopped it before the WAL replay was over. Each further start ends the same way. This is a crash loop.
+    fr: Kubernetes l'a démarré, puis arrêté avant la fin de la relecture du WAL. Chaque démarrage suivant finit de même. C'est une boucle de plantages.
   - en: You have changed the manifest already. This step needs the original one, so press “Try this step again”.
     fr: 'Vous avez déjà modifié le manifeste. Cette étape a besoin de l''original : cliquez sur « Recommencer cette étape ».'
   - en: prometheus-1 has started again. Keep watching its card.
@@ -55,12 +55,12 @@ texts:
       Collect the evidence from two places:
 
       - The *Log* of **kubernetes** has each decision and its reason.
-      - The *Log* of **prometheus-1** shows how far the replay gets, and how fast.
+      - The *Log* of **prometheus-1** shows how far the WAL replay gets, and how fast.
     fr: |-
       Rassemblez les indices à deux endroits :
 
       - Le *Journal* de **kubernetes** donne chaque décision et sa raison.
-      - Le *Journal* de **prometheus-1** montre jusqu'où va la relecture, et à quelle vitesse.
+      - Le *Journal* de **prometheus-1** montre jusqu'où va la relecture du WAL, et à quelle vitesse.
   - en: The reason for the stop
     fr: La raison de l'arrêt
   - en: Why does Kubernetes stop the container?
@@ -75,12 +75,12 @@ texts:
     fr: Elle échoue aussi, mais elle n'arrête jamais un conteneur. Elle ne fait qu'écarter le trafic d'un Service.
   - en: That time begins when Kubernetes has decided to stop the container. Look for the decision in its log.
     fr: Ce délai commence quand Kubernetes a décidé d'arrêter le conteneur. Cherchez la décision dans son journal.
-  - en: Right. It asks /-/ready, which answers 503 during the replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
-    fr: Exact. Elle interroge /-/ready, qui répond 503 pendant la relecture. Après 3 échecs espacés de 3 secondes, Kubernetes abandonne.
-  - en: The length of the replay
-    fr: La durée de la relecture
-  - en: How long would the whole replay take?
-    fr: Combien de temps prendrait la relecture complète ?
+  - en: Right. It asks /-/ready, which answers 503 during the WAL replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
+    fr: Exact. Elle interroge /-/ready, qui répond 503 pendant la relecture du WAL. Après 3 échecs espacés de 3 secondes, Kubernetes abandonne.
+  - en: The length of the WAL replay
+    fr: La durée de la relecture du WAL
+  - en: How long would the whole WAL replay take?
+    fr: Combien de temps prendrait la relecture complète du WAL ?
   - en: About 9 seconds
     fr: Environ 9 secondes
   - en: About 12 seconds
@@ -103,30 +103,30 @@ texts:
     fr: Le laisser finir
   - en: Both pods run with your probes
     fr: Les deux pods tournent avec vos sondes
-  - en: Both replays have finished, and both pods are ready.
-    fr: Les deux relectures sont finies, et les deux pods sont prêts.
+  - en: Both pods have finished their WAL replay and are ready.
+    fr: Les deux pods ont fini la relecture du WAL et sont prêts.
   - en: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
     fr: Kubernetes n'a pas appliqué vos modifications. Corrigez les erreurs éventuelles et cliquez sur « Appliquer ».
   - en: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
     fr: Gardez une livenessProbe avec httpGet. Sans elle, Kubernetes ne remarque pas un Prometheus bloqué.
-  - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its replay, and an update takes both at once.
-    fr: Gardez la readinessProbe sur /-/ready. Sinon, un pod passe pour prêt pendant sa relecture, et une mise à jour retire les deux.
+  - en: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its WAL replay, and an update takes both at once.
+    fr: Gardez la readinessProbe sur /-/ready. Sinon, un pod passe pour prêt pendant sa relecture du WAL, et une mise à jour retire les deux.
   - en: Kubernetes is replacing the pods. If one stays unready, the log of kubernetes says why.
     fr: Kubernetes remplace les pods. Si l'un d'eux ne devient pas prêt, le journal de kubernetes dit pourquoi.
   - en: Kubernetes has stopped a new pod, too. The log of kubernetes names the probe that failed, and why.
     fr: Kubernetes a aussi arrêté un nouveau pod. Le journal de kubernetes nomme la sonde qui a échoué, et dit pourquoi.
   - en: Kubernetes still has the old probes.
     fr: Kubernetes a encore les anciennes sondes.
-  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay.
-    fr: Une sonde abandonne après `periodSeconds` fois `failureThreshold`. Laissez une `startupProbe` attendre plus d'une minute, ou donnez à la `livenessProbe` un chemin qui répond pendant la relecture.
+  - en: A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the WAL replay.
+    fr: Une sonde abandonne après `periodSeconds` fois `failureThreshold`. Laissez une `startupProbe` attendre plus d'une minute, ou donnez à la `livenessProbe` un chemin qui répond pendant la relecture du WAL.
   - en: In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*.
     fr: Dans la `livenessProbe`, remplacez `/-/ready` par `/-/healthy`. Cliquez ensuite sur *Appliquer*.
   - en: Test it with a hang
     fr: Tester avec un blocage
   - en: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
     fr: Regardez maintenant vos sondes à l'œuvre. Faites un clic droit sur **prometheus-0** et choisissez *Suspendre*, comme s'il était bloqué. Ne le relancez pas. Kubernetes a 40 secondes pour l'arrêter.
-  - en: What Kubernetes does with prometheus-0
-    fr: Ce que Kubernetes fait de prometheus-0
+  - en: Kubernetes ends the hanging container
+    fr: Kubernetes arrête le conteneur bloqué
   - en: Your probe noticed the hang. The frozen program ignored SIGTERM, so Kubernetes killed it after the grace period.
     fr: Votre sonde a remarqué le blocage. Le programme figé a ignoré SIGTERM, Kubernetes l'a donc tué après le délai de grâce.
   - en: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
@@ -139,59 +139,73 @@ texts:
     fr: Avec l'opérateur
   - en: prometheus-operator writes the probes for you. Its `livenessProbe` asks `/-/healthy`. Its `startupProbe` asks `/-/ready` and waits 15 minutes.
     fr: prometheus-operator écrit les sondes pour vous. Sa `livenessProbe` interroge `/-/healthy`. Sa `startupProbe` interroge `/-/ready` et attend 15 minutes.
-  - en: A very large log
-    fr: Un très gros journal
-  - en: One day the replay takes 20 minutes. What happens?
-    fr: Un jour, la relecture prend 20 minutes. Que se passe-t-il ?
+  - en: A very large WAL
+    fr: Un très gros WAL
+  - en: One day the WAL replay takes 20 minutes. What happens?
+    fr: Un jour, la relecture du WAL prend 20 minutes. Que se passe-t-il ?
   - en: The startupProbe causes the same crash loop
     fr: La startupProbe provoque la même boucle de plantages
   - en: Nothing bad, because /-/healthy answers
     fr: Rien de grave, car /-/healthy répond
-  - en: The second start is faster, because it continues the replay
-    fr: Le deuxième démarrage est plus rapide, car il poursuit la relecture
+  - en: The second start is faster, because it continues the WAL replay
+    fr: Le deuxième démarrage est plus rapide, car il poursuit la relecture du WAL
   - en: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.
     fr: La livenessProbe ne tourne même pas avant que la startupProbe ait réussi. Et une startupProbe qui échoue redémarre le conteneur.
   - en: You saw in the log of prometheus-1 where each start begins.
     fr: Vous avez vu dans le journal de prometheus-1 où commence chaque démarrage.
-  - en: Right. Raise maximumStartupDurationSeconds before the log grows that large.
-    fr: Exact. Augmentez maximumStartupDurationSeconds avant que le journal devienne aussi gros.
+  - en: Right. Raise maximumStartupDurationSeconds before the WAL grows that large.
+    fr: Exact. Augmentez maximumStartupDurationSeconds avant que le WAL devienne aussi gros.
   - en: |-
-      - A failed `livenessProbe` or `startupProbe` restarts the container, and the replay begins again.
+      - A failed `livenessProbe` or `startupProbe` restarts the container, and the WAL replay begins again.
       - Let the `livenessProbe` ask `/-/healthy`, and the `readinessProbe` ask `/-/ready`.
-      - The second replica is little help: its log is as large, so its next restart ends the same way.
+      - The second replica is little help: its WAL is as large, so its next restart ends the same way.
 
       In a real cluster, `kubectl describe pod` shows these decisions. `halab check` finds such probes in your manifests.
     fr: |-
-      - Une `livenessProbe` ou une `startupProbe` qui échoue redémarre le conteneur, et la relecture recommence.
+      - Une `livenessProbe` ou une `startupProbe` qui échoue redémarre le conteneur, et la relecture du WAL recommence.
       - Faites interroger `/-/healthy` à la `livenessProbe`, et `/-/ready` à la `readinessProbe`.
-      - La deuxième réplique aide peu : son journal est aussi gros, son prochain redémarrage finira donc de même.
+      - La deuxième réplique aide peu : son WAL est aussi gros, son prochain redémarrage finira donc de même.
 
       Dans un vrai cluster, `kubectl describe pod` montre ces décisions. `halab check` trouve de telles sondes dans vos manifestes.
   - en: That was prometheus-0. Press “Try this step again”, and kill prometheus-1.
     fr: C'était prometheus-0. Cliquez sur « Recommencer cette étape » et tuez prometheus-1.
   - en: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
+      Your goal: the WAL replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Apply*. Replacing both pods takes about a minute.
+      1. Open *Configuration* of **kubernetes**.
+      2. Change the probes.
+      3. Press *Apply*. Replacing both pods takes about a minute.
     fr: |-
-      Ouvrez la *Configuration* de **kubernetes** et modifiez les sondes pour que la relecture puisse finir, même si elle dure une minute. Kubernetes doit toujours arrêter un Prometheus bloqué en 40 secondes au plus.
+      Votre but : la relecture du WAL peut finir, même si elle dure une minute. Kubernetes doit toujours arrêter un Prometheus bloqué en 40 secondes au plus.
 
       Prometheus ne répond à `/-/ready` qu'après la relecture, mais à `/-/healthy` dès son démarrage. Un conteneur peut aussi avoir une `startupProbe`, écrite comme les autres. Les autres sondes attendent qu'elle ait réussi.
 
-      Cliquez sur *Appliquer*. Remplacer les deux pods prend environ une minute.
+      1. Ouvrez la *Configuration* de **kubernetes**.
+      2. Modifiez les sondes.
+      3. Cliquez sur *Appliquer*. Remplacer les deux pods prend environ une minute.
   - en: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
     fr: prometheus-0 est toujours bloqué. Kubernetes attend periodSeconds fois failureThreshold, plus le délai de grâce. Si cela dépasse 40 secondes, faites reprendre le pod et raccourcissez la livenessProbe. Suspendez-le de nouveau quand les deux pods sont prêts.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
-  - en: A crash when the replay takes a minute
-    fr: Un plantage quand la relecture dure une minute
-  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container.
-    fr: Le pod n'était pas prêt après 2 minutes. Une sonde sur /-/ready doit attendre la fin de la relecture, ou ne pas redémarrer le conteneur.
+  - en: A crash when the WAL replay takes a minute
+    fr: Un plantage quand la relecture du WAL dure une minute
+  - en: The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the WAL replay, or must not restart the container.
+    fr: Le pod n'était pas prêt après 2 minutes. Une sonde sur /-/ready doit attendre la fin de la relecture du WAL, ou ne pas redémarrer le conteneur.
   - en: A Prometheus hangs
     fr: Un Prometheus se bloque
   - en: Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late.
     fr: Kubernetes n'a pas mis fin au blocage en 40 secondes. La livenessProbe est trop patiente, ou commence trop tard.
-  - en: Your probes waited for the longer replay, and noticed the hang.
-    fr: Vos sondes ont attendu la relecture plus longue et remarqué le blocage.
+  - en: Your probes waited for the longer WAL replay, and noticed the hang.
+    fr: Vos sondes ont attendu la plus longue relecture du WAL et remarqué le blocage.
+  - en: A single crash can turn into a crash loop.
+    fr: Un seul plantage peut devenir une boucle de plantages.
+  - en: If the liveness probe gives up during the WAL replay, Prometheus never gets ready.
+    fr: Si la sonde de vivacité abandonne pendant la relecture du WAL, Prometheus n'est jamais prêt.
+  - en: Good probes allow a slow start and still catch a hang.
+    fr: De bonnes sondes tolèrent un démarrage lent et détectent quand même un blocage.
+  - en: The job of a liveness probe is to restart a container that hangs.
+    fr: Une sonde de vivacité sert à redémarrer un conteneur bloqué.
+  - en: A startup probe has a limit, too. It must outlast the WAL replay.
+    fr: Une sonde de démarrage a aussi un délai. Il doit dépasser la relecture du WAL.

@@ -62,9 +62,9 @@ steps:
     title: Predict
     # [probes] The kubelet asks each probe every periodSeconds. [pod] By default that is 10 s, and 3 failures count.
     text: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. It runs two Prometheus pods, and tests them with probes: requests that it repeats every few seconds. Its page *Configuration* has the manifest.
+      **kubernetes** is the control plane, here a small model of the real one. Its *Configuration* has the manifest for two Prometheus pods. Kubernetes tests them with probes: requests that it repeats every few seconds.
 
-      After each start, Prometheus replays its write-ahead log to get its recent samples back. These logs have grown large.
+      After each start, Prometheus replays its write-ahead log (WAL) to get its recent samples back. This is the WAL replay. Both pods have a large WAL.
     kind: predict
     solve:
       - answer: {id: guess, value: loop}
@@ -76,8 +76,8 @@ steps:
           id: guess
           ask: prometheus-1 crashes once. What happens next?
           choices:
-            back: It is started once, and works again after the replay
-            moves: It moves to the other machine
+            back: It is started once, and works again after the WAL replay
+            moves: It moves to the other node
             loop: It is started again and again, and never gets ready
           one_of: [back, moves, loop]
           truth: {choice: loop, check: c1}
@@ -86,18 +86,19 @@ steps:
   - id: crash
     title: Crash a Prometheus
     text: Right-click **prometheus-1** and choose *Kill*. Then leave it alone, and watch its card for 10 seconds.
+    takeaway: A single crash can turn into a crash loop.
     kind: do
     solve:
       - kill: {node: prometheus-1}
       - run_until: {check: c1}
     checks:
       - id: c1
-        title: What Kubernetes does with prometheus-1
+        title: Kubernetes reacts to the crash
         points: 10
         event: {kind: container.killing, at: prometheus-1, match: {error: "HTTP probe failed with statuscode: 503"}}
         eventually: {within: 30m}
         # [lifecycle] "How Pods handle problems with containers"
-        pass: Kubernetes started it, and stopped it before the replay was over. Each further start ends the same way. This is a crash loop.
+        pass: Kubernetes started it, and stopped it before the WAL replay was over. Each further start ends the same way. This is a crash loop.
         fail:
           - when: {newest: {kind: pod.replaced}}
             say: You have changed the manifest already. This step needs the original one, so press “Try this step again”.
@@ -114,7 +115,8 @@ steps:
       Collect the evidence from two places:
 
       - The *Log* of **kubernetes** has each decision and its reason.
-      - The *Log* of **prometheus-1** shows how far the replay gets, and how fast.
+      - The *Log* of **prometheus-1** shows how far the WAL replay gets, and how fast.
+    takeaway: If the liveness probe gives up during the WAL replay, Prometheus never gets ready.
     kind: diagnose
     production: kubectl describe pod prometheus-1
     solve:
@@ -137,13 +139,13 @@ steps:
           wrong:
             readiness: That one fails, too, but it never stops a container. It only keeps the traffic of a Service away.
             grace: That time begins when Kubernetes has decided to stop the container. Look for the decision in its log.
-        pass: Right. It asks /-/ready, which answers 503 during the replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
+        pass: Right. It asks /-/ready, which answers 503 during the WAL replay. After 3 failures, 3 seconds apart, Kubernetes gives up.
       - id: e2
-        title: The length of the replay
+        title: The length of the WAL replay
         points: 10
         answer:
           id: needs
-          ask: How long would the whole replay take?
+          ask: How long would the whole WAL replay take?
           choices:
             seen: About 9 seconds
             segments: About 12 seconds
@@ -161,13 +163,16 @@ steps:
   - id: repair
     title: Let it finish
     text: |-
-      Open *Configuration* of **kubernetes**, and change the probes so that the replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
+      Your goal: the WAL replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.
 
       Prometheus answers `/-/ready` only after the replay, but `/-/healthy` from its start. A container can also have a `startupProbe`, written like the others. The other probes wait until it has passed.
 
-      Press *Apply*. Replacing both pods takes about a minute.
+      1. Open *Configuration* of **kubernetes**.
+      2. Change the probes.
+      3. Press *Apply*. Replacing both pods takes about a minute.
     # [probes] "Protect slow starting containers with startup probes"
     # [lifecycle] "Types of probe": all other probes are disabled until the startup probe succeeds.
+    takeaway: Good probes allow a slow start and still catch a hang.
     kind: repair
     production: kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus
     solve:
@@ -184,7 +189,7 @@ steps:
           - config: &liveness {at: kubernetes, file: /manifests/statefulset.yaml, path: spec.template.spec.containers.0.livenessProbe, has: httpGet, in_use: true}
           - config: &readiness {at: kubernetes, file: /manifests/statefulset.yaml, path: spec.template.spec.containers.0.readinessProbe, has: /-/ready}
         eventually: {within: 30m}
-        pass: Both replays have finished, and both pods are ready.
+        pass: Both pods have finished their WAL replay and are ready.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/statefulset.yaml, path: kind, has: StatefulSet, in_use: true}}}
             say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
@@ -192,7 +197,7 @@ steps:
           - when: {not: {config: *liveness}}
             say: Keep a livenessProbe with httpGet. Without it, Kubernetes does not notice a Prometheus that hangs.
           - when: {not: {config: *readiness}}
-            say: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its replay, and an update takes both at once.
+            say: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its WAL replay, and an update takes both at once.
           - when: {newest: {kind: pod.replaced, at: prometheus-1, not_followed_by: container.killing}}
             say: Kubernetes is replacing the pods. If one stays unready, the log of kubernetes says why.
           - when: {newest: {kind: pod.replaced, at: prometheus-1}}
@@ -203,7 +208,7 @@ steps:
         points: 0
         drill:
           trials:
-            - title: A crash when the replay takes a minute
+            - title: A crash when the WAL replay takes a minute
               replay: 1m
               do:
                 - kill: prometheus-1
@@ -212,7 +217,7 @@ steps:
                 - id: back
                   event: {kind: pod.ready, at: prometheus-1}
                   eventually: {within: 2m}
-                  fail: [{say: "The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the replay, or must not restart the container."}]
+                  fail: [{say: "The pod was not ready after 2 minutes. A probe that asks /-/ready has to outlast the WAL replay, or must not restart the container."}]
             - title: A Prometheus hangs
               do:
                 - pause: prometheus-0
@@ -222,14 +227,15 @@ steps:
                   event: {kind: node.killed, at: prometheus-0, by: kubernetes}
                   eventually: {within: 40s}
                   fail: [{say: "Kubernetes did not end the hang within 40 seconds. The livenessProbe is too patient, or starts too late."}]
-        pass: Your probes waited for the longer replay, and noticed the hang.
+        pass: Your probes waited for the longer WAL replay, and noticed the hang.
     hints:
-      - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the replay."}
+      - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the WAL replay."}
       - {after: 120s, cost: 5, say: "In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then press *Apply*."}
 
   - id: hang
     title: Test it with a hang
     text: Now watch your probes at work. Right-click **prometheus-0** and choose *Pause*, as if it had a deadlock. Do not resume it. Kubernetes has 40 seconds to end it.
+    takeaway: The job of a liveness probe is to restart a container that hangs.
     kind: do
     anchor: {kind: node.paused, at: prometheus-0}
     solve:
@@ -237,7 +243,7 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: What Kubernetes does with prometheus-0
+        title: Kubernetes ends the hanging container
         points: 15
         all:
           - event: {kind: node.paused, at: prometheus-0}
@@ -261,33 +267,34 @@ steps:
     # maximumStartupDurationSeconds changes the period and the failures of the startup probe.
     text: >-
       prometheus-operator writes the probes for you. Its `livenessProbe` asks `/-/healthy`. Its `startupProbe` asks `/-/ready` and waits 15 minutes.
+    takeaway: A startup probe has a limit, too. It must outlast the WAL replay.
     kind: explain
     solve:
       - answer: {id: operator, value: startup}
     checks:
       - id: e3
-        title: A very large log
+        title: A very large WAL
         points: 15
         # [probes] A startup probe that fails restarts the container, as a liveness probe does.
         answer:
           id: operator
-          ask: One day the replay takes 20 minutes. What happens?
+          ask: One day the WAL replay takes 20 minutes. What happens?
           choices:
             startup: The startupProbe causes the same crash loop
             healthy: Nothing bad, because /-/healthy answers
-            second: The second start is faster, because it continues the replay
+            second: The second start is faster, because it continues the WAL replay
           is: startup
           wrong:
             healthy: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.
             second: You saw in the log of prometheus-1 where each start begins.
-        pass: Right. Raise maximumStartupDurationSeconds before the log grows that large.
+        pass: Right. Raise maximumStartupDurationSeconds before the WAL grows that large.
 
 # [probes] kubectl describe pod shows failed probes and restarts as events.
 finish:
   text: |-
-    - A failed `livenessProbe` or `startupProbe` restarts the container, and the replay begins again.
+    - A failed `livenessProbe` or `startupProbe` restarts the container, and the WAL replay begins again.
     - Let the `livenessProbe` ask `/-/healthy`, and the `readinessProbe` ask `/-/ready`.
-    - The second replica is little help: its log is as large, so its next restart ends the same way.
+    - The second replica is little help: its WAL is as large, so its next restart ends the same way.
 
     In a real cluster, `kubectl describe pod` shows these decisions. `halab check` finds such probes in your manifests.
 grading: {pass: 70}

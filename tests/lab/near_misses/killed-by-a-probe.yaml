@@ -49,7 +49,7 @@
   for: 65s
   ticks: [c2]
   not: [lasting]
-  says: outlast the replay
+  says: outlast the WAL replay
 
 - step: hang
   name: the pod is resumed
@@ -69,7 +69,7 @@
   do: [{config.set: {node: kubernetes, file: *file, path: spec.template.spec.containers.0.livenessProbe.failureThreshold, value: "10"}}, *apply]
   for: 65s
   not: [lasting]
-  says: outlast the replay
+  says: outlast the WAL replay
 
 - step: repair
   name: the liveness probe asks /-/ready 25 times
