@@ -53,19 +53,24 @@ ready:
 narration:
   # [assign] A pod whose required rules no machine meets is not scheduled.
   - on: {kind: pod.pending}
-    say: No machine fits this pod. It stays Pending until one does.
+    say: No node fits this pod. It stays Pending until one does.
   # [disruptions] kubectl drain tries a refused eviction again. [kubectl] evictPods: "will retry after 5s".
   - on: {kind: eviction.refused}
     say: The budget forbids this eviction for now. The drain tries again every 5 seconds.
 
 steps:
   - id: first
-    title: Drain a machine
+    title: Drain a node
     # [kubectl] RunDrain cordons the machine, then evicts its pods. [drain] kubectl uncordon lets it take pods again.
     text: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. It runs two Prometheus pods on two machines, which both need an upgrade. A drain closes a machine for new pods, and evicts the pods that it has.
+      **kubernetes** is the control plane, here a small model of the real one. It runs two Prometheus pods on two nodes, the machines **worker-a** and **worker-b**. Both nodes need an upgrade.
 
-      Right-click the frame of **worker-a** and choose *Drain*. When it is empty, choose *Uncordon* there to open it again.
+      A drain cordons a node, so that it takes no new pods. Then it evicts the node's pods.
+
+      1. Right-click the frame of **worker-a** and choose *Drain*.
+      2. Wait until the node is empty.
+      3. Right-click it again and choose *Uncordon*.
+    takeaway: After a drain, both replicas can end up on the same node.
     kind: do
     production: kubectl drain worker-a --ignore-daemonsets && kubectl uncordon worker-a
     solve:
@@ -86,7 +91,7 @@ steps:
             say: You drained worker-b. Press “Try this step again”, and begin with worker-a.
           - say: Drain worker-a.
       - id: c2
-        title: worker-a is open again, and both pods are ready
+        title: worker-a is uncordoned, and both pods are ready
         points: 6
         all:
           - event: {kind: machine.uncordoned, match: {machine: worker-a}}
@@ -96,7 +101,7 @@ steps:
         pass: Both pods are ready. Kubernetes does not move a running pod back.
         fail:
           - when: {all: [{event: {kind: machine.uncordoned, match: {machine: worker-a}}}, {newest: {kind: statefulset.status, is: {ready: 2, machines: 2}}}]}
-            say: The pods are still on different machines. Press “Try this step again”, and only drain and uncordon worker-a.
+            say: The pods are still on different nodes. Press “Try this step again”, and only drain and uncordon worker-a.
           - when: {event: {kind: machine.uncordoned, match: {machine: worker-a}}}
             say: Wait until both pods are ready.
           - when: {event: {kind: machine.drained, match: {machine: worker-a}}}
@@ -104,8 +109,14 @@ steps:
           - say: Drain worker-a first.
 
   - id: second
-    title: Drain the other machine
-    text: Now *Drain* **worker-b**, and watch the samples of both pods. When worker-b is empty, *Uncordon* it.
+    title: Drain the other node
+    text: |-
+      Now drain the second node.
+
+      1. Right-click the frame of **worker-b** and choose *Drain*.
+      2. Watch the samples of both pods.
+      3. When the node is empty, right-click it again and choose *Uncordon*.
+    takeaway: If both replicas share a node, one drain can cause an outage.
     kind: do
     solve:
       - machine.drain: {machine: worker-b}
@@ -115,20 +126,20 @@ steps:
       - run_until: {check: c4}
     checks:
       - id: c3
-        title: What the drain does to the pods
+        title: The drain evicts the pods of worker-b
         points: 6
         all:
           - event: {kind: pod.evicted, at: prometheus-0, match: {machine: worker-b}}
           - event: {kind: pod.evicted, at: prometheus-1, match: {machine: worker-b}}
           - event: {kind: statefulset.status, match: {serving: 0}}
         eventually: {within: 30m}
-        pass: It took both replicas at once. Until a replay is over, nothing is scraped and no rule is evaluated.
+        pass: The drain evicted both replicas at once. Until one has finished its WAL replay, nothing is scraped and no rule is evaluated.
         fail:
           - when: {event: {kind: machine.cordoned, match: {machine: worker-b}}}
             say: The drain has not taken both pods. Press “Try this step again”, and leave the manifests as they are.
           - say: Drain worker-b.
       - id: c4
-        title: worker-b is open again, and both pods are ready
+        title: worker-b is uncordoned, and both pods are ready
         points: 4
         all:
           - event: {kind: machine.uncordoned, match: {machine: worker-b}}
@@ -141,18 +152,22 @@ steps:
           - say: When worker-b is empty, right-click it and choose “Uncordon”.
 
   - id: apart
-    title: Give each pod its own machine
+    title: Give each pod its own node
     # [assign] "Types of inter-pod affinity and anti-affinity": a preferred rule that no machine meets gives way.
     # [pod] Only the preferred kind has weight and podAffinityTerm.
     text: |-
-      Open *Configuration* of **kubernetes**. `statefulset.yaml` has an anti-affinity rule already, and yet both pods share a machine. Find out why, and make that impossible. Press *Apply*.
+      Both pods ended up on one node, because their anti-affinity rule is only preferred. Make it required.
 
-      The strict rule is named `requiredDuringSchedulingIgnoredDuringExecution`. Its items have neither `weight` nor `podAffinityTerm`:
-
-      ```
-      - topologyKey: …
-        labelSelector: …
-      ```
+      1. Open *Configuration* of **kubernetes**. Find `podAntiAffinity` in `statefulset.yaml`.
+      2. In the long key below it, replace `preferred` with `required`. Keep the rest of that key.
+      3. A required rule has no `weight` and no `podAffinityTerm`. Remove both keys, so that this remains:
+         ```
+         - topologyKey: …
+           labelSelector:
+             matchLabels: …
+         ```
+      4. Press *Apply*.
+    takeaway: Only a strict rule guarantees that the replicas run on different nodes.
     kind: repair
     production: kubectl get pods -l app=prometheus -o wide
     solve:
@@ -161,18 +176,18 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: The pods cannot share a machine
+        title: The pods cannot share a node
         points: 25
         newest: {kind: statefulset.status, is: {kept_apart: true, updated: 2, ready: 2, serving: 2, machines: 2}, not_followed_by: config.reloaded}
         eventually: {within: 30m}
-        pass: A preferred rule gives way when only one machine is open. Your rule does not.
+        pass: A preferred rule gives way when only one node is schedulable. Your rule does not.
         fail:
           - when: {not: {config: {at: kubernetes, file: /manifests/statefulset.yaml, path: kind, has: StatefulSet, in_use: true}}}
             say: Kubernetes has not applied your changes. Correct any errors, and press “Apply”.
           - when: {newest: {kind: statefulset.status, is: {pending: 1}}}
-            say: A pod is Pending. If it stays so, uncordon the machine that is closed.
+            say: A pod is Pending. If it stays so, uncordon the node that you drained.
           - when: {newest: {kind: statefulset.status, is: {updated: 2, kept_apart: false}, not_followed_by: config.reloaded}}
-            say: Kubernetes may still put both pods on one machine. You need a required rule whose labelSelector matches the labels of the pods.
+            say: Kubernetes may still put both pods on one node. You need a required rule whose labelSelector matches the labels of the pods.
           # [sets] An update waits until a pod is running and ready before it takes the next.
           - say: Kubernetes replaces the pods one by one, and waits until each is ready.
       - id: survives
@@ -190,10 +205,10 @@ steps:
                 - id: serving
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 5s}
-                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes."}]
         pass: The pod on worker-a kept answering.
     hints:
-      - {after: 60s, say: "A preferred rule is only a wish. During the first drain, worker-b was the only open machine."}
+      - {after: 60s, say: "`topologyKey` and `labelSelector` keep their values. They become the keys of the list item, so align them with each other."}
       - {after: 120s, cost: 5, say: "Replace `preferred` with `required`. Delete the line with `podAffinityTerm`. Then delete `weight: 100`, but keep its dash."}
 
   - id: predict
@@ -209,22 +224,23 @@ steps:
         points: 5
         answer:
           id: guess
-          ask: Each pod has its own machine now. Is one Prometheus working at every moment of the upgrade?
+          ask: Each pod has its own node now. Is one Prometheus working at every moment of the upgrade?
           choices:
             safe: Yes, the drain takes only one pod at a time
-            outage: No, both are away for a while
+            outage: No, both are down for a while
             stuck: Yes, but the upgrade never ends
           one_of: [safe, outage, stuck]
           truth: {choice: outage, check: c6}
         pass: Saved. Now try it.
 
   - id: upgrade
-    title: Upgrade both machines
-    text: Press *Upgrade both machines*, and watch the two pods.
+    title: Upgrade both nodes
+    text: Press *Upgrade both nodes*, and watch the two pods.
+    takeaway: Separate nodes alone do not keep a pair available during an upgrade.
     kind: do
     anchor: &upgrade {kind: fault, match: {fault: machine.upgrade, place: worker-a}}
     play:
-      title: Upgrade both machines
+      title: Upgrade both nodes
       do: [{machine.upgrade: {machine: worker-a}}, {machine.upgrade: {machine: worker-b}}]
     solve:
       - machine.upgrade: {machine: worker-a}
@@ -232,7 +248,7 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c6
-        title: What the upgrade does to the pods
+        title: The upgrade ends, and both pods are ready
         points: 5
         all:
           - event: &outage {kind: statefulset.status, match: {serving: 0}}
@@ -240,24 +256,30 @@ steps:
           - newest: &whole {kind: statefulset.status, is: {ready: 2, serving: 2}}
         eventually: {within: 30m}
         # [drain] It ends when the pods are gone. [kubectl] waitForDelete does not wait for those that replace them.
-        pass: Both were away. The second drain began while the first pod was still replaying its log. Anti-affinity says where a pod runs, not when it may go.
+        pass: Both pods were down. The second drain began while the first pod was still in its WAL replay. Anti-affinity says where a pod runs, not when it may go.
         fail:
           - when: {all: [{newest: {kind: eviction.refused}}, {not: {event: *outage}}]}
             say: Your budget is at work already. This step needs the original budget.yaml, so press “Try this step again”.
-          - say: Wait until both machines are upgraded and both pods are ready.
+          - say: Wait until both nodes are upgraded and both pods are ready.
 
   - id: budget
     title: Make the drain wait
     # [budget] "Specifying a PodDisruptionBudget"
     text: |-
-      A PodDisruptionBudget refuses an eviction that would leave too few ready pods. `budget.yaml` on **kubernetes** has one, but it has refused nothing so far.
+      A PodDisruptionBudget refuses an eviction that would leave too few ready pods. This cluster has one, but it has refused nothing so far.
 
-      Find out why, repair it, and press *Apply*. Then press *Upgrade both machines* again. One Prometheus must work at every moment, and the upgrade must finish.
+      1. Open `budget.yaml` in *Configuration* of **kubernetes**.
+      2. Find out why it allows every eviction, and repair it.
+      3. Press *Apply*.
+      4. Press *Upgrade both nodes* again.
+
+      One Prometheus must work at every moment, and the upgrade must finish.
+    takeaway: A correct disruption budget keeps one replica ready throughout a node upgrade.
     kind: repair
     production: kubectl apply -f budget.yaml && kubectl get pdb
     anchor: *upgrade
     play:
-      title: Upgrade both machines
+      title: Upgrade both nodes
       do: [{machine.upgrade: {machine: worker-a}}, {machine.upgrade: {machine: worker-b}}]
     solve:
       - config.set: {node: kubernetes, file: /manifests/budget.yaml, source: budget-solved.yaml}
@@ -293,18 +315,18 @@ steps:
               all:
                 - all: &failed [{event: *outage}, {newest: {kind: statefulset.status, match: {serving: 0}, not_followed_by: config.reloaded}}]
                 - not: {config: {at: kubernetes, file: /manifests/budget.yaml, path: spec.selector, equals: prometheus}}
-            say: Both pods were away. Compare the selector of the budget with the labels of the pods. Then upgrade again.
+            say: Both pods were down. Compare the selector of the budget with the labels of the pods. Then upgrade again.
           - when: {all: *failed}
-            say: Both pods were away. Check how many ready pods the budget demands. When both are ready, upgrade again.
+            say: Both pods were down. Check how many ready pods the budget demands. When both are ready, upgrade again.
           - when: {any: [{newest: {kind: machine.cordoned, not_followed_by: machine.uncordoned}}, {not: {newest: *whole}}]}
-            say: Wait until both machines are upgraded and both pods are ready.
-          - say: Press “Upgrade both machines” to test your budget.
+            say: Wait until both nodes are upgraded and both pods are ready.
+          - say: Press “Upgrade both nodes” to test your budget.
       - id: lasting
         title: A copy of your cluster survives failures
         points: 0
         drill:
           trials:
-            - title: An upgrade when the replay takes a minute
+            - title: An upgrade when the WAL replay takes a minute
               replay: 1m
               do:
                 - machine.upgrade: worker-a
@@ -314,11 +336,11 @@ steps:
                 - id: serving
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 100s}
-                  fail: [{say: "No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown."}]
+                  fail: [{say: "No Prometheus answered. A probe has to ask whether the WAL replay is over. A fixed delay works only until the WAL has grown."}]
                 - id: done
                   event: {kind: machine.uncordoned, match: {machine: worker-b}}
                   eventually: {within: 3m}
-                  fail: [{say: "The upgrade did not end. The probes have to give the replay enough time."}]
+                  fail: [{say: "The upgrade did not end. The probes have to give the WAL replay enough time."}]
             - title: worker-b loses power after an upgrade of worker-a
               do:
                 - machine.upgrade: worker-a
@@ -329,7 +351,7 @@ steps:
                 - id: serving
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 5s}
-                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes."}]
         pass: One Prometheus answered throughout both trials.
     hints:
       - {after: 60s, say: "The budget has two mistakes. Which pods does it select, and how many of them does it keep?"}
@@ -338,6 +360,7 @@ steps:
   - id: both
     title: Do you need both?
     text: A colleague wants to remove the anti-affinity rule, because the budget alone gets the pair through an upgrade.
+    takeaway: "You need both: a budget for drains, and anti-affinity for node failures."
     kind: explain
     solve:
       - answer: {id: both, value: power}
@@ -348,22 +371,22 @@ steps:
         # [disruptions] A budget cannot prevent involuntary disruptions. [sets] An update waits for each pod by itself.
         answer:
           id: both
-          ask: What could then take both replicas at once?
+          ask: What could then take both replicas down at once?
           choices:
-            power: A power failure of one machine
-            drain: A drain of a machine that has both pods
+            power: A power failure of one node
+            drain: A drain of a node that has both pods
             update: A rolling update of the StatefulSet
           is: power
           wrong:
             drain: The budget lets one pod go, and keeps the other until the first is ready again.
             update: You saw one when you changed the rule. It replaces a pod only when the one before it is ready.
-        pass: Right. A budget limits only evictions. After a drain both pods would share a machine again, and fail with it.
+        pass: Right. A budget limits only evictions. After a drain both pods would share a node again, and fail with it.
 
 # [budget] "Healthiness of a Pod": a budget counts the pods that are Ready.
 # "Check the status of the PDB": kubectl shows ALLOWED DISRUPTIONS.
 finish:
   text: |-
-    - Required anti-affinity keeps the replicas on different machines. A preferred rule gives way during a drain.
+    - Required anti-affinity keeps the replicas on different nodes. A preferred rule gives way during a drain.
     - A disruption budget makes a drain wait until the other replica is ready. It needs a selector that matches, and a `readinessProbe`.
     - A budget that lets no pod go blocks every drain.
 

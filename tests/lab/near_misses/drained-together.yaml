@@ -16,13 +16,13 @@
   name: another change moves the pods, and keeps nothing apart
   do: [{config.set: {node: kubernetes, file: &set /manifests/statefulset.yaml, path: spec.template.spec.terminationGracePeriodSeconds, value: "60"}}, &apply {reload: {node: kubernetes}}]
   not: [c5]
-  says: may still put both pods on one machine
+  says: may still put both pods on one node
 
 - step: apart
   name: the required rule selects other pods
   do: [{config.set: {node: kubernetes, file: *set, path: spec.template.spec.affinity.podAntiAffinity, value: "{requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: other}}}]}"}}, *apply]
   not: [c5]
-  says: may still put both pods on one machine
+  says: may still put both pods on one node
 
 - step: apart
   name: a spread constraint
@@ -74,4 +74,4 @@
     - play: {}
   for: 70s
   not: [lasting]
-  says: on different machines
+  says: on different nodes
