@@ -20,11 +20,11 @@ texts:
   - en: Predict
     de: Vorhersagen
   - en: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
+      **kubernetes** is the control plane, here a small model of the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
 
       Click an Alertmanager and open *Cluster*. Does the pair look healthy? You will send five different alerts, each to both Alertmanagers.
     de: |-
-      Der Knoten **kubernetes** ist ein kleines Modell von Kubernetes, nicht das echte. Gestern hat ein Kollege eine NetworkPolicy hinzugefügt. Die Alertmanager nehmen also nur den Verkehr an, den sie aufzählt.
+      **kubernetes** ist die Control Plane, hier ein kleines Modell der echten. Gestern hat ein Kollege eine NetworkPolicy hinzugefügt. Die Alertmanager nehmen also nur den Verkehr an, den sie aufzählt.
 
       Klicke auf einen Alertmanager und öffne *Cluster*. Sieht das Paar gesund aus? Du wirst fünf verschiedene Alarme senden, jeden an beide Alertmanager.
   - en: Number of notifications
@@ -45,8 +45,8 @@ texts:
     de: Fünf Alarme senden
   - en: Press *Send five alerts*, and watch the webhook. The alerts follow each other after {{turn}}.
     de: Drücke *Fünf Alarme senden* und beobachte den Webhook. Die Alarme kommen alle {{turn}}.
-  - en: What the webhook receives
-    de: Was der Webhook empfängt
+  - en: The webhook is notified of the five alerts
+    de: Der Webhook wird über die fünf Alarme benachrichtigt
   - en: '{{count}} notifications came for 5 alerts. For some alerts alertmanager-1 did not learn in time that its peer had notified, for others it did.'
     de: Für 5 Alarme kamen {{count}} Benachrichtigungen. Bei manchen Alarmen hat alertmanager-1 nicht rechtzeitig erfahren, dass sein Peer benachrichtigt hatte, bei anderen schon.
   - en: The Alertmanagers are not a cluster of two right now. Press “Try this step again”.
@@ -60,11 +60,15 @@ texts:
   - en: |-
       Both Alertmanagers are ready and see each other, but entries of the notification log arrive late.
 
-      Open *Configuration* of **kubernetes**. Compare what `policy.yaml` allows with the ports that an Alertmanager has in `statefulsets.yaml`.
+      1. Open *Configuration* of **kubernetes**.
+      2. In `statefulsets.yaml`, read which ports an Alertmanager has.
+      3. Compare them with the ports that `policy.yaml` allows.
     de: |-
       Beide Alertmanager sind bereit und sehen einander, aber Einträge des Benachrichtigungsprotokolls kommen spät an.
 
-      Öffne die *Konfiguration* von **kubernetes**. Vergleiche, was `policy.yaml` erlaubt, mit den Ports, die ein Alertmanager in `statefulsets.yaml` hat.
+      1. Öffne die *Konfiguration* von **kubernetes**.
+      2. Lies in `statefulsets.yaml`, welche Ports ein Alertmanager hat.
+      3. Vergleiche sie mit den Ports, die `policy.yaml` erlaubt.
   - en: The missing traffic
     de: Der fehlende Verkehr
   - en: Which traffic does the Alertmanager pair need, but the policy does not allow?
@@ -163,14 +167,30 @@ texts:
     de: In diesem Lab hat sie alle verworfen. Die Einträge hatten einen anderen Weg.
   - en: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
     de: Der Webhook zeigt alles, was er empfängt. Für diese Alarme hat alertmanager-1 nichts gesendet.
-  - en: Right. Each starts that exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it stays quiet.
-    de: Richtig. Jeder beginnt diesen Austausch alle {{exchange}}. Fällt einer in die {{turn}}, die alertmanager-1 wartet, bleibt er still.
-  - en: "Change `policy.yaml` so that all gossip gets through, and press *Apply*.\n\nThe policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use."
-    de: "Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Anwenden*, um sie anzuwenden.\n\nDie Policy muss streng bleiben. Prometheus darf nur Port 9093 erreichen und **app** gar keinen Port. Öffne keinen Port, den Alertmanager nicht nutzt."
+  - en: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
+    de: Richtig. Jeder Peer beginnt diesen Push/Pull-Austausch alle {{exchange}}. Fällt einer in die {{turn}}, die alertmanager-1 wartet, sendet er kein Duplikat.
+  - en: |-
+      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
+
+      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
+    de: |-
+      Ändere `policy.yaml` so, dass aller Gossip durchkommt, und drücke *Anwenden*.
+
+      Die Policy muss streng bleiben. Prometheus darf nur Port 9093 erreichen und **app** gar keinen Port. Öffne keinen Port, den Alertmanager nicht nutzt.
   - en: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
     de: Die Alertmanager dürfen jetzt Ports erreichen, die sie nicht brauchen. Öffne zwischen ihnen nur Port 9094.
-  - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
-    de: "- Alertmanager braucht Port 9094 für TCP und UDP. In einer NetworkPolicy heißt ein Port ohne Protokoll nur TCP.\n- Ohne UDP wirkt der Cluster gesund, weil seine Pings auf TCP ausweichen.\n- Einträge reisen dann nur mit dem vollen Austausch, standardmäßig alle 60 Sekunden. Duplikate kommen also oft, aber nicht immer.\n\nOhne UDP wächst `alertmanager_cluster_pings_seconds_count` nicht mehr oder fehlt. `halab check` findet eine solche Policy in deinen Manifesten."
+  - en: |-
+      - Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.
+      - Without UDP the cluster looks healthy, because its pings fall back to TCP.
+      - Notification log entries then travel only with the push/pull exchange, by default every 60 seconds. So duplicates come often, but not always.
+
+      Without UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests.
+    de: |-
+      - Alertmanager braucht Port 9094 für TCP und UDP. In einer NetworkPolicy heißt ein Port ohne Protokoll nur TCP.
+      - Ohne UDP wirkt der Cluster gesund, weil seine Pings auf TCP ausweichen.
+      - Einträge des Benachrichtigungsprotokolls reisen dann nur mit dem Push/Pull-Austausch, standardmäßig alle 60 Sekunden. Duplikate kommen also oft, aber nicht immer.
+
+      Ohne UDP wächst `alertmanager_cluster_pings_seconds_count` nicht mehr oder fehlt. `halab check` findet eine solche Policy in deinen Manifesten.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: The pod alertmanager-0 is replaced
@@ -181,3 +201,13 @@ texts:
     de: Stromausfall von worker-a
   - en: Each trial ended with one notification.
     de: Jeder Probelauf endete mit einer Benachrichtigung.
+  - en: A cluster that looks healthy can still send duplicate notifications.
+    de: Auch ein gesund wirkender Cluster kann Benachrichtigungen doppelt senden.
+  - en: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.
+    de: Gossip nutzt UDP, aber ein Port in einer NetworkPolicy gilt standardmäßig für TCP.
+  - en: Alertmanager peers need port 9094 open for both TCP and UDP.
+    de: Alertmanager-Peers brauchen Port 9094 für TCP und für UDP.
+  - en: When gossip arrives in time, only one Alertmanager sends each notification.
+    de: Kommt Gossip rechtzeitig an, sendet nur ein Alertmanager jede Benachrichtigung.
+  - en: Pings and state exchanges over TCP can hide that UDP is blocked.
+    de: Pings und Zustandsaustausch per TCP können verbergen, dass UDP blockiert ist.

@@ -20,11 +20,11 @@ texts:
   - en: Predict
     fr: Prédire
   - en: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
+      **kubernetes** is the control plane, here a small model of the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
 
       Click an Alertmanager and open *Cluster*. Does the pair look healthy? You will send five different alerts, each to both Alertmanagers.
     fr: |-
-      Le nœud **kubernetes** est un petit modèle de Kubernetes, pas le vrai. Hier, un collègue a ajouté une NetworkPolicy : les Alertmanagers n'acceptent que le trafic qu'elle énumère.
+      **kubernetes** est le plan de contrôle, ici un petit modèle du vrai. Hier, un collègue a ajouté une NetworkPolicy : les Alertmanagers n'acceptent que le trafic qu'elle énumère.
 
       Cliquez sur un Alertmanager et ouvrez *Cluster*. La paire semble-t-elle saine ? Vous allez envoyer cinq alertes différentes, chacune aux deux Alertmanagers.
   - en: Number of notifications
@@ -45,8 +45,8 @@ texts:
     fr: Envoyer cinq alertes
   - en: Press *Send five alerts*, and watch the webhook. The alerts follow each other after {{turn}}.
     fr: Cliquez sur *Envoyer cinq alertes* et observez le webhook. Les alertes se suivent toutes les {{turn}}.
-  - en: What the webhook receives
-    fr: Ce que reçoit le webhook
+  - en: The webhook is notified of the five alerts
+    fr: Le webhook est notifié des cinq alertes
   - en: '{{count}} notifications came for 5 alerts. For some alerts alertmanager-1 did not learn in time that its peer had notified, for others it did.'
     fr: '{{count}} notifications sont arrivées pour 5 alertes. Pour certaines alertes, alertmanager-1 n''a pas appris à temps que son pair avait notifié. Pour d''autres, si.'
   - en: The Alertmanagers are not a cluster of two right now. Press “Try this step again”.
@@ -60,11 +60,15 @@ texts:
   - en: |-
       Both Alertmanagers are ready and see each other, but entries of the notification log arrive late.
 
-      Open *Configuration* of **kubernetes**. Compare what `policy.yaml` allows with the ports that an Alertmanager has in `statefulsets.yaml`.
+      1. Open *Configuration* of **kubernetes**.
+      2. In `statefulsets.yaml`, read which ports an Alertmanager has.
+      3. Compare them with the ports that `policy.yaml` allows.
     fr: |-
       Les deux Alertmanagers sont prêts et se voient, mais les entrées du journal des notifications arrivent en retard.
 
-      Ouvrez la *Configuration* de **kubernetes**. Comparez ce que `policy.yaml` autorise avec les ports d'un Alertmanager dans `statefulsets.yaml`.
+      1. Ouvrez la *Configuration* de **kubernetes**.
+      2. Dans `statefulsets.yaml`, lisez les ports d'un Alertmanager.
+      3. Comparez-les aux ports que `policy.yaml` autorise.
   - en: The missing traffic
     fr: Le trafic manquant
   - en: Which traffic does the Alertmanager pair need, but the policy does not allow?
@@ -163,14 +167,30 @@ texts:
     fr: Dans ce lab, elle les a tous rejetés. Les entrées avaient un autre chemin.
   - en: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
     fr: Le webhook montre tout ce qu'il reçoit. Pour ces alertes, alertmanager-1 n'a rien envoyé.
-  - en: Right. Each starts that exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it stays quiet.
-    fr: Exact. Chacun lance cet échange toutes les {{exchange}}. Si l'un tombe dans les {{turn}} d'attente d'alertmanager-1, celui-ci se tait.
-  - en: "Change `policy.yaml` so that all gossip gets through, and press *Apply*.\n\nThe policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use."
-    fr: "Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Appliquer* pour l'appliquer.\n\nLa politique doit rester stricte. Prometheus ne peut atteindre que le port 9093, et **app** aucun port. N'ouvrez aucun port qu'Alertmanager n'utilise pas."
+  - en: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
+    fr: Exact. Chaque pair lance cet échange push/pull toutes les {{exchange}}. Si l'un tombe dans les {{turn}} d'attente d'alertmanager-1, celui-ci n'envoie pas de doublon.
+  - en: |-
+      Change `policy.yaml` so that all gossip gets through, and press *Apply*.
+
+      The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
+    fr: |-
+      Modifiez `policy.yaml` pour que tout le gossip passe, et cliquez sur *Appliquer*.
+
+      La politique doit rester stricte. Prometheus ne peut atteindre que le port 9093, et **app** aucun port. N'ouvrez aucun port qu'Alertmanager n'utilise pas.
   - en: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
     fr: Les Alertmanagers peuvent maintenant atteindre des ports inutiles. N'ouvrez que le port 9094 entre eux.
-  - en: "- Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.\n- Without UDP the cluster looks healthy, because its pings fall back to TCP.\n- Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.\n\nWithout UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests."
-    fr: "- Alertmanager a besoin du port 9094 en TCP et en UDP. Dans une NetworkPolicy, un port sans protocole signifie TCP seulement.\n- Sans UDP, le cluster semble sain, car ses pings se rabattent sur TCP.\n- Les entrées ne voyagent alors qu'avec l'échange complet, par défaut toutes les 60 secondes. Les doublons sont donc fréquents, mais pas systématiques.\n\nSans UDP, `alertmanager_cluster_pings_seconds_count` cesse de croître ou manque. `halab check` trouve une telle politique dans vos manifestes."
+  - en: |-
+      - Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.
+      - Without UDP the cluster looks healthy, because its pings fall back to TCP.
+      - Notification log entries then travel only with the push/pull exchange, by default every 60 seconds. So duplicates come often, but not always.
+
+      Without UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests.
+    fr: |-
+      - Alertmanager a besoin du port 9094 en TCP et en UDP. Dans une NetworkPolicy, un port sans protocole signifie TCP seulement.
+      - Sans UDP, le cluster semble sain, car ses pings se rabattent sur TCP.
+      - Les entrées du journal des notifications ne voyagent alors qu'avec l'échange push/pull, par défaut toutes les 60 secondes. Les doublons sont donc fréquents, mais pas systématiques.
+
+      Sans UDP, `alertmanager_cluster_pings_seconds_count` cesse de croître ou manque. `halab check` trouve une telle politique dans vos manifestes.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: The pod alertmanager-0 is replaced
@@ -181,3 +201,13 @@ texts:
     fr: Panne de courant de worker-a
   - en: Each trial ended with one notification.
     fr: Chaque essai a donné une seule notification.
+  - en: A cluster that looks healthy can still send duplicate notifications.
+    fr: Un cluster en apparence sain peut quand même envoyer des notifications en double.
+  - en: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.
+    fr: Le gossip utilise UDP, mais un port d'une NetworkPolicy est en TCP par défaut.
+  - en: Alertmanager peers need port 9094 open for both TCP and UDP.
+    fr: Les pairs Alertmanager ont besoin du port 9094 en TCP et en UDP.
+  - en: When gossip arrives in time, only one Alertmanager sends each notification.
+    fr: Quand le gossip arrive à temps, un seul Alertmanager envoie chaque notification.
+  - en: Pings and state exchanges over TCP can hide that UDP is blocked.
+    fr: Les pings et les échanges d'état par TCP peuvent cacher qu'UDP est bloqué.

@@ -72,7 +72,7 @@ steps:
     title: Predict
     # [policies] A pod that a policy selects accepts only what a rule allows, and traffic from its own machine.
     text: |-
-      The node **kubernetes** is a small model of Kubernetes, not the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
+      **kubernetes** is the control plane, here a small model of the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
 
       Click an Alertmanager and open *Cluster*. Does the pair look healthy? You will send five different alerts, each to both Alertmanagers.
     kind: predict
@@ -97,6 +97,7 @@ steps:
   - id: play
     title: Send five alerts
     text: Press *Send five alerts*, and watch the webhook. The alerts follow each other after {{turn}}.
+    takeaway: A cluster that looks healthy can still send duplicate notifications.
     kind: do
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Test1}}
     play:
@@ -125,7 +126,7 @@ steps:
       - run_until: {check: c1}
     checks:
       - id: c1
-        title: What the webhook receives
+        title: The webhook is notified of the five alerts
         points: 10
         notification: {receiver: webhook, status: firing}
         count: {min: 6, max: 9, window: &window {workshop: [0s, 80s], classroom: [0s, 18s]}}
@@ -142,7 +143,10 @@ steps:
     text: |-
       Both Alertmanagers are ready and see each other, but entries of the notification log arrive late.
 
-      Open *Configuration* of **kubernetes**. Compare what `policy.yaml` allows with the ports that an Alertmanager has in `statefulsets.yaml`.
+      1. Open *Configuration* of **kubernetes**.
+      2. In `statefulsets.yaml`, read which ports an Alertmanager has.
+      3. Compare them with the ports that `policy.yaml` allows.
+    takeaway: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.
     kind: diagnose
     solve:
       - answer: {id: what, value: udp}
@@ -175,6 +179,7 @@ steps:
       Change `policy.yaml` so that all gossip gets through, and press *Apply*.
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
+    takeaway: Alertmanager peers need port 9094 open for both TCP and UDP.
     kind: repair
     production: kubectl apply -f policy.yaml && kubectl describe networkpolicy
     solve:
@@ -254,6 +259,7 @@ steps:
   - id: proof
     title: Test your policy
     text: One good notification would prove little, because some were fine before. Press *Send five alerts* again.
+    takeaway: When gossip arrives in time, only one Alertmanager sends each notification.
     kind: do
     production: curl -fsS http://alertmanager-1:9093/metrics | grep alertmanager_cluster_pings_seconds_count
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Proof1}}
@@ -295,6 +301,7 @@ steps:
   - id: why
     title: Why was it so hard to see?
     text: For a whole day, no UDP packet passed between the Alertmanagers. Think about what still worked.
+    takeaway: Pings and state exchanges over TCP can hide that UDP is blocked.
     kind: explain
     solve:
       - answer: {id: healthy, value: fallback}
@@ -329,13 +336,13 @@ steps:
           wrong:
             leak: In this lab it dropped all of them. The entries had another way.
             webhook: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
-        pass: Right. Each starts that exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it stays quiet.
+        pass: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
 
 finish:
   text: |-
     - Alertmanager needs port 9094 for both TCP and UDP. In a NetworkPolicy, a port without a protocol means TCP only.
     - Without UDP the cluster looks healthy, because its pings fall back to TCP.
-    - Entries then travel only with the full exchange, by default every 60 seconds. So duplicates come often, but not always.
+    - Notification log entries then travel only with the push/pull exchange, by default every 60 seconds. So duplicates come often, but not always.
 
     Without UDP, `alertmanager_cluster_pings_seconds_count` stops growing or is missing. `halab check` finds such a policy in your manifests.
 grading: {pass: 70}
