@@ -33,28 +33,32 @@ texts:
     de: Die Messwerte des anderen Servers, sofort
   - en: The samples of the other server, but late
     de: Die Messwerte des anderen Servers, aber verspätet
-  - en: No samples, for good
-    de: Keine Messwerte, für immer
+  - en: "Nothing: a permanent gap"
+    de: "Nichts: eine dauerhafte Lücke"
   - en: Saved. Now try it.
     de: Gespeichert. Jetzt probiere es aus.
   - en: Cause a failover
     de: Einen Failover auslösen
   - en: |-
-      *Kill* the elected server, and wait until the store accepts the other one.
+      Crash the elected server, and measure what the store loses.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
+      1. Right-click the elected server and choose *Kill*.
+      2. Wait until the store elects the other server.
+      3. Draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     de: |-
-      Beende den gewählten Server mit *Abschießen* und warte, bis der Speicher den anderen annimmt.
+      Lass den gewählten Server abstürzen und miss, was der Speicher verliert.
 
-      Zeichne dann die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Eine Spitze über 2 Sekunden bedeutet eine Lücke.
+      1. Klick den gewählten Server mit der rechten Maustaste an und wähle *Abschießen*.
+      2. Warte, bis der Speicher den anderen Server wählt.
+      3. Zeichne die Grafik. Sie zeigt, wie alt der neueste Messwert zu jedem Zeitpunkt war. Eine Spitze über 2 Sekunden bedeutet eine Lücke.
   - en: Age of the newest sample
     de: Alter des neuesten Messwerts
   - en: The store changes to the other server
     de: Der Speicher wechselt zum anderen Server
   - en: The store has no samples for about {{result}} seconds. It waited for its failover timeout of 15 seconds, and dropped what the other server sent meanwhile.
     de: Dem Speicher fehlen etwa {{result}} Sekunden lang die Messwerte. Er hat sein Failover-Timeout von 15 Sekunden abgewartet und verworfen, was der andere Server inzwischen gesendet hat.
-  - en: Both servers are away, so the store has nobody to elect. Start the one that was not elected.
-    de: Beide Server sind weg, also kann der Speicher niemanden wählen. Starte den, der nicht gewählt war.
+  - en: Both servers are down, so the store has nobody to elect. Start the one that was not elected.
+    de: Beide Server sind ausgefallen, also kann der Speicher niemanden wählen. Starte den, der nicht gewählt war.
   - en: That server was not elected, so the store misses nothing. Start it again, then kill {{elected}}.
     de: Dieser Server war nicht gewählt, also fehlt dem Speicher nichts. Starte ihn wieder und schieß dann {{elected}} ab.
   - en: The store has not changed to the other server in time. Press “Try this step again”.
@@ -63,18 +67,28 @@ texts:
     de: Der gewählte Server ist **{{elected}}**. Klick ihn mit der rechten Maustaste an und wähle *Abschießen*.
   - en: Explain the gap
     de: Die Lücke erklären
-  - en: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
-    de: Der Reiter *Messwerte* zeigt, was **{{survivor}}** während der Lücke gescrapt hat. Öffne sein *Log* und such nach Fehlern vom Speicher.
+  - en: |-
+      The store has a gap, although the other server has samples from that time. Find out why the store lacks them.
+
+      1. In the tab *Samples*, compare the rows of **{{survivor}}** and **store**.
+      2. Click **{{survivor}}** in the picture, and open *Log*.
+      3. Check whether it logged any remote-write error during the gap.
+    de: |-
+      Der Speicher hat eine Lücke, obwohl der andere Server Messwerte aus dieser Zeit hat. Finde heraus, warum sie dem Speicher fehlen.
+
+      1. Vergleiche im Reiter *Messwerte* die Zeilen von **{{survivor}}** und **store**.
+      2. Klick im Bild auf **{{survivor}}** und öffne *Log*.
+      3. Prüfe, ob dort während der Lücke ein Remote-Write-Fehler steht.
   - en: The missing samples
     de: Die fehlenden Messwerte
-  - en: Why does this server not send the missing samples now?
-    de: Warum sendet dieser Server die fehlenden Messwerte jetzt nicht?
-  - en: The store answered them with a success
-    de: Der Speicher hat sie mit einem Erfolg beantwortet
-  - en: The store refused them, and the server gave up
-    de: Der Speicher hat sie abgelehnt, und der Server gab auf
-  - en: It sends only while it is elected
-    de: Er sendet nur, solange er gewählt ist
+  - en: Why does the surviving server not fill the gap now?
+    de: Warum füllt der verbliebene Server die Lücke jetzt nicht?
+  - en: It sent those samples, and the store reported success
+    de: Er hat die Messwerte gesendet, und der Speicher meldete Erfolg
+  - en: It sent those samples, got an error, and gave up
+    de: Er hat die Messwerte gesendet, bekam einen Fehler und gab auf
+  - en: It sends only the samples that it scrapes while it is elected
+    de: Er sendet nur Messwerte, die er als gewählter Server scrapt
   - en: Prometheus logs each refusal. Do you find one in its log?
     de: Prometheus schreibt jede Ablehnung ins Log. Findest du dort eine?
   - en: Prometheus knows nothing of the election. Both servers send all the time.
@@ -87,12 +101,12 @@ texts:
     de: Den Server zurückholen
   - en: Start **{{stopped}}** again. Does the store go back to it?
     de: Starte **{{stopped}}** wieder. Kehrt der Speicher zu ihm zurück?
-  - en: What the store does with its samples
-    de: Was der Speicher mit seinen Messwerten tut
+  - en: The restarted server sends samples again
+    de: Der neu gestartete Server sendet wieder Messwerte
   - en: The store drops them. The other server stays elected as long as it sends.
     de: Der Speicher verwirft sie. Der andere Server bleibt gewählt, solange er sendet.
-  - en: "{{survivor}} is away, too. Both servers have to run."
-    de: "{{survivor}} ist auch weg. Beide Server müssen laufen."
+  - en: "{{survivor}} is down, too. Both servers have to run."
+    de: "{{survivor}} ist auch ausgefallen. Beide Server müssen laufen."
   - en: The store has elected {{stopped}}, because the other server was silent. Press “Try this step again”.
     de: Der Speicher hat {{stopped}} gewählt, weil der andere Server still war. Klick auf „Schritt wiederholen“.
   - en: The store has not dropped any samples of this server. Press “Try this step again”.
@@ -100,13 +114,21 @@ texts:
   - en: Fool the election
     de: Die Wahl überlisten
   - en: |-
-      Your goal: for 25 seconds the store says that the app is down (`up` is 0). That is longer than its failover timeout. All this time the app runs, and one server scrapes it successfully.
+      Make the store report the healthy app as down. Cut just one link, and leave all nodes running.
 
-      Leave all nodes running, and *Cut* a single link. Which one?
+      1. Look at the card of **store** to see which server is elected now.
+      2. Decide which link to cut. One server must still be able to scrape the app.
+      3. Right-click that link and choose *Cut*.
+
+      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
     de: |-
-      Dein Ziel: Der Speicher meldet 25 Sekunden lang, dass die App ausgefallen ist (`up` ist 0). Das ist länger als sein Failover-Timeout. Die ganze Zeit läuft die App, und ein Server scrapt sie erfolgreich.
+      Bring den Speicher dazu, die gesunde App als ausgefallen zu melden. Trenne nur eine Verbindung und lass alle Knoten laufen.
 
-      Lass alle Knoten laufen und wähle *Trennen* für eine einzige Verbindung. Für welche?
+      1. Sieh auf der Karte von **store** nach, welcher Server jetzt gewählt ist.
+      2. Entscheide, welche Verbindung du trennst. Ein Server muss die App weiter scrapen können.
+      3. Klick mit der rechten Maustaste auf diese Verbindung und wähle *Trennen*.
+
+      Der Schritt ist bestanden, wenn `up` im Speicher 25 Sekunden lang 0 war. Das ist länger als das Failover-Timeout.
   - en: The app as the store sees it
     de: Die App aus Sicht des Speichers
   - en: The store says “down” for 25 seconds
@@ -157,3 +179,15 @@ texts:
     de: Richtig. Ein Failover gibt es nur, wenn der gewählte Server nicht mehr sendet.
   - en: "A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.\n\nMimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.\n\nMimir shows the elected replica at `/distributor/ha_tracker`. This store imitates Mimir, and was not compared with it."
     de: "Ein Speicher, der wählt, verliert bei jedem Failover Messwerte. Mimir wartet standardmäßig 30 Sekunden. Und es fragt nie, ob der gewählte Server seine Targets sieht. Alarmiere deshalb in jedem Prometheus auf `up`.\n\nMimir braucht beide Labels, `cluster` und `__replica__`. Fehlt eines, nimmt es beide Server an.\n\nMimir zeigt das gewählte Replikat unter `/distributor/ha_tracker`. Dieser Speicher ahmt Mimir nach und wurde nicht damit verglichen."
+  - en: The store keeps the samples of only one replica at a time.
+    de: Der Speicher behält immer nur die Messwerte eines Replikats.
+  - en: A failover takes time, and leaves a gap in the store.
+    de: Ein Failover braucht Zeit und hinterlässt eine Lücke im Speicher.
+  - en: Prometheus does not resend samples that the store has acknowledged.
+    de: Prometheus sendet Messwerte nicht erneut, die der Speicher bestätigt hat.
+  - en: The store does not switch back just because the old replica returns.
+    de: Der Speicher wechselt nicht zurück, nur weil das alte Replikat wieder da ist.
+  - en: A replica can stay elected even while its scrapes fail.
+    de: Ein Replikat kann gewählt bleiben, obwohl seine Scrapes fehlschlagen.
+  - en: To force a failover, keep the elected replica's samples from reaching the store.
+    de: Um einen Failover zu erzwingen, halte die Messwerte des gewählten Replikats vom Speicher fern.

@@ -33,28 +33,32 @@ texts:
     fr: Les échantillons de l'autre serveur, tout de suite
   - en: The samples of the other server, but late
     fr: Les échantillons de l'autre serveur, mais en retard
-  - en: No samples, for good
-    fr: Aucun échantillon, pour de bon
+  - en: "Nothing: a permanent gap"
+    fr: "Rien : un trou définitif"
   - en: Saved. Now try it.
     fr: Enregistré. Essayez maintenant.
   - en: Cause a failover
     fr: Déclencher une bascule
   - en: |-
-      *Kill* the elected server, and wait until the store accepts the other one.
+      Crash the elected server, and measure what the store loses.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
+      1. Right-click the elected server and choose *Kill*.
+      2. Wait until the store elects the other server.
+      3. Draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     fr: |-
-      Choisissez *Tuer* pour le serveur élu, et attendez que le stockage accepte l'autre.
+      Faites planter le serveur élu, et mesurez ce que perd le stockage.
 
-      Tracez ensuite le graphique. Il montre l'âge du dernier échantillon à chaque instant. Un pic au-dessus de 2 secondes signale un trou.
+      1. Faites un clic droit sur le serveur élu et choisissez *Tuer*.
+      2. Attendez que le stockage élise l'autre serveur.
+      3. Tracez le graphique. Il montre l'âge du dernier échantillon à chaque instant. Un pic au-dessus de 2 secondes signale un trou.
   - en: Age of the newest sample
     fr: Âge du dernier échantillon
   - en: The store changes to the other server
     fr: Le stockage passe à l'autre serveur
   - en: The store has no samples for about {{result}} seconds. It waited for its failover timeout of 15 seconds, and dropped what the other server sent meanwhile.
     fr: Le stockage n'a aucun échantillon pendant environ {{result}} secondes. Il a attendu son délai de bascule de 15 secondes, et jeté ce que l'autre serveur envoyait entre-temps.
-  - en: Both servers are away, so the store has nobody to elect. Start the one that was not elected.
-    fr: "Les deux serveurs sont absents : le stockage n'a personne à élire. Démarrez celui qui n'était pas élu."
+  - en: Both servers are down, so the store has nobody to elect. Start the one that was not elected.
+    fr: "Les deux serveurs sont à l'arrêt : le stockage n'a personne à élire. Démarrez celui qui n'était pas élu."
   - en: That server was not elected, so the store misses nothing. Start it again, then kill {{elected}}.
     fr: "Ce serveur n'était pas élu : rien ne manque au stockage. Redémarrez-le, puis tuez {{elected}}."
   - en: The store has not changed to the other server in time. Press “Try this step again”.
@@ -63,18 +67,28 @@ texts:
     fr: Le serveur élu est **{{elected}}**. Faites un clic droit dessus et choisissez *Tuer*.
   - en: Explain the gap
     fr: Expliquer le trou
-  - en: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
-    fr: L'onglet *Échantillons* montre ce que **{{survivor}}** a collecté pendant le trou. Ouvrez son *Journal* et cherchez des erreurs du stockage.
+  - en: |-
+      The store has a gap, although the other server has samples from that time. Find out why the store lacks them.
+
+      1. In the tab *Samples*, compare the rows of **{{survivor}}** and **store**.
+      2. Click **{{survivor}}** in the picture, and open *Log*.
+      3. Check whether it logged any remote-write error during the gap.
+    fr: |-
+      Le stockage a un trou, alors que l'autre serveur a des échantillons de cette période. Trouvez pourquoi ils y manquent.
+
+      1. Dans l'onglet *Échantillons*, comparez les lignes de **{{survivor}}** et de **store**.
+      2. Cliquez sur **{{survivor}}** dans l'image et ouvrez *Journal*.
+      3. Vérifiez s'il a noté une erreur de remote write pendant le trou.
   - en: The missing samples
     fr: Les échantillons manquants
-  - en: Why does this server not send the missing samples now?
-    fr: Pourquoi ce serveur n'envoie-t-il pas maintenant les échantillons manquants ?
-  - en: The store answered them with a success
-    fr: Le stockage y a répondu par un succès
-  - en: The store refused them, and the server gave up
-    fr: Le stockage les a refusés, et le serveur a abandonné
-  - en: It sends only while it is elected
-    fr: Il n'envoie que lorsqu'il est élu
+  - en: Why does the surviving server not fill the gap now?
+    fr: Pourquoi le serveur restant ne comble-t-il pas le trou maintenant ?
+  - en: It sent those samples, and the store reported success
+    fr: Il a envoyé ces échantillons, et le stockage a signalé un succès
+  - en: It sent those samples, got an error, and gave up
+    fr: Il a envoyé ces échantillons, a reçu une erreur et a abandonné
+  - en: It sends only the samples that it scrapes while it is elected
+    fr: Il n'envoie que les échantillons collectés pendant qu'il est élu
   - en: Prometheus logs each refusal. Do you find one in its log?
     fr: Prometheus note chaque refus. En trouvez-vous un dans son journal ?
   - en: Prometheus knows nothing of the election. Both servers send all the time.
@@ -87,12 +101,12 @@ texts:
     fr: Ramener le serveur
   - en: Start **{{stopped}}** again. Does the store go back to it?
     fr: Démarrez de nouveau **{{stopped}}**. Le stockage revient-il à lui ?
-  - en: What the store does with its samples
-    fr: Ce que le stockage fait de ses échantillons
+  - en: The restarted server sends samples again
+    fr: Le serveur redémarré envoie de nouveau des échantillons
   - en: The store drops them. The other server stays elected as long as it sends.
     fr: Le stockage les jette. L'autre serveur reste élu tant qu'il envoie.
-  - en: "{{survivor}} is away, too. Both servers have to run."
-    fr: "{{survivor}} est absent lui aussi. Les deux serveurs doivent être en marche."
+  - en: "{{survivor}} is down, too. Both servers have to run."
+    fr: "{{survivor}} est à l'arrêt lui aussi. Les deux serveurs doivent être en marche."
   - en: The store has elected {{stopped}}, because the other server was silent. Press “Try this step again”.
     fr: Le stockage a élu {{stopped}}, car l'autre serveur était muet. Cliquez sur « Recommencer cette étape ».
   - en: The store has not dropped any samples of this server. Press “Try this step again”.
@@ -100,13 +114,21 @@ texts:
   - en: Fool the election
     fr: Tromper l'élection
   - en: |-
-      Your goal: for 25 seconds the store says that the app is down (`up` is 0). That is longer than its failover timeout. All this time the app runs, and one server scrapes it successfully.
+      Make the store report the healthy app as down. Cut just one link, and leave all nodes running.
 
-      Leave all nodes running, and *Cut* a single link. Which one?
+      1. Look at the card of **store** to see which server is elected now.
+      2. Decide which link to cut. One server must still be able to scrape the app.
+      3. Right-click that link and choose *Cut*.
+
+      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
     fr: |-
-      Votre but : pendant 25 secondes, le stockage dit que l'app est en panne (`up` vaut 0). C'est plus long que son délai de bascule. Pendant tout ce temps l'app tourne, et un serveur la collecte avec succès.
+      Amenez le stockage à déclarer en panne l'app, qui est saine. Ne coupez qu'une liaison, et laissez tous les nœuds en marche.
 
-      Laissez tous les nœuds en marche, et choisissez *Couper* pour une seule liaison. Laquelle ?
+      1. Regardez sur la carte de **store** quel serveur est élu maintenant.
+      2. Décidez quelle liaison couper. Un serveur doit encore pouvoir collecter l'app.
+      3. Faites un clic droit sur cette liaison et choisissez *Couper*.
+
+      L'étape est réussie quand `up` vaut 0 dans le stockage depuis 25 secondes. C'est plus long que le délai de bascule.
   - en: The app as the store sees it
     fr: L'app vue par le stockage
   - en: The store says “down” for 25 seconds
@@ -157,3 +179,15 @@ texts:
     fr: Exact. La bascule n'a lieu que si le serveur élu cesse d'envoyer.
   - en: "A store that elects loses samples at each failover. Mimir waits 30 seconds by default. And it never asks whether the elected server sees its targets, so alert on `up` in each Prometheus.\n\nMimir needs both labels, `cluster` and `__replica__`. If one is missing, it accepts both servers.\n\nMimir shows the elected replica at `/distributor/ha_tracker`. This store imitates Mimir, and was not compared with it."
     fr: "Un stockage qui élit perd des échantillons à chaque bascule. Mimir attend 30 secondes par défaut. Et il ne demande jamais si le serveur élu voit ses cibles : alertez donc sur `up` dans chaque Prometheus.\n\nMimir a besoin des deux labels, `cluster` et `__replica__`. S'il en manque un, il accepte les deux serveurs.\n\nMimir montre le réplica élu sur `/distributor/ha_tracker`. Ce stockage imite Mimir, sans lui avoir été comparé."
+  - en: The store keeps the samples of only one replica at a time.
+    fr: Le stockage ne garde les échantillons que d'un réplica à la fois.
+  - en: A failover takes time, and leaves a gap in the store.
+    fr: Une bascule prend du temps et laisse un trou dans le stockage.
+  - en: Prometheus does not resend samples that the store has acknowledged.
+    fr: Prometheus ne renvoie pas les échantillons dont le stockage a accusé réception.
+  - en: The store does not switch back just because the old replica returns.
+    fr: Le retour de l'ancien réplica ne suffit pas pour que le stockage revienne à lui.
+  - en: A replica can stay elected even while its scrapes fail.
+    fr: Un réplica peut rester élu même si ses collectes échouent.
+  - en: To force a failover, keep the elected replica's samples from reaching the store.
+    fr: Pour forcer une bascule, empêchez les échantillons du réplica élu d'atteindre le stockage.

@@ -56,6 +56,7 @@ steps:
       Both servers send all their samples to **store**. Like Grafana Mimir, this store elects one of them and keeps only its samples. It tells them apart by the label `__replica__`, which it then removes.
 
       Find out which server is elected. The store writes each election into its log, which is below the picture.
+    takeaway: The store keeps the samples of only one replica at a time.
     kind: observe
     solve:
       - answer: {id: who, value: "{{elected}}"}
@@ -94,7 +95,7 @@ steps:
           choices:
             other: The samples of the other server, at once
             late: The samples of the other server, but late
-            gap: No samples, for good
+            gap: "Nothing: a permanent gap"
           one_of: [other, late, gap]
           truth: {choice: gap, check: gap}
         pass: Saved. Now try it.
@@ -103,9 +104,12 @@ steps:
   - id: failover
     title: Cause a failover
     text: |-
-      *Kill* the elected server, and wait until the store accepts the other one.
+      Crash the elected server, and measure what the store loses.
 
-      Then draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
+      1. Right-click the elected server and choose *Kill*.
+      2. Wait until the store elects the other server.
+      3. Draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
+    takeaway: A failover takes time, and leaves a gap in the store.
     kind: do
     anchor: {kind: node.stopped, at: elected}
     charts:
@@ -128,7 +132,7 @@ steps:
         pass: The store has no samples for about {{result}} seconds. It waited for its failover timeout of 15 seconds, and dropped what the other server sent meanwhile.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2], state: away}}
-            say: Both servers are away, so the store has nobody to elect. Start the one that was not elected.
+            say: Both servers are down, so the store has nobody to elect. Start the one that was not elected.
           - when:
               all:
                 - node: {name: [prometheus-1, prometheus-2], state: away, exactly: 1}
@@ -142,7 +146,13 @@ steps:
   # [docs], "Error responses": samples of a replica that is not elected are answered with 202 Accepted.
   - id: why
     title: Explain the gap
-    text: The tab *Samples* shows what **{{survivor}}** has scraped during the gap. Open its *Log*, and look for errors from the store.
+    text: |-
+      The store has a gap, although the other server has samples from that time. Find out why the store lacks them.
+
+      1. In the tab *Samples*, compare the rows of **{{survivor}}** and **store**.
+      2. Click **{{survivor}}** in the picture, and open *Log*.
+      3. Check whether it logged any remote-write error during the gap.
+    takeaway: Prometheus does not resend samples that the store has acknowledged.
     kind: explain
     charts: [*age]
     solve:
@@ -153,11 +163,11 @@ steps:
         points: 15
         answer:
           id: why
-          ask: Why does this server not send the missing samples now?
+          ask: Why does the surviving server not fill the gap now?
           choices:
-            accepted: The store answered them with a success
-            refused: The store refused them, and the server gave up
-            idle: It sends only while it is elected
+            accepted: It sent those samples, and the store reported success
+            refused: It sent those samples, got an error, and gave up
+            idle: It sends only the samples that it scrapes while it is elected
           is: accepted
           wrong:
             refused: Prometheus logs each refusal. Do you find one in its log?
@@ -170,6 +180,7 @@ steps:
   - id: back
     title: Bring the server back
     text: Start **{{stopped}}** again. Does the store go back to it?
+    takeaway: The store does not switch back just because the old replica returns.
     kind: do
     anchor: {kind: node.started, node_kind: prometheus}
     solve:
@@ -177,7 +188,7 @@ steps:
       - run_until: {check: back}
     checks:
       - id: back
-        title: What the store does with its samples
+        title: The restarted server sends samples again
         points: 10
         all:
           - event: {kind: remote_write.skipped, from: stopped}
@@ -186,7 +197,7 @@ steps:
         pass: The store drops them. The other server stays elected as long as it sends.
         fail:
           - when: {node: {name: survivor, state: away}}
-            say: "{{survivor}} is away, too. Both servers have to run."
+            say: "{{survivor}} is down, too. Both servers have to run."
           - when: {event: {kind: replica.elected, from: stopped}}
             say: "The store has elected {{stopped}}, because the other server was silent. Press “Try this step again”."
           - say: The store has not dropped any samples of this server. Press “Try this step again”.
@@ -195,9 +206,14 @@ steps:
   - id: blind
     title: Fool the election
     text: |-
-      Your goal: for 25 seconds the store says that the app is down (`up` is 0). That is longer than its failover timeout. All this time the app runs, and one server scrapes it successfully.
+      Make the store report the healthy app as down. Cut just one link, and leave all nodes running.
 
-      Leave all nodes running, and *Cut* a single link. Which one?
+      1. Look at the card of **store** to see which server is elected now.
+      2. Decide which link to cut. One server must still be able to scrape the app.
+      3. Right-click that link and choose *Cut*.
+
+      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
+    takeaway: A replica can stay elected even while its scrapes fail.
     kind: do
     production: promtool query instant http://prometheus-1:9090 up
     anchor: {kind: link.changed, match: {state: cut}}
@@ -236,6 +252,7 @@ steps:
   - id: cure
     title: Get the true values back
     text: You are on call, and the link cannot be repaired tonight. The dashboards show a healthy app as down.
+    takeaway: To force a failover, keep the elected replica's samples from reaching the store.
     kind: explain
     charts: [*up]
     solve:
