@@ -118,15 +118,19 @@ texts:
   - en: Move to VictoriaMetrics
     de: Zu VictoriaMetrics wechseln
   - en: |-
-      VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
+      VictoriaMetrics has no replica label. It keeps one sample per series and interval, here 2 seconds. Make the store imitate it:
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replicas` to `dedup`.
+      3. Press *Restart*, and look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     de: |-
-      VictoriaMetrics kennt kein Replica-Label. Von jeder Zeitreihe behält es einen Messwert pro Intervall, hier 2 Sekunden.
+      VictoriaMetrics kennt kein Replica-Label. Es behält einen Messwert pro Zeitreihe und Intervall, hier 2 Sekunden. Lass den Speicher das nachahmen:
 
-      Um es nachzuahmen, ändere das Flag `--replicas` von **store** auf `dedup` und klick auf *Neu starten*. Betrachte die Grafik.
+      1. Öffne *Konfiguration* von **store**.
+      2. Ändere das Flag `--replicas` auf `dedup`.
+      3. Klick auf *Neu starten* und betrachte die Grafik.
 
       Dein Ziel: Beide Server senden weiter, und neue Messwerte bilden eine einzige Zeitreihe. Was muss sich noch ändern?
   - en: Samples in 10 seconds
@@ -187,8 +191,18 @@ texts:
     de: Das Doppelte, weil nichts mehr vereint wird
   - en: Name the wrong label
     de: Das falsche Label eintragen
-  - en: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
-    de: Öffne *Konfiguration* von **store**. Ändere das Flag `--replica-label` auf `prometheus_replica` und klick auf *Neu starten*. Betrachte dann die Grafik.
+  - en: |-
+      Repeat your colleague's mistake.
+
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replica-label` to `prometheus_replica`.
+      3. Press *Restart*, and look at the chart.
+    de: |-
+      Wiederhole den Fehler deines Kollegen.
+
+      1. Öffne *Konfiguration* von **store**.
+      2. Ändere das Flag `--replica-label` auf `prometheus_replica`.
+      3. Klick auf *Neu starten* und betrachte die Grafik.
   - en: The total rate in the store
     de: Die Gesamtrate im Speicher
   - en: The total now reaches {{result}}, in the past too. The store merges at each query, so the right label repairs the past as well. Thanos accepts the flag several times.
@@ -199,8 +213,20 @@ texts:
     de: Der Speicher vereint die zwei Zeitreihen noch. Klick auf „Schritt wiederholen“.
   - en: Total requests a second
     de: Anfragen pro Sekunde, gesamt
-  - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
-    de: "Beim Vereinen folgt der Speicher einem Replikat, und jeder Wechsel hinterlässt eine kurze Lücke. Halte die Uhren gleich und gib `rate` einen Zeitraum von mehreren Scrape-Intervallen.\n\n- Thanos braucht ein Label, das sich zwischen den Replikaten unterscheidet und in `--query.replica-label` steht.\n- VictoriaMetrics braucht gleiche Labels und das Scrape-Intervall in `-dedup.minScrapeInterval`.\n\nDieser Speicher ahmt Thanos nach und wurde nicht damit verglichen."
+  - en: |-
+      A merge follows one replica, and each switch to the other one leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
+
+      - Thanos needs a label that differs between the replicas, named in `--query.replica-label`.
+      - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
+
+      This store imitates Thanos, and was not compared with it.
+    de: |-
+      Beim Vereinen folgt der Speicher einem Replikat, und jeder Wechsel hinterlässt eine kurze Lücke. Halte die Uhren gleich und gib `rate` einen Zeitraum von mehreren Scrape-Intervallen.
+
+      - Thanos braucht ein Label, das sich zwischen den Replikaten unterscheidet und in `--query.replica-label` steht.
+      - VictoriaMetrics braucht gleiche Labels und das Scrape-Intervall in `-dedup.minScrapeInterval`.
+
+      Dieser Speicher ahmt Thanos nach und wurde nicht damit verglichen.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: prometheus-1 is killed
@@ -211,3 +237,15 @@ texts:
     de: prometheus-2 wird abgeschossen
   - en: The store kept receiving samples, whichever server was killed.
     de: Der Speicher bekam weiter Messwerte, egal welcher Server abgeschossen wurde.
+  - en: Even a merged series can have a gap during a rolling restart.
+    de: Auch eine vereinte Zeitreihe kann bei einem rollierenden Neustart eine Lücke haben.
+  - en: The merge can skip stored samples when it switches to the other replica.
+    de: Beim Wechsel zum anderen Replikat kann die Abfrage gespeicherte Messwerte überspringen.
+  - en: The rate of a merged counter can dip although the traffic is steady.
+    de: Die Rate eines vereinten Zählers kann einbrechen, obwohl die Last gleich bleibt.
+  - en: Replicas need synchronized clocks, or a merged counter can go backwards.
+    de: Replikate brauchen synchrone Uhren, sonst kann ein vereinter Zähler rückwärts laufen.
+  - en: Merging happens at query time, so a wrong replica label also doubles past totals.
+    de: Vereint wird bei der Abfrage. Ein falsches Replica-Label verdoppelt also auch frühere Summen.
+  - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
+    de: VictoriaMetrics dedupliziert ein Paar nur, wenn beide Replikate gleiche Labels senden.

@@ -118,15 +118,19 @@ texts:
   - en: Move to VictoriaMetrics
     fr: Passer à VictoriaMetrics
   - en: |-
-      VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
+      VictoriaMetrics has no replica label. It keeps one sample per series and interval, here 2 seconds. Make the store imitate it:
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replicas` to `dedup`.
+      3. Press *Restart*, and look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     fr: |-
-      VictoriaMetrics ne connaît pas de label de réplica. De chaque série, il garde un échantillon par intervalle, ici 2 secondes.
+      VictoriaMetrics ne connaît pas de label de réplica. Il garde un échantillon par série et par intervalle, ici 2 secondes. Faites-le imiter par le stockage :
 
-      Pour l'imiter, mettez l'option `--replicas` de **store** à `dedup` et cliquez sur *Redémarrer*. Regardez le graphique.
+      1. Ouvrez *Configuration* de **store**.
+      2. Mettez l'option `--replicas` à `dedup`.
+      3. Cliquez sur *Redémarrer* et regardez le graphique.
 
       Votre but : les deux serveurs continuent d'envoyer, et les nouveaux échantillons forment une seule série. Que faut-il changer d'autre ?
   - en: Samples in 10 seconds
@@ -187,8 +191,18 @@ texts:
     fr: Le double, car plus rien n'est fusionné
   - en: Name the wrong label
     fr: Indiquer le mauvais label
-  - en: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
-    fr: Ouvrez *Configuration* de **store**. Mettez l'option `--replica-label` à `prometheus_replica` et cliquez sur *Redémarrer*. Regardez ensuite le graphique.
+  - en: |-
+      Repeat your colleague's mistake.
+
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replica-label` to `prometheus_replica`.
+      3. Press *Restart*, and look at the chart.
+    fr: |-
+      Reproduisez l'erreur de votre collègue.
+
+      1. Ouvrez *Configuration* de **store**.
+      2. Mettez l'option `--replica-label` à `prometheus_replica`.
+      3. Cliquez sur *Redémarrer* et regardez le graphique.
   - en: The total rate in the store
     fr: Le taux total dans le stockage
   - en: The total now reaches {{result}}, in the past too. The store merges at each query, so the right label repairs the past as well. Thanos accepts the flag several times.
@@ -199,8 +213,20 @@ texts:
     fr: Le stockage fusionne encore les deux séries. Cliquez sur « Recommencer cette étape ».
   - en: Total requests a second
     fr: Total des requêtes par seconde
-  - en: "A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.\n\n- Thanos needs a label that differs between the replicas, named in `--query.replica-label`.\n- VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.\n\nThis store imitates Thanos, and was not compared with it."
-    fr: "Une fusion suit un réplica, et chaque changement laisse un petit trou. Gardez les horloges à l'heure, et donnez à `rate` une plage de plusieurs intervalles de collecte.\n\n- Thanos a besoin d'un label qui diffère entre les réplicas, nommé dans `--query.replica-label`.\n- VictoriaMetrics a besoin de labels égaux, et de l'intervalle de collecte dans `-dedup.minScrapeInterval`.\n\nCe stockage imite Thanos, sans lui avoir été comparé."
+  - en: |-
+      A merge follows one replica, and each switch to the other one leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
+
+      - Thanos needs a label that differs between the replicas, named in `--query.replica-label`.
+      - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
+
+      This store imitates Thanos, and was not compared with it.
+    fr: |-
+      Une fusion suit un réplica, et chaque passage à l'autre laisse un petit trou. Gardez les horloges à l'heure, et donnez à `rate` une plage de plusieurs intervalles de collecte.
+
+      - Thanos a besoin d'un label qui diffère entre les réplicas, nommé dans `--query.replica-label`.
+      - VictoriaMetrics a besoin de labels égaux, et de l'intervalle de collecte dans `-dedup.minScrapeInterval`.
+
+      Ce stockage imite Thanos, sans lui avoir été comparé.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: prometheus-1 is killed
@@ -211,3 +237,15 @@ texts:
     fr: prometheus-2 est tué
   - en: The store kept receiving samples, whichever server was killed.
     fr: Le stockage a continué à recevoir des échantillons, quel que soit le serveur tué.
+  - en: Even a merged series can have a gap during a rolling restart.
+    fr: Même une série fusionnée peut avoir un trou lors de redémarrages successifs.
+  - en: The merge can skip stored samples when it switches to the other replica.
+    fr: La fusion peut sauter des échantillons stockés quand elle passe à l'autre réplica.
+  - en: The rate of a merged counter can dip although the traffic is steady.
+    fr: Le taux d'un compteur fusionné peut chuter alors que le trafic est stable.
+  - en: Replicas need synchronized clocks, or a merged counter can go backwards.
+    fr: Les réplicas ont besoin d'horloges synchronisées, sinon un compteur fusionné peut reculer.
+  - en: Merging happens at query time, so a wrong replica label also doubles past totals.
+    fr: "La fusion se fait à la requête : un mauvais label de réplica double aussi les totaux passés."
+  - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
+    fr: VictoriaMetrics ne déduplique une paire que si les deux réplicas envoient des labels identiques.

@@ -86,6 +86,7 @@ steps:
       Press *Play the upgrade*, and watch the two strips.
 
       Then look at the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
+    takeaway: Even a merged series can have a gap during a rolling restart.
     kind: do
     anchor: {kind: node.started, at: prometheus-1}
     charts:
@@ -119,6 +120,7 @@ steps:
     evidence: charts   # this gap arises in a query, so the samples do not show it
     title: Explain the gap
     text: Did the missing samples ever reach the store? A query for one replica shows its samples without any merging. Compare the three charts.
+    takeaway: The merge can skip stored samples when it switches to the other replica.
     kind: explain
     charts:
       - *age
@@ -152,6 +154,7 @@ steps:
       The app answers 10 requests a second, day and night. It counts them in `app_requests_total`.
 
       A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and look at the chart.
+    takeaway: The rate of a merged counter can dip although the traffic is steady.
     kind: do
     anchor: {kind: node.started, at: prometheus-2}
     charts:
@@ -184,6 +187,7 @@ steps:
       The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
 
       Both servers read the same counter from the app, and each adds its own timestamp.
+    takeaway: Replicas need synchronized clocks, or a merged counter can go backwards.
     kind: diagnose
     charts:
       - {title: The merged counter, at: store, expr: app_requests_total}
@@ -238,7 +242,13 @@ steps:
   - id: correct
     evidence: charts
     title: Name the wrong label
-    text: Open *Configuration* of **store**. Change the flag `--replica-label` to `prometheus_replica`, and press *Restart*. Then look at the chart.
+    text: |-
+      Repeat your colleague's mistake.
+
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replica-label` to `prometheus_replica`.
+      3. Press *Restart*, and look at the chart.
+    takeaway: Merging happens at query time, so a wrong replica label also doubles past totals.
     kind: do
     production: thanos query --query.replica-label=replica --query.replica-label=prometheus_replica
     anchor: {kind: node.started, at: store}
@@ -270,11 +280,14 @@ steps:
     evidence: charts
     title: Move to VictoriaMetrics
     text: |-
-      VictoriaMetrics knows no replica label. Of each series it keeps one sample per interval, here 2 seconds.
+      VictoriaMetrics has no replica label. It keeps one sample per series and interval, here 2 seconds. Make the store imitate it:
 
-      To imitate it, change the flag `--replicas` of **store** to `dedup`, and press *Restart*. Look at the chart.
+      1. Open *Configuration* of **store**.
+      2. Change the flag `--replicas` to `dedup`.
+      3. Press *Restart*, and look at the chart.
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
+    takeaway: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
     kind: repair
     charts:
       - {title: Samples in 10 seconds, at: store, expr: 'count_over_time(up[10s])'}
@@ -343,7 +356,7 @@ steps:
 # [iter] for Thanos; [readme] and [dedup] for VictoriaMetrics.
 finish:
   text: |-
-    A merge follows one replica, and each change leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
+    A merge follows one replica, and each switch to the other one leaves a short gap. Keep the clocks in step, and give `rate` a range of several scrape intervals.
 
     - Thanos needs a label that differs between the replicas, named in `--query.replica-label`.
     - VictoriaMetrics needs equal labels, and the scrape interval in `-dedup.minScrapeInterval`.
