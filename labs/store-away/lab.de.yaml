@@ -61,8 +61,8 @@ texts:
     de: Neue Messwerte beider Server kommen an
   - en: They arrived {{elapsed}} after the start.
     de: Sie kamen {{elapsed}} nach dem Start an.
-  - en: A server is away, so it sends nothing. Start it.
-    de: Ein Server ist weg und sendet deshalb nichts. Starte ihn.
+  - en: A server is down, so it sends nothing. Start it.
+    de: Ein Server ist ausgefallen und sendet deshalb nichts. Starte ihn.
   - en: The store does not receive samples of both servers. Press “Try this step again”.
     de: Der Speicher empfängt nicht von beiden Servern Messwerte. Klick auf „Schritt wiederholen“.
   - en: Count what is missing
@@ -86,11 +86,11 @@ texts:
   - en: Lose samples
     de: Messwerte verlieren
   - en: |-
-      Your goal: the store lacks at least 5 samples for good, although **prometheus-1** has them on its disk.
+      Your goal: the store permanently lacks at least 5 samples, although **prometheus-1** has them on its disk.
 
       Use only **Stop**, **Kill** and **Start**. In the end, all nodes have to run again.
     de: |-
-      Dein Ziel: Dem Speicher fehlen für immer mindestens 5 Messwerte, obwohl **prometheus-1** sie auf seiner Platte hat.
+      Dein Ziel: Dem Speicher fehlen dauerhaft mindestens 5 Messwerte, obwohl **prometheus-1** sie auf seiner Platte hat.
 
       Benutze nur **Stoppen**, **Abschießen** und **Starten**. Am Ende müssen alle Knoten wieder laufen.
   - en: Samples that only prometheus-1 has
@@ -127,8 +127,8 @@ texts:
     de: prometheus-1 hat sie noch. Seine eigene Lücke ist kürzer als die im Speicher.
   - en: The store accepted old samples after the first outage, and its log has no refusal.
     de: Nach dem ersten Ausfall hat der Speicher alte Messwerte angenommen, und in seinem Log steht keine Ablehnung.
-  - en: Right. The samples are in its write-ahead log. But Prometheus does not save how far it has sent.
-    de: Richtig. Die Messwerte stehen in seinem Write-Ahead-Log. Aber Prometheus speichert nicht, wie weit es gesendet hat.
+  - en: Right. The samples are in its write-ahead log (WAL). But Prometheus does not save how far it has sent.
+    de: Richtig. Die Messwerte stehen in seinem Write-Ahead-Log (WAL). Aber Prometheus speichert nicht, wie weit es gesendet hat.
   - en: Which of the two charts has the higher peak? So who still has the samples?
     de: Welche der beiden Grafiken hat die höhere Spitze? Wer hat die Messwerte also noch?
   - en: Plan an upgrade
@@ -151,8 +151,18 @@ texts:
     de: Richtig. Ein Paar hilft nicht, wenn beide Server während desselben Ausfalls neu starten.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     de: Frag bei jedem Plan, auf welchem Server diese zehn Minuten noch warten, wenn der Speicher zurückkommt.
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
-    de: Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Vergleiche die drei Diagramme von **prometheus-1** unter dem Bild. Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten. „Wartende Messwerte“ (`Pending samples`) stehen in seiner Warteschlange, die eine feste Größe hat.
+  - en: |-
+      Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture.
+
+      - Failed samples are those that it could not send and will not retry.
+      - Pending samples are those in its send queue, which has a fixed size.
+      - The lag is the time of its newest sample minus that of the newest sample it has sent.
+    de: |-
+      Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. Vergleiche die drei Diagramme von **prometheus-1** unter dem Bild.
+
+      - Fehlgeschlagene Messwerte konnte er nicht senden, und er versucht es nicht erneut.
+      - Wartende Messwerte stehen in seiner Warteschlange, die eine feste Größe hat.
+      - Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten.
   - en: Which one keeps growing during an outage of an hour?
     de: Welche wächst bei einem Ausfall von einer Stunde immer weiter?
   - en: Lag in seconds
@@ -169,5 +179,25 @@ texts:
     de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Nur ungesendete Messwerte können verloren gehen, und beim Stoppen versucht ein Server noch, sie zu senden. Fünf Scrapes dauern 10 Sekunden.
   - en: Wait until the store is back and the servers have caught up
     de: Warten, bis der Speicher zurück ist und die Server aufgeholt haben
-  - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."
-    de: "Solange der Speicher weg ist, warten die Messwerte in jedem Prometheus. Startet der Server neu, werden sie nie gesendet. Alarmiere also auf den Remote-Write-Rückstand, und starte keinen Server neu, der im Rückstand ist.\n\nDie Dokumentation von Prometheus nennt eine weitere Grenze: Nach etwa zwei Stunden sind nicht gesendete Messwerte verloren. Das zeigt das Labor nicht."
+  - en: |-
+      While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
+
+      The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
+    de: |-
+      Solange der Speicher ausgefallen ist, warten die Messwerte im WAL jedes Prometheus. Startet der Server neu, werden sie nie gesendet. Alarmiere also auf den Remote-Write-Rückstand, und starte keinen Server neu, der im Rückstand ist.
+
+      Die Dokumentation von Prometheus nennt eine weitere Grenze: Nach etwa zwei Stunden sind nicht gesendete Messwerte verloren. Das zeigt das Labor nicht.
+  - en: An outage of the store does not stop Prometheus from scraping.
+    de: Ein Ausfall des Speichers hält Prometheus nicht vom Scrapen ab.
+  - en: The remote-write lag reveals an outage that the count of failed samples misses.
+    de: Der Remote-Write-Rückstand zeigt einen Ausfall, den die Zahl fehlgeschlagener Messwerte nicht zeigt.
+  - en: Remote write resumes by itself when the store is back.
+    de: Remote Write läuft von selbst weiter, wenn der Speicher zurück ist.
+  - en: A server that keeps running catches up after a short outage of the store.
+    de: Ein Server, der weiterläuft, holt nach einem kurzen Ausfall des Speichers auf.
+  - en: Restarting a server that is behind can leave a permanent gap in the store.
+    de: Der Neustart eines Servers im Rückstand kann eine dauerhafte Lücke im Speicher hinterlassen.
+  - en: After a restart, remote write skips the older samples in the WAL.
+    de: Nach einem Neustart überspringt Remote Write die älteren Messwerte im WAL.
+  - en: Let remote write catch up before you restart a server.
+    de: Lass Remote Write aufholen, bevor du einen Server neu startest.

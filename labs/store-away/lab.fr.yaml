@@ -61,8 +61,8 @@ texts:
     fr: De nouveaux échantillons des deux serveurs arrivent
   - en: They arrived {{elapsed}} after the start.
     fr: Ils sont arrivés {{elapsed}} après le démarrage.
-  - en: A server is away, so it sends nothing. Start it.
-    fr: Un serveur est absent et n'envoie donc rien. Démarrez-le.
+  - en: A server is down, so it sends nothing. Start it.
+    fr: Un serveur est à l'arrêt et n'envoie donc rien. Démarrez-le.
   - en: The store does not receive samples of both servers. Press “Try this step again”.
     fr: Le stockage ne reçoit pas d'échantillons des deux serveurs. Cliquez sur « Recommencer cette étape ».
   - en: Count what is missing
@@ -86,11 +86,11 @@ texts:
   - en: Lose samples
     fr: Perdre des échantillons
   - en: |-
-      Your goal: the store lacks at least 5 samples for good, although **prometheus-1** has them on its disk.
+      Your goal: the store permanently lacks at least 5 samples, although **prometheus-1** has them on its disk.
 
       Use only **Stop**, **Kill** and **Start**. In the end, all nodes have to run again.
     fr: |-
-      Votre but : il manque pour de bon au moins 5 échantillons au stockage, alors que **prometheus-1** les a sur son disque.
+      Votre but : il manque définitivement au moins 5 échantillons au stockage, alors que **prometheus-1** les a sur son disque.
 
       N'utilisez que **Arrêter**, **Tuer** et **Démarrer**. À la fin, tous les nœuds doivent être de nouveau en marche.
   - en: Samples that only prometheus-1 has
@@ -127,8 +127,8 @@ texts:
     fr: prometheus-1 les a encore. Son propre trou est plus court que celui du stockage.
   - en: The store accepted old samples after the first outage, and its log has no refusal.
     fr: Le stockage a accepté d'anciens échantillons après la première panne, et son journal ne contient aucun refus.
-  - en: Right. The samples are in its write-ahead log. But Prometheus does not save how far it has sent.
-    fr: Exact. Les échantillons sont dans son journal WAL. Mais Prometheus n'enregistre pas jusqu'où il a envoyé.
+  - en: Right. The samples are in its write-ahead log (WAL). But Prometheus does not save how far it has sent.
+    fr: Exact. Les échantillons sont dans son journal d'écriture (WAL). Mais Prometheus n'enregistre pas jusqu'où il a envoyé.
   - en: Which of the two charts has the higher peak? So who still has the samples?
     fr: Lequel des deux graphiques a le pic le plus haut ? Qui a donc encore les échantillons ?
   - en: Plan an upgrade
@@ -151,8 +151,18 @@ texts:
     fr: Exact. Une paire n'aide pas si les deux serveurs redémarrent pendant la même panne.
   - en: For each plan, ask which server still has these ten minutes waiting when the store comes back.
     fr: Pour chaque plan, demandez-vous sur quel serveur ces dix minutes attendent encore au retour du stockage.
-  - en: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
-    fr: 'Personne n''a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Comparez les trois graphiques de **prometheus-1** sous l’image. Le retard est l''heure de son dernier échantillon moins celle du dernier envoyé. Les « Échantillons en attente » (`Pending samples`) sont dans sa file d''envoi, de taille fixe.'
+  - en: |-
+      Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture.
+
+      - Failed samples are those that it could not send and will not retry.
+      - Pending samples are those in its send queue, which has a fixed size.
+      - The lag is the time of its newest sample minus that of the newest sample it has sent.
+    fr: |-
+      Personne n'a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. Comparez les trois graphiques de **prometheus-1** sous l'image.
+
+      - Les échantillons en échec sont ceux qu'il a renoncé à envoyer.
+      - Les échantillons en attente sont dans sa file d'envoi, de taille fixe.
+      - Le retard est l'heure de son dernier échantillon moins celle du dernier envoyé.
   - en: Which one keeps growing during an outage of an hour?
     fr: Laquelle ne cesse de croître pendant une panne d'une heure ?
   - en: Lag in seconds
@@ -169,5 +179,25 @@ texts:
     fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seuls les échantillons non envoyés peuvent se perdre, et un serveur qui s'arrête tente encore de les envoyer. Cinq collectes prennent 10 secondes.
   - en: Wait until the store is back and the servers have caught up
     fr: Attendre que le stockage revienne et que les serveurs rattrapent leur retard
-  - en: "While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.\n\nThe documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that."
-    fr: "Pendant l'absence du stockage, les échantillons attendent dans chaque Prometheus. Si le serveur redémarre, ils ne sont jamais envoyés. Alertez donc sur le retard de remote write, et ne redémarrez pas un serveur en retard.\n\nLa documentation de Prometheus cite une autre limite : après environ deux heures, les échantillons non envoyés sont perdus. Le labo ne le montre pas."
+  - en: |-
+      While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
+
+      The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
+    fr: |-
+      Pendant la panne du stockage, les échantillons attendent dans le WAL de chaque Prometheus. Si le serveur redémarre, ils ne sont jamais envoyés. Alertez donc sur le retard de remote write, et ne redémarrez pas un serveur en retard.
+
+      La documentation de Prometheus cite une autre limite : après environ deux heures, les échantillons non envoyés sont perdus. Le labo ne le montre pas.
+  - en: An outage of the store does not stop Prometheus from scraping.
+    fr: Une panne du stockage n'empêche pas Prometheus de collecter.
+  - en: The remote-write lag reveals an outage that the count of failed samples misses.
+    fr: Le retard de remote write révèle une panne que le nombre d'échantillons en échec ne montre pas.
+  - en: Remote write resumes by itself when the store is back.
+    fr: Le remote write reprend tout seul quand le stockage revient.
+  - en: A server that keeps running catches up after a short outage of the store.
+    fr: Un serveur qui reste en marche rattrape son retard après une courte panne du stockage.
+  - en: Restarting a server that is behind can leave a permanent gap in the store.
+    fr: Redémarrer un serveur en retard peut laisser un trou définitif dans le stockage.
+  - en: After a restart, remote write skips the older samples in the WAL.
+    fr: Après un redémarrage, le remote write saute les anciens échantillons du WAL.
+  - en: Let remote write catch up before you restart a server.
+    fr: Laissez le remote write rattraper son retard avant de redémarrer un serveur.

@@ -79,6 +79,7 @@ steps:
   - id: stop
     title: Stop the store
     text: Stop **store**, and leave it stopped. Watch the strips. Do the servers keep scraping?
+    takeaway: An outage of the store does not stop Prometheus from scraping.
     kind: do
     anchor: {kind: node.stopped, at: store}
     solve:
@@ -96,7 +97,13 @@ steps:
 
   - id: signal
     title: Choose an alert
-    text: Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture. The lag is the time of its newest sample minus that of the newest sample it has sent. `Pending samples` are those in its send queue, which has a fixed size.
+    text: |-
+      Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. Compare the three charts of **prometheus-1** below the picture.
+
+      - Failed samples are those that it could not send and will not retry.
+      - Pending samples are those in its send queue, which has a fixed size.
+      - The lag is the time of its newest sample minus that of the newest sample it has sent.
+    takeaway: The remote-write lag reveals an outage that the count of failed samples misses.
     kind: observe
     evidence: charts
     production: promtool query instant http://prometheus-1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
@@ -125,6 +132,7 @@ steps:
   - id: back
     title: Start the store
     text: Start **store**, and wait until both servers reach it again.
+    takeaway: Remote write resumes by itself when the store is back.
     kind: do
     anchor: {kind: node.started, at: store}
     solve:
@@ -142,12 +150,13 @@ steps:
         pass: They arrived {{elapsed}} after the start.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2], state: away, exactly: 1}}
-            say: A server is away, so it sends nothing. Start it.
+            say: A server is down, so it sends nothing. Start it.
           - say: The store does not receive samples of both servers. Press “Try this step again”.
 
   - id: count
     title: Count what is missing
     text: A recording rule on each server counts its own samples of the app. The chart subtracts the number that the store has.
+    takeaway: A server that keeps running catches up after a short outage of the store.
     kind: observe
     charts:
       - &missing {title: Samples that the store lacks, at: store, expr: 'clamp_min(app:samples:count - count_over_time(up[6h]), 0)'}
@@ -172,9 +181,10 @@ steps:
   - id: lose
     title: Lose samples
     text: |-
-      Your goal: the store lacks at least 5 samples for good, although **prometheus-1** has them on its disk.
+      Your goal: the store permanently lacks at least 5 samples, although **prometheus-1** has them on its disk.
 
       Use only **Stop**, **Kill** and **Start**. In the end, all nodes have to run again.
+    takeaway: Restarting a server that is behind can leave a permanent gap in the store.
     kind: do
     charts: [*missing]
     solve:
@@ -220,6 +230,7 @@ steps:
   - id: why
     title: Explain the loss
     text: Compare what **prometheus-1** and the store have for the time before the server ended. Then look for errors in the *Log* of the store.
+    takeaway: After a restart, remote write skips the older samples in the WAL.
     kind: explain
     charts:
       - {title: Age on prometheus-1, at: prometheus-1, expr: 'time() - timestamp(up{job="app"})'}
@@ -241,13 +252,14 @@ steps:
           wrong:
             memory: prometheus-1 still has them. Its own gap is shorter than the gap in the store.
             old: The store accepted old samples after the first outage, and its log has no refusal.
-        pass: Right. The samples are in its write-ahead log. But Prometheus does not save how far it has sent.
+        pass: Right. The samples are in its write-ahead log (WAL). But Prometheus does not save how far it has sent.
     hints:
       - {after: 60s, say: "Which of the two charts has the higher peak? So who still has the samples?"}
 
   - id: plan
     title: Plan an upgrade
     text: The store has been down for ten minutes, and needs another hour. Today you wanted to upgrade both servers.
+    takeaway: Let remote write catch up before you restart a server.
     kind: explain
     solve:
       - answer: {id: plan, value: wait}
@@ -273,7 +285,7 @@ steps:
 # [tuning]: after more than two hours the write-ahead log is compacted, and what was not sent is lost.
 finish:
   text: |-
-    While the store is away, samples wait in each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
+    While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 
     The documentation of Prometheus names another limit: after about two hours, samples that were not sent are lost. The lab does not show that.
 grading: {pass: 70}

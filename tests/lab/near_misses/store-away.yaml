@@ -11,7 +11,7 @@
   name: the store is started while a server is away
   do: [{kill: {node: prometheus-1}}, {start: {node: store}}]
   not: [back]
-  says: A server is away
+  says: A server is down
 - step: count
   name: samples were lost already, and the true answer counts
   do:
