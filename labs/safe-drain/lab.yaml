@@ -55,18 +55,20 @@ ready:
 # kubernetes.io/docs/concepts/workloads/pods/disruptions: no budget limits the rolling update of a StatefulSet.
 steps:
   - id: goal
-    title: Upgrade both machines without an outage
+    title: Upgrade both nodes without an outage
     text: |-
-      These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last upgrade of the machines, no Prometheus answered.
+      These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last node upgrade, no Prometheus answered.
 
-      Repair the manifests of **kubernetes** with the fewest changed lines. Then press **Apply**. During an upgrade, one Prometheus must answer queries at all times. The upgrade must end within 40 s.
+      Your goal: one Prometheus answers queries throughout an upgrade, which ends within 40 s.
 
-      *Upgrade the machines* drains one after the other. Try it as often as you like. Change nothing but the manifests. This Kubernetes is a small model.
+      1. Repair the manifests of **kubernetes**, a small model of the control plane. Change as few lines as possible, and nothing else.
+      2. Press *Apply*.
+      3. Press *Upgrade the nodes*. It drains one node after the other. Try it as often as you like.
     kind: challenge
     moves: {count: lines, fewest: 2, only: [config.set, reload], spare: [prometheus-0, prometheus-1]}
     anchor: {kind: machine.cordoned, match: {machine: worker-a}}
     play:
-      title: Upgrade the machines
+      title: Upgrade the nodes
       do:
         - machine.upgrade: worker-a
         - machine.upgrade: worker-b
@@ -80,7 +82,7 @@ steps:
       - run_until: {check: served}
     ways:
       - when: {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.readinessProbe.httpGet.path, equals: /-/ready, in_use: true}}
-        say: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its replay."
+        say: "**Your readiness probe asks `/-/ready`.** So the budget counts a pod only after its WAL replay."
       - when: {config: {at: kubernetes, file: /manifests/prometheus.yaml, path: spec.template.spec.containers.0.startupProbe.httpGet.path, equals: /-/ready, in_use: true}}
         say: "**Your startup probe asks `/-/ready`.** Kubernetes runs no readiness probe until that one has passed."
     checks:
@@ -89,7 +91,7 @@ steps:
         points: 60
         not: {any: [{newest: {kind: statefulset.status, is: {serving: "0"}}}, {event: {kind: config.reloaded, at: kubernetes}}]}
         always: {for: 40s}
-        pass: There was no moment in which both pods were away or replaying their logs.
+        pass: At every moment, at least one pod was running and had finished its WAL replay.
         fail:
           - when: {event: {kind: config.reloaded, at: kubernetes}}
             say: You applied the manifests during the upgrade. They have to work without your help, so upgrade again.
@@ -101,7 +103,7 @@ steps:
             say: No Prometheus answered. Kubernetes evicted the second pod although it knew that the first one was not ready.
           - say: No Prometheus answered. Kubernetes evicted the second pod while it took the first one for ready.
       - id: upgraded
-        title: Both machines are upgraded
+        title: Both nodes are upgraded
         points: 40
         event: {kind: machine.uncordoned, match: {machine: worker-b}}
         eventually: {within: 40s}
@@ -115,7 +117,7 @@ steps:
         points: 0
         drill:
           trials:
-            - title: An upgrade when the replay takes a minute
+            - title: An upgrade when the WAL replay takes a minute
               replay: 1m
               do:
                 - machine.upgrade: worker-a
@@ -125,11 +127,11 @@ steps:
                 - id: serving
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 100s}
-                  fail: [{say: "No Prometheus answered. A probe has to ask whether the replay is over. A fixed delay works only until the log has grown."}]
+                  fail: [{say: "No Prometheus answered. A probe has to ask whether the WAL replay is over. A fixed delay works only until the WAL has grown."}]
                 - id: done
                   event: {kind: machine.uncordoned, match: {machine: worker-b}}
                   eventually: {within: 3m}
-                  fail: [{say: "The upgrade did not end. The probes have to give the replay enough time."}]
+                  fail: [{say: "The upgrade did not end. The probes have to give the WAL replay enough time."}]
             - title: worker-b loses power after an upgrade of worker-a
               do:
                 - machine.upgrade: worker-a
@@ -140,16 +142,16 @@ steps:
                 - id: serving
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 5s}
-                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different machines."}]
+                  fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes."}]
         pass: One Prometheus answered throughout both trials.
     hints:
       - {after: 2m, say: "Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?"}
       - {after: 4m, cost: 5, say: "A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?"}
-      - {after: 6m, cost: 15, say: "Compare the label in `budget.yaml` with that of the pods. And during the replay of its log, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503."}
+      - {after: 6m, cost: 15, say: "Compare the label in `budget.yaml` with that of the pods. And during the WAL replay, Prometheus answers `/-/healthy` with 200, but `/-/ready` with 503."}
 
 finish:
   text: |-
-    The budget selected no pod, and the probe called a pod ready while it still replayed its log.
+    A budget protects only the pods that it selects, and it trusts their readiness probe. This budget selected no pod, and the probe passed during the WAL replay.
 
     On a real cluster, `kubectl get pdb` shows how many disruptions a budget allows.
 

@@ -22,7 +22,7 @@
     - play: {}
   for: 45s
   not: [lasting]
-  says: until the log has grown
+  says: until the WAL has grown
 - step: goal
   name: a startup probe
   do:
