@@ -23,10 +23,10 @@ texts:
     de: Der Speicher hat ein Loch, aber jeder Server hat in den letzten 4 Minuten mehr als 8 s an Scrapes verpasst. Klick auf „Schritt wiederholen“, und lass einen von ihnen weiter scrapen.
   - en: Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?
     de: Stoppe den Speicher eine Weile, starte ihn wieder, und zeichne das Diagramm. Wo waren die Samples inzwischen?
-  - en: Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
-    de: Samples warten im Log ihres Servers. Was lässt einen Server vergessen, dass er sie nicht gesendet hat? Beide müssen dieselben Sekunden vergessen.
-  - en: After a restart, a Prometheus sends only new samples. Keep the store away for more than 20 s, then restart both servers before it is back.
-    de: Nach einem Neustart sendet ein Prometheus nur neue Samples. Halte den Speicher länger als 20 s fern, und starte dann beide Server neu, bevor er zurück ist.
+  - en: Samples wait in the write-ahead log (WAL) of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
+    de: Samples warten im Write-Ahead-Log (WAL) ihres Servers. Was lässt einen Server vergessen, dass er sie nicht gesendet hat? Beide müssen dieselben Sekunden vergessen.
+  - en: After a restart, a Prometheus sends only new samples. Keep the store down for more than 20 s, then restart both servers before it is back.
+    de: Nach einem Neustart sendet ein Prometheus nur neue Samples. Lass den Speicher länger als 20 s gestoppt, und starte dann beide Server neu, bevor er zurück ist.
   - en: |-
       Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
 
@@ -47,8 +47,8 @@ texts:
       - Am Ende senden beide wieder.
 
       Du darfst Knoten stoppen, abschießen, anhalten und neu starten sowie Verbindungen stören. Lass **app**, Dateien, Platten und Uhren in Ruhe. Komm mit wenigen Aktionen aus.
-  - en: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
-    de: "**Der Speicher war weg, und die Server starteten neu, bevor sie senden konnten.** Niemand hat die Messwerte dieser Zeit gesendet."
+  - en: "**The store was down, and the servers restarted before they could send.** Nobody sent the samples of that time."
+    de: "**Der Speicher war ausgefallen, und die Server starteten neu, bevor sie senden konnten.** Niemand hat die Messwerte dieser Zeit gesendet."
   - en: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."
     de: "**Ein Server startete neu, während er vom Speicher getrennt war.** Auch der andere hat diese Zeit nicht geliefert."
   - en: So far, no hole of 20 s is certain. After your last action, that can take 15 s.

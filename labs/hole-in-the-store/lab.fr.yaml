@@ -23,10 +23,10 @@ texts:
     fr: Le stockage a un trou, mais chaque serveur a manqué plus de 8 s de collectes ces 4 dernières minutes. Cliquez sur « Recommencer cette étape » et laissez l'un d'eux collecter.
   - en: Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?
     fr: Arrêtez le stockage un moment, redémarrez-le et tracez le graphique. Où étaient les échantillons pendant ce temps ?
-  - en: Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
-    fr: Les échantillons attendent dans le journal de leur serveur. Qu'est-ce qui lui fait oublier qu'il ne les a pas envoyés ? Les deux doivent oublier les mêmes secondes.
-  - en: After a restart, a Prometheus sends only new samples. Keep the store away for more than 20 s, then restart both servers before it is back.
-    fr: Après un redémarrage, un Prometheus n'envoie que les nouveaux échantillons. Gardez le stockage absent plus de 20 s, puis redémarrez les deux serveurs avant son retour.
+  - en: Samples wait in the write-ahead log (WAL) of their server. What makes a server forget that it has not sent them? Both must forget the same seconds.
+    fr: Les échantillons attendent dans le journal d'écriture (WAL) de leur serveur. Qu'est-ce qui lui fait oublier qu'il ne les a pas envoyés ? Les deux doivent oublier les mêmes secondes.
+  - en: After a restart, a Prometheus sends only new samples. Keep the store down for more than 20 s, then restart both servers before it is back.
+    fr: Après un redémarrage, un Prometheus n'envoie que les nouveaux échantillons. Gardez le stockage à l'arrêt plus de 20 s, puis redémarrez les deux serveurs avant son retour.
   - en: |-
       Both Prometheus servers scrape **app** every second and send to **store**, which keeps the samples of both. A stopping server sends for 1 s more.
 
@@ -47,8 +47,8 @@ texts:
       - À la fin, les deux envoient de nouveau.
 
       Vous pouvez arrêter, tuer, suspendre et redémarrer des nœuds, et perturber des liaisons. Ne touchez pas à **app**, aux fichiers, aux disques ni aux horloges. Utilisez peu d'actions.
-  - en: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
-    fr: "**Le stockage était absent, et les serveurs ont redémarré avant de pouvoir envoyer.** Personne n'a envoyé les échantillons de cette période."
+  - en: "**The store was down, and the servers restarted before they could send.** Nobody sent the samples of that time."
+    fr: "**Le stockage était en panne, et les serveurs ont redémarré avant de pouvoir envoyer.** Personne n'a envoyé les échantillons de cette période."
   - en: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."
     fr: "**Un serveur a redémarré alors qu'il était coupé du stockage.** L'autre n'a pas livré cette période non plus."
   - en: So far, no hole of 20 s is certain. After your last action, that can take 15 s.

@@ -76,7 +76,7 @@ steps:
       - run_until: {check: hole}
     ways:
       - when: {any: [{event: {kind: node.stopped, at: store}}, {event: {kind: node.killed, at: store}}, {event: {kind: node.paused, at: store}}]}
-        say: "**The store was away, and the servers restarted before they could send.** Nobody sent the samples of that time."
+        say: "**The store was down, and the servers restarted before they could send.** Nobody sent the samples of that time."
       - when: {event: {kind: link.changed}}
         say: "**A server restarted while it was cut off from the store.** The other one did not deliver that time either."
     checks:
@@ -101,8 +101,8 @@ steps:
             say: So far, no hole of 20 s is certain. After your last action, that can take 15 s.
     hints:
       - {after: 90s, say: "Stop the store for a while, start it again, and draw the chart. Where were the samples meanwhile?"}
-      - {after: 3m, cost: 5, say: "Samples wait in the log of their server. What makes a server forget that it has not sent them? Both must forget the same seconds."}
-      - {after: 5m, cost: 15, say: "After a restart, a Prometheus sends only new samples. Keep the store away for more than 20 s, then restart both servers before it is back."}
+      - {after: 3m, cost: 5, say: "Samples wait in the write-ahead log (WAL) of their server. What makes a server forget that it has not sent them? Both must forget the same seconds."}
+      - {after: 5m, cost: 15, say: "After a restart, a Prometheus sends only new samples. Keep the store down for more than 20 s, then restart both servers before it is back."}
 
 finish:
   text: |-
