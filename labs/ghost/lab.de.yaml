@@ -33,6 +33,8 @@ texts:
     de: Einen kurzen Alarm senden
   - en: Press *Play the alert* and watch what the webhook receives. All three Alertmanagers get the same alert.
     de: Drücke *Alarm abspielen* und beobachte, was der Webhook bekommt. Alle drei Alertmanager bekommen denselben Alarm.
+  - en: Even a healthy cluster can send “firing” after an alert has ended.
+    de: Auch ein gesunder Cluster kann „firing“ senden, wenn der Alarm schon vorbei ist.
   - en: Play the alert
     de: Alarm abspielen
   - en: How often “firing” arrives
@@ -113,6 +115,8 @@ texts:
     de: Die Regel
   - en: Now find a rule that holds for any number n of Alertmanagers.
     de: Finde jetzt eine Regel, die für jede Zahl n von Alertmanagern gilt.
+  - en: The wait of the last Alertmanager must be shorter than group_interval.
+    de: Die Wartezeit des letzten Alertmanagers muss kürzer sein als group_interval.
   - en: For n Alertmanagers
     de: Für n Alertmanager
   - en: Which condition prevents the ghost?
@@ -149,6 +153,8 @@ texts:
       Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Das Telefon markiert sie als „veraltet“. Wir nennen sie einen Geist, und der Testalarm ist danach benannt.
 
       Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
+  - en: An Alertmanager reports what it knew when it started to wait.
+    de: Ein Alertmanager meldet, was er zu Beginn seiner Wartezeit wusste.
   - en: |-
       A short alert should lead to one “firing” and one “resolved” notification.
 
@@ -161,6 +167,8 @@ texts:
       1. Probiere den Regler unten.
       2. Ändere unter *Konfiguration* eine Einstellung auf allen drei Alertmanagern. Wähle ein längeres `group_interval` und lade neu, oder ein kürzeres `--cluster.peer-timeout` und starte neu. Mit Werten unter 20 Sekunden bleibt der Test kurz.
       3. Drücke wieder *Alarm abspielen*.
+  - en: The ghost is a matter of timing. One setting can prevent it.
+    de: Der Geist ist eine Frage der Zeiten. Eine Einstellung kann ihn verhindern.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also können alle drei benachrichtigen. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
   - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.

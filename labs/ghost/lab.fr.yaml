@@ -33,6 +33,8 @@ texts:
     fr: Envoyer une alerte brève
   - en: Press *Play the alert* and watch what the webhook receives. All three Alertmanagers get the same alert.
     fr: Appuyez sur *Jouer l'alerte* et observez ce que reçoit le webhook. Les trois Alertmanagers reçoivent la même alerte.
+  - en: Even a healthy cluster can send “firing” after an alert has ended.
+    fr: Même un cluster sain peut envoyer « firing » après la fin d'une alerte.
   - en: Play the alert
     fr: Jouer l'alerte
   - en: How often “firing” arrives
@@ -113,6 +115,8 @@ texts:
     fr: La règle
   - en: Now find a rule that holds for any number n of Alertmanagers.
     fr: Trouvez maintenant une règle valable pour tout nombre n d'Alertmanagers.
+  - en: The wait of the last Alertmanager must be shorter than group_interval.
+    fr: L'attente du dernier Alertmanager doit être plus courte que group_interval.
   - en: For n Alertmanagers
     fr: Pour n Alertmanagers
   - en: Which condition prevents the ghost?
@@ -149,6 +153,8 @@ texts:
       Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Le téléphone la marque « périmée ». Nous l'appelons un fantôme, d'où le nom de l'alerte de test.
 
       Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
+  - en: An Alertmanager reports what it knew when it started to wait.
+    fr: Un Alertmanager notifie ce qu'il savait au début de son attente.
   - en: |-
       A short alert should lead to one “firing” and one “resolved” notification.
 
@@ -161,6 +167,8 @@ texts:
       1. Essayez le curseur ci-dessous.
       2. Modifiez un réglage sur les trois Alertmanagers, sous *Configuration*. Choisissez un `group_interval` plus long et rechargez, ou un `--cluster.peer-timeout` plus court et redémarrez. Avec moins de 20 secondes, le test reste court.
       3. Appuyez de nouveau sur *Jouer l'alerte*.
+  - en: The ghost is a matter of timing. One setting can prevent it.
+    fr: Le fantôme est une question de délais. Un seul réglage peut l'éviter.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois peuvent notifier. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
   - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.

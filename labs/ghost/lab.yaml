@@ -71,6 +71,7 @@ steps:
   - id: play
     title: Send a short alert
     text: Press *Play the alert* and watch what the webhook receives. All three Alertmanagers get the same alert.
+    takeaway: Even a healthy cluster can send “firing” after an alert has ended.
     kind: do
     production: >-
       end=$(date -u -d '5 seconds' +%FT%TZ); for a in alertmanager-1:9093 alertmanager-2:9093 alertmanager-3:9093; do amtool --alertmanager.url=http://$a alert add Ghost --end=$end; done
@@ -116,6 +117,7 @@ steps:
       The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    takeaway: An Alertmanager reports what it knew when it started to wait.
     kind: explain
     solve:
       - answer: {id: who, value: last}
@@ -164,6 +166,7 @@ steps:
       1. Try the slider below.
       2. Change one setting on all three Alertmanagers, under *Configuration*. Choose a longer `group_interval` and reload, or a shorter `--cluster.peer-timeout` and restart. Values below 20 seconds keep the test short.
       3. Press *Play the alert* again.
+    takeaway: The ghost is a matter of timing. One setting can prevent it.
     kind: repair
     anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: SecondGhost}}
     play:
@@ -283,6 +286,7 @@ steps:
   - id: rule
     title: The rule
     text: Now find a rule that holds for any number n of Alertmanagers.
+    takeaway: The wait of the last Alertmanager must be shorter than group_interval.
     kind: explain
     solve:
       - answer: {id: rule, value: turns}

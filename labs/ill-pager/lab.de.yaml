@@ -49,6 +49,8 @@ texts:
       2. Klick auf **app-1** und dann auf **Stoppen**.
 
       Warte, bis beide Alertmanager versucht haben, eine Benachrichtigung zu schicken.
+  - en: If the first Alertmanager cannot deliver a notification, its peer tries, too.
+    de: Kann der erste Alertmanager nicht zustellen, versucht es auch sein Peer.
   - en: Both Alertmanagers have tried
     de: Beide Alertmanager haben es versucht
   - en: Both Alertmanagers have failed, and both will try again.
@@ -71,6 +73,8 @@ texts:
       1. Klick auf **webhook** und dann auf **Starten**.
       2. Steht die Zeit, klick auf *Weiter*.
       3. Zähl die Benachrichtigungen, die ankommen.
+  - en: A receiver that was down can get the same notification from both Alertmanagers.
+    de: Nach einem Ausfall kann ein Empfänger dieselbe Benachrichtigung von beiden Alertmanagern bekommen.
   - en: What alertmanager-1 does
     de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
@@ -99,6 +103,8 @@ texts:
       1. Klick auf **webhook** und öffne *Konfiguration*.
       2. Setz unter *Flags* `--answer.delay` auf `{{slow}}` und klick auf *Neu starten*.
       3. Klick auf **app-2** und dann auf **Stoppen**.
+  - en: A receiver that takes longer than the peer timeout gets a duplicate.
+    de: Braucht ein Empfänger länger als der Peer-Timeout, bekommt er ein Duplikat.
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
@@ -133,6 +139,8 @@ texts:
     de: Es ausprobieren
   - en: Click **app-3**, then **Stop**. Count the notifications.
     de: Klick auf **app-3** und dann auf **Stoppen**. Zähl die Benachrichtigungen.
+  - en: If the log entry arrives within the peer timeout, the peer stays quiet.
+    de: Kommt der Protokolleintrag innerhalb des Peer-Timeouts an, bleibt der Peer still.
   - en: Exactly one notification arrived, {{elapsed}} after the stop.
     de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
@@ -151,6 +159,8 @@ texts:
     de: Was es kostet
   - en: A colleague suggests a peer timeout of a whole minute, to be safe.
     de: Eine Kollegin schlägt einen Peer-Timeout von einer ganzen Minute vor, um sicherzugehen.
+  - en: A longer peer timeout means fewer duplicates, but more delay after a crash.
+    de: Ein längerer Peer-Timeout heißt weniger Duplikate, aber mehr Verzögerung nach einem Absturz.
   - en: The disadvantage
     de: Der Nachteil
   - en: What is the disadvantage?
@@ -183,6 +193,8 @@ texts:
       Bevor ein Alertmanager eine Benachrichtigung schickt, sieht er ins Benachrichtigungsprotokoll. Diesmal fanden beide dort nichts, denn ein Eintrag wird erst geschrieben, wenn der Empfänger die Benachrichtigung angenommen hat.
 
       Ein Kollege schlägt vor, den Eintrag vor dem Senden zu schreiben. Das hätte das Duplikat verhindert.
+  - en: Alertmanager logs a notification only after delivery, so its peer can take over.
+    de: Alertmanager protokolliert erst nach der Zustellung. So kann sein Peer übernehmen.
   - en: An earlier entry
     de: Ein früherer Eintrag
   - en: What could go wrong then?
@@ -215,6 +227,8 @@ texts:
       1. Klick auf **alertmanager-1** und öffne *Konfiguration*.
       2. Setz unter *Flags* `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. Klick auf *Neu starten*.
       3. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
+  - en: The peer timeout must be longer than the receiver takes to answer.
+    de: Der Peer-Timeout muss länger sein, als der Empfänger für die Antwort braucht.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Lass auch Zeit für Gossip. Probiere {{enough}} und klick auf „Neu starten“.
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

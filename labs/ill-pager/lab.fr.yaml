@@ -49,6 +49,8 @@ texts:
       2. Cliquez sur **app-1**, puis sur **Arrêter**.
 
       Attendez que les deux Alertmanagers aient essayé d'envoyer une notification.
+  - en: If the first Alertmanager cannot deliver a notification, its peer tries, too.
+    fr: Si le premier Alertmanager ne peut pas livrer une notification, son pair essaie aussi.
   - en: Both Alertmanagers have tried
     fr: Les deux Alertmanagers ont essayé
   - en: Both Alertmanagers have failed, and both will try again.
@@ -71,6 +73,8 @@ texts:
       1. Cliquez sur **webhook**, puis sur **Démarrer**.
       2. Si le temps est en pause, cliquez sur *Continuer*.
       3. Comptez les notifications qui arrivent.
+  - en: A receiver that was down can get the same notification from both Alertmanagers.
+    fr: Après une panne, un destinataire peut recevoir la même notification des deux Alertmanagers.
   - en: What alertmanager-1 does
     fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
@@ -99,6 +103,8 @@ texts:
       1. Cliquez sur **webhook** et ouvrez *Configuration*.
       2. Sous *Options*, mettez `--answer.delay` à `{{slow}}`, et cliquez sur *Redémarrer*.
       3. Cliquez sur **app-2**, puis sur **Arrêter**.
+  - en: A receiver that takes longer than the peer timeout gets a duplicate.
+    fr: Un destinataire plus lent que le « peer timeout » reçoit un doublon.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
@@ -133,6 +139,8 @@ texts:
     fr: L'essayer
   - en: Click **app-3**, then **Stop**. Count the notifications.
     fr: Cliquez sur **app-3**, puis sur **Arrêter**. Comptez les notifications.
+  - en: If the log entry arrives within the peer timeout, the peer stays quiet.
+    fr: Si l'entrée du journal arrive avant la fin du « peer timeout », le pair se tait.
   - en: Exactly one notification arrived, {{elapsed}} after the stop.
     fr: Exactement une notification est arrivée, {{elapsed}} après l'arrêt.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
@@ -151,6 +159,8 @@ texts:
     fr: Ce que cela coûte
   - en: A colleague suggests a peer timeout of a whole minute, to be safe.
     fr: Une collègue propose un « peer timeout » d'une minute entière, par sécurité.
+  - en: A longer peer timeout means fewer duplicates, but more delay after a crash.
+    fr: Un « peer timeout » plus long réduit les doublons, mais accroît le retard après un plantage.
   - en: The disadvantage
     fr: L'inconvénient
   - en: What is the disadvantage?
@@ -183,6 +193,8 @@ texts:
       Avant d'envoyer une notification, un Alertmanager consulte le journal des notifications. Cette fois, aucun n'y a rien trouvé, car une entrée n'est écrite que lorsque le destinataire a accepté la notification.
 
       Un collègue propose d'écrire l'entrée avant l'envoi. Cela aurait évité le doublon.
+  - en: Alertmanager logs a notification only after delivery, so its peer can take over.
+    fr: Alertmanager n'écrit au journal qu'après la livraison. Son pair peut donc prendre le relais.
   - en: An earlier entry
     fr: Une entrée plus tôt
   - en: What could go wrong then?
@@ -215,6 +227,8 @@ texts:
       1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*.
       2. Sous *Options*, mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip. Cliquez sur *Redémarrer*.
       3. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
+  - en: The peer timeout must be longer than the receiver takes to answer.
+    fr: Le « peer timeout » doit dépasser le temps de réponse du destinataire.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
     fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Laissez aussi du temps au gossip. Essayez {{enough}}, et cliquez sur « Redémarrer ».
   - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.

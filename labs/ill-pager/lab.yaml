@@ -94,6 +94,7 @@ steps:
       2. Click **app-1**, then **Stop**.
 
       Wait until both Alertmanagers have tried to send a notification.
+    takeaway: If the first Alertmanager cannot deliver a notification, its peer tries, too.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -130,6 +131,7 @@ steps:
       1. Click **webhook**, then **Start**.
       2. If time is paused, press *Continue*.
       3. Count the notifications that arrive.
+    takeaway: A receiver that was down can get the same notification from both Alertmanagers.
     kind: do
     anchor: {kind: node.started, at: webhook}
     solve:
@@ -166,6 +168,7 @@ steps:
       Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
 
       A colleague suggests writing the entry before sending. That would have prevented the duplicate.
+    takeaway: Alertmanager logs a notification only after delivery, so its peer can take over.
     kind: explain
     solve:
       - answer: {id: why, value: unconfirmed}
@@ -197,6 +200,7 @@ steps:
       1. Click **webhook** and open *Configuration*.
       2. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
       3. Click **app-2**, then **Stop**.
+    takeaway: A receiver that takes longer than the peer timeout gets a duplicate.
     kind: do
     evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
@@ -233,6 +237,7 @@ steps:
       1. Click **alertmanager-1** and open *Configuration*.
       2. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
       3. When it is ready again, do the same on **alertmanager-2**.
+    takeaway: The peer timeout must be longer than the receiver takes to answer.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, node_kind: alertmanager}
@@ -291,6 +296,7 @@ steps:
     title: Try it
     text: |-
       Click **app-3**, then **Stop**. Count the notifications.
+    takeaway: If the log entry arrives within the peer timeout, the peer stays quiet.
     kind: do
     evidence: {alert: app-3}
     anchor: {kind: node.stopped, at: app-3}
@@ -329,6 +335,7 @@ steps:
     title: What it costs
     text: |-
       A colleague suggests a peer timeout of a whole minute, to be safe.
+    takeaway: A longer peer timeout means fewer duplicates, but more delay after a crash.
     kind: explain
     solve:
       - answer: {id: cost, value: crash}

@@ -103,6 +103,8 @@ texts:
       Gleich fällt die App aus. Was wird passieren?
   - en: Click **app**, then **Stop**. Watch the phone of the person on call.
     de: Klick auf **app** und dann auf **Stoppen**. Beobachte das Telefon der Bereitschaft.
+  - en: Two Prometheus servers can turn one failure into two notifications.
+    de: Zwei Prometheus-Server können aus einem Ausfall zwei Benachrichtigungen machen.
   - en: One app has failed, and each Alertmanager has two alerts about it.
     de: Eine App ist ausgefallen, und jeder Alertmanager hat zwei Alarme dazu.
   - en: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
@@ -123,6 +125,8 @@ texts:
       Beide Server haben dieselbe Regel und überwachen dieselbe App. Trotzdem hält Alertmanager ihre Alarme nicht für denselben. Finde heraus, warum.
 
       Ein Alertmanager listet seine Alarme unter *Alarme* auf. Ein Prometheus zeigt seine Dateien unter *Konfiguration*.
+  - en: One external label that differs turns one alert into two.
+    de: Ein einziges abweichendes externes Label macht aus einem Alarm zwei.
   - en: The difference
     de: Der Unterschied
   - en: In which label do the two alerts differ?
@@ -173,6 +177,8 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
+  - en: The replica label belongs on samples, but not on alerts.
+    de: Das Replikat-Label gehört an Messwerte, aber nicht an Alarme.
   - en: The servers will send equal alerts
     de: Die Server werden gleiche Alarme schicken
   - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
@@ -189,6 +195,8 @@ texts:
     de: Die Reparatur testen
   - en: Click **app**, then **Stop**. How many notifications arrive this time?
     de: Klick auf **app** und dann auf **Stoppen**. Wie viele Benachrichtigungen kommen diesmal an?
+  - en: Alerts with equal labels are one alert, whichever server sends them.
+    de: Alarme mit gleichen Labels sind ein Alarm, egal welcher Server sie schickt.
   - en: One app has failed, and one notification arrived.
     de: Eine App ist ausgefallen, und eine Benachrichtigung kam an.
   - en: |-

@@ -103,6 +103,8 @@ texts:
       L'application va bientôt tomber en panne. Que va-t-il se passer ?
   - en: Click **app**, then **Stop**. Watch the phone of the person on call.
     fr: Cliquez sur **app**, puis sur **Arrêter**. Observez le téléphone de la personne d'astreinte.
+  - en: Two Prometheus servers can turn one failure into two notifications.
+    fr: Deux serveurs Prometheus peuvent produire deux notifications pour une seule panne.
   - en: One app has failed, and each Alertmanager has two alerts about it.
     fr: Une application est en panne, et chaque Alertmanager a deux alertes à son sujet.
   - en: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
@@ -123,6 +125,8 @@ texts:
       Les deux serveurs ont la même règle et surveillent la même application. Pourtant, Alertmanager ne prend pas leurs alertes pour la même. Trouvez pourquoi.
 
       Un Alertmanager liste ses alertes sous *Alertes*. Un Prometheus montre ses fichiers sous *Configuration*.
+  - en: One external label that differs turns one alert into two.
+    fr: Un seul label externe différent transforme une alerte en deux.
   - en: The difference
     fr: La différence
   - en: In which label do the two alerts differ?
@@ -173,6 +177,8 @@ texts:
         - action: labeldrop
           regex: LABEL
       ```
+  - en: The replica label belongs on samples, but not on alerts.
+    fr: Le label de réplique va sur les échantillons, pas sur les alertes.
   - en: The servers will send equal alerts
     fr: Les serveurs enverront des alertes égales
   - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
@@ -189,6 +195,8 @@ texts:
     fr: Tester votre réparation
   - en: Click **app**, then **Stop**. How many notifications arrive this time?
     fr: Cliquez sur **app**, puis sur **Arrêter**. Combien de notifications arrivent cette fois ?
+  - en: Alerts with equal labels are one alert, whichever server sends them.
+    fr: Des alertes aux labels égaux n'en font qu'une, quel que soit le serveur.
   - en: One app has failed, and one notification arrived.
     fr: Une application est en panne, et une seule notification est arrivée.
   - en: |-

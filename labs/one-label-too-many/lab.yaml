@@ -117,6 +117,7 @@ steps:
   - id: break
     title: Stop the app
     text: Click **app**, then **Stop**. Watch the phone of the person on call.
+    takeaway: Two Prometheus servers can turn one failure into two notifications.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app}
@@ -154,6 +155,7 @@ steps:
       Both servers have the same rule and watch the same app. Still, Alertmanager does not take their alerts for the same. Find out why.
 
       An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
+    takeaway: One external label that differs turns one alert into two.
     kind: observe
     production: amtool --alertmanager.url=http://alertmanager-1:9093 alert query --output=extended
     solve:
@@ -205,6 +207,7 @@ steps:
         - action: labeldrop
           regex: LABEL
       ```
+    takeaway: The replica label belongs on samples, but not on alerts.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -290,6 +293,7 @@ steps:
   - id: again
     title: Test your repair
     text: Click **app**, then **Stop**. How many notifications arrive this time?
+    takeaway: Alerts with equal labels are one alert, whichever server sends them.
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:

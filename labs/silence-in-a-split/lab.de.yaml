@@ -51,6 +51,8 @@ texts:
     de: Die Verbindung wiederherstellen
   - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
     de: Die Silence ist auf der einen Seite, und die andere hat schon benachrichtigt. Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Beobachte die Silences auf beiden Karten und das Telefon.
+  - en: Once the link is back, the silence reaches the other side by itself.
+    de: Ist die Verbindung zurück, erreicht die Silence die andere Seite von selbst.
   - en: What alertmanager-1 learns
     de: Was alertmanager-1 erfährt
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
@@ -71,6 +73,8 @@ texts:
     de: Die App wieder starten
   - en: Start **app**. Watch the webhook for {{two_ticks}}. Does it learn that the app is back?
     de: Starte **app**. Beobachte den Webhook {{two_ticks}} lang. Erfährt er, dass die App wieder da ist?
+  - en: While the silence lasts, the webhook does not learn that the app is back.
+    de: Solange die Silence gilt, erfährt der Webhook nicht, dass die App zurück ist.
   - en: Nothing came. A silence also holds back the “resolved” notification.
     de: Es kam nichts. Eine Silence hält auch die Benachrichtigung „resolved“ zurück.
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
@@ -91,6 +95,8 @@ texts:
       1. Klick auf einen der beiden Alertmanager und öffne *Silences*.
       2. Klick bei der Silence auf *Beenden*.
       3. Beobachte den Webhook.
+  - en: If the silence ends soon enough, “resolved” still arrives.
+    de: Endet die Silence früh genug, kommt „resolved“ doch noch an.
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     de: „Resolved“ kam {{elapsed}} nach dem Ende der Silence. Prometheus sendet einen beendeten Alarm 15 Minuten lang immer wieder, das hat noch gereicht.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -99,6 +105,8 @@ texts:
     de: Der offene Vorfall
   - en: Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
     de: Stell dir den nächsten Vorfall vor. Die Bereitschaft wird benachrichtigt. Danach schaltet jemand den Alarm zwei Stunden lang stumm. Die App ist nach zehn Minuten wieder da. Prometheus schickt einen beendeten Alarm nur 15 Minuten lang weiter.
+  - en: If a silence lasts much longer than its alert, “resolved” never arrives.
+    de: Dauert eine Silence viel länger als ihr Alarm, kommt „resolved“ nie an.
   - en: Who closes it?
     de: Wer schließt ihn?
   - en: The incident is still shown as open. Who closes it?
@@ -165,6 +173,8 @@ texts:
       1. Klick mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält an.
       2. Klick auf **alertmanager-2**, öffne *Silences* und leg eine Silence für `alertname="AppDown"` an.
       3. Klick auf *Weiter* und beobachte die Verbindung.
+  - en: The cut drops only packets. alertmanager-2 keeps the silence, but cannot share it.
+    de: Verloren gehen nur Pakete. alertmanager-2 behält die Silence, kann sie aber nicht weitergeben.
   - en: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
     de: Die Verbindung ist getrennt, und noch hat es kein Alertmanager bemerkt. Leg jetzt die Silence auf alertmanager-2 an und klick dann auf „Weiter“.
   - en: Where the silence arrives
@@ -181,6 +191,8 @@ texts:
     de: Die Verbindung ist noch getrennt, und nur **alertmanager-2** hat die Silence. Als Nächstes fällt die App aus. Beide Alertmanager bekommen den Alarm von **prometheus-1**.
   - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
     de: Klick auf **app** und dann auf **Stoppen**. Beobachte beide Alertmanager und das Telefon.
+  - en: A silence works only on the Alertmanagers that have it.
+    de: Eine Silence wirkt nur auf den Alertmanagern, die sie haben.
   - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.
     de: Auch alertmanager-1 hat eine Silence für AppDown. Klick auf „Schritt wiederholen“ und stopp nur die App.
   - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and leave the silence as it is.

@@ -51,6 +51,8 @@ texts:
     fr: Rétablir la liaison
   - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
     fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Observez les silences sur les deux cartes, et le téléphone.
+  - en: Once the link is back, the silence reaches the other side by itself.
+    fr: Une fois le lien rétabli, le silence atteint l'autre côté de lui-même.
   - en: What alertmanager-1 learns
     fr: Ce qu'apprend alertmanager-1
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
@@ -71,6 +73,8 @@ texts:
     fr: Relancer l'app
   - en: Start **app**. Watch the webhook for {{two_ticks}}. Does it learn that the app is back?
     fr: Démarrez **app**. Observez le webhook pendant {{two_ticks}}. Apprend-il que l'app est revenue ?
+  - en: While the silence lasts, the webhook does not learn that the app is back.
+    fr: Tant que dure le silence, le webhook n'apprend pas que l'app est revenue.
   - en: Nothing came. A silence also holds back the “resolved” notification.
     fr: Rien n'est arrivé. Un silence retient aussi la notification « resolved ».
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
@@ -91,6 +95,8 @@ texts:
       1. Cliquez sur l'un des deux Alertmanagers et ouvrez *Silences*.
       2. Cliquez sur *Terminer* pour ce silence.
       3. Observez le webhook.
+  - en: If the silence ends soon enough, “resolved” still arrives.
+    fr: Si le silence finit assez tôt, « resolved » arrive quand même.
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     fr: « Resolved » est arrivé {{elapsed}} après la fin du silence. Prometheus renvoie une alerte résolue pendant 15 minutes, c'était donc encore à temps.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -99,6 +105,8 @@ texts:
     fr: L'incident ouvert
   - en: Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
     fr: Imaginez le prochain incident. L'astreinte est notifiée. Puis quelqu'un met l'alerte sous silence pour deux heures. L'app est de retour après dix minutes. Prometheus ne renvoie une alerte résolue que pendant 15 minutes.
+  - en: If a silence lasts much longer than its alert, “resolved” never arrives.
+    fr: Si un silence dure bien plus longtemps que son alerte, « resolved » n'arrive jamais.
   - en: Who closes it?
     fr: Qui le ferme ?
   - en: The incident is still shown as open. Who closes it?
@@ -165,6 +173,8 @@ texts:
       1. Faites un clic droit sur le lien entre **alertmanager-1** et **alertmanager-2**, et choisissez *Couper*. Le lab se met en pause.
       2. Cliquez sur **alertmanager-2**, ouvrez *Silences* et créez un silence pour `alertname="AppDown"`.
       3. Cliquez sur *Continuer*, et observez le lien.
+  - en: The cut drops only packets. alertmanager-2 keeps the silence, but cannot share it.
+    fr: Seuls des paquets sont perdus. alertmanager-2 garde le silence créé, mais ne peut pas le partager.
   - en: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
     fr: Le lien est coupé, et aucun Alertmanager ne l'a encore remarqué. Créez maintenant le silence sur alertmanager-2, puis cliquez sur « Continuer ».
   - en: Where the silence arrives
@@ -181,6 +191,8 @@ texts:
     fr: Le lien est toujours coupé, et seul **alertmanager-2** a le silence. Ensuite, l'application tombe en panne. Les deux Alertmanagers reçoivent l'alerte de **prometheus-1**.
   - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
     fr: Cliquez sur **app**, puis sur **Arrêter**. Observez les deux Alertmanagers et le téléphone.
+  - en: A silence works only on the Alertmanagers that have it.
+    fr: Un silence n'agit que sur les Alertmanagers qui l'ont.
   - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.
     fr: alertmanager-1 a lui aussi un silence pour AppDown. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
   - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and leave the silence as it is.

@@ -73,6 +73,7 @@ steps:
       1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses.
       2. Click **alertmanager-2**, open *Silences*, and create a silence for `alertname="AppDown"`.
       3. Press *Continue*, and watch the link.
+    takeaway: The cut drops only packets. alertmanager-2 keeps the silence, but cannot share it.
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=AppDown --duration=2h --comment="planned work"
@@ -143,6 +144,7 @@ steps:
   - id: silence
     title: Stop the app
     text: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
+    takeaway: A silence works only on the Alertmanagers that have it.
     kind: do
     production: amtool --alertmanager.url=http://alertmanager-1:9093 cluster show -o extended
     anchor: {kind: node.stopped, at: app}
@@ -199,6 +201,7 @@ steps:
     title: Restore the link
     text: >-
       The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. Watch the silences on both cards, and the phone.
+    takeaway: Once the link is back, the silence reaches the other side by itself.
     kind: do
     anchor: {kind: link.changed, match: {state: healthy, from: alertmanager-1, to: alertmanager-2}}
     solve:
@@ -233,6 +236,7 @@ steps:
   - id: repair
     title: Start the app again
     text: Start **app**. Watch the webhook for {{two_ticks}}. Does it learn that the app is back?
+    takeaway: While the silence lasts, the webhook does not learn that the app is back.
     kind: do
     anchor: {kind: node.started, at: app}
     solve:
@@ -268,6 +272,7 @@ steps:
       1. Click either Alertmanager and open *Silences*.
       2. Click *Expire* on the silence.
       3. Watch the webhook.
+    takeaway: If the silence ends soon enough, “resolved” still arrives.
     kind: do
     evidence: {silence: AppDown}
     production: >-
@@ -297,6 +302,7 @@ steps:
     title: The open incident
     text: >-
       Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
+    takeaway: If a silence lasts much longer than its alert, “resolved” never arrives.
     kind: explain
     solve:
       - answer: {id: open, value: person}

@@ -47,6 +47,8 @@ texts:
       1. Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält an, damit du handeln kannst, bevor die Alertmanager etwas merken.
       2. Klicke auf **app-1** und dann auf **Stoppen**.
       3. Drücke *Weiter* und beobachte den Webhook.
+  - en: Before the split is noticed, the duplicate comes one peer timeout later.
+    de: Ist die Trennung noch unbemerkt, kommt das Duplikat einen Peer-Timeout später.
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     de: Die zweite Benachrichtigung kam {{apart}} nach der ersten. Ihr Absender hatte {{turn}} gewartet und im Benachrichtigungsprotokoll keinen Eintrag seines Peers gefunden.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
@@ -65,6 +67,8 @@ texts:
     de: Warten, bis sie es merken
   - en: 'Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself.'
     de: 'Lass alles, wie es ist. Die Alertmanager prüfen ständig, ob der andere noch da ist. Warte, bis jeder nur noch ein Mitglied sieht: sich selbst.'
+  - en: An Alertmanager cannot tell a cut link from a crashed peer.
+    de: Für einen Alertmanager sieht eine Trennung aus wie ein abgestürzter Peer.
   - en: Each sees only itself
     de: Jeder sieht nur sich selbst
   - en: Each Alertmanager has given up on its peer.
@@ -77,12 +81,16 @@ texts:
     de: Die andere App stoppen
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     de: Die Verbindung ist noch getrennt, aber jetzt wissen es beide Alertmanager. Stoppe **app-2** und vergleiche, wann die Benachrichtigungen ankommen.
+  - en: Once the split is noticed, both Alertmanagers notify at the same time.
+    de: Ist die Trennung bemerkt, benachrichtigen beide Alertmanager gleichzeitig.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
     de: Erwartet wurden 2 Benachrichtigungen über app-2, bekommen hat der Webhook {{count}}. Klick auf „Schritt wiederholen“.
   - en: Restore the link
     de: Die Verbindung wiederherstellen
   - en: Right-click the cut link and choose *Restore*. Does the webhook receive anything because of it?
     de: Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Bekommt der Webhook deswegen etwas?
+  - en: The Alertmanagers reconnect by themselves, and do not repeat their notifications.
+    de: Die Alertmanager verbinden sich von selbst wieder und wiederholen keine Benachrichtigung.
   - en: They see each other again
     de: Sie sehen einander wieder
   - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again.
@@ -97,6 +105,8 @@ texts:
     de: Ein dritter Alertmanager?
   - en: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
     de: Eine Kollegin schlägt einen dritten Alertmanager vor, damit bei einer Trennung immer eine Seite die Mehrheit hat.
+  - en: Alertmanagers need no majority. Even one that is alone notifies.
+    de: Alertmanager brauchen keine Mehrheit. Auch einer allein benachrichtigt.
   - en: Would it help?
     de: Würde er helfen?
   - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?

@@ -47,6 +47,8 @@ texts:
       1. Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2**, et choisissez *Couper*. Le lab se met en pause, pour que vous puissiez agir avant que les Alertmanagers le remarquent.
       2. Cliquez sur **app-1**, puis sur **Arrêter**.
       3. Appuyez sur *Continuer*, et observez le webhook.
+  - en: Before the split is noticed, the duplicate comes one peer timeout later.
+    fr: Tant que la coupure passe inaperçue, le doublon arrive un « peer timeout » plus tard.
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     fr: La seconde notification est arrivée {{apart}} après la première. Son expéditeur avait attendu {{turn}} sans trouver d'entrée de son pair dans le journal des notifications.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
@@ -65,6 +67,8 @@ texts:
     fr: Attendre qu'ils le remarquent
   - en: 'Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself.'
     fr: 'Laissez tout en l''état. Les Alertmanagers vérifient sans cesse si l''autre est là. Attendez que chacun ne voie plus qu''un membre : lui-même.'
+  - en: An Alertmanager cannot tell a cut link from a crashed peer.
+    fr: Un Alertmanager ne distingue pas une liaison coupée d'un pair planté.
   - en: Each sees only itself
     fr: Chacun ne voit que lui-même
   - en: Each Alertmanager has given up on its peer.
@@ -77,12 +81,16 @@ texts:
     fr: Arrêter l'autre app
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     fr: La liaison est toujours coupée, mais les deux Alertmanagers le savent maintenant. Arrêtez **app-2** et comparez l'heure d'arrivée des notifications.
+  - en: Once the split is noticed, both Alertmanagers notify at the same time.
+    fr: Une fois la coupure remarquée, les deux Alertmanagers notifient en même temps.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
     fr: 2 notifications sur app-2 étaient attendues, le webhook en a reçu {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: Restore the link
     fr: Rétablir la liaison
   - en: Right-click the cut link and choose *Restore*. Does the webhook receive anything because of it?
     fr: Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Le webhook reçoit-il quelque chose à cause de cela ?
+  - en: The Alertmanagers reconnect by themselves, and do not repeat their notifications.
+    fr: Les Alertmanagers se reconnectent seuls, et ne répètent pas leurs notifications.
   - en: They see each other again
     fr: Ils se voient de nouveau
   - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again.
@@ -97,6 +105,8 @@ texts:
     fr: Un troisième Alertmanager ?
   - en: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
     fr: Une collègue propose d'ajouter un troisième Alertmanager, pour qu'un côté ait toujours la majorité en cas de coupure.
+  - en: Alertmanagers need no majority. Even one that is alone notifies.
+    fr: Les Alertmanagers n'ont pas besoin de majorité. Même isolé, chacun notifie.
   - en: Would it help?
     fr: Est-ce que cela aiderait ?
   - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?

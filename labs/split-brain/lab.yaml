@@ -103,6 +103,7 @@ steps:
       1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses, so that you can act before the Alertmanagers notice.
       2. Click **app-1**, then **Stop**.
       3. Press *Continue*, and watch the webhook.
+    takeaway: Before the split is noticed, the duplicate comes one peer timeout later.
     kind: do
     production: >-
       nft 'table inet cut { chain in { type filter hook input priority 0; th dport 9094 drop; }; chain out { type filter hook output priority 0; th dport 9094 drop; }; }'
@@ -146,6 +147,7 @@ steps:
     title: Wait until they notice
     text: >-
       Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself.
+    takeaway: An Alertmanager cannot tell a cut link from a crashed peer.
     kind: observe
     solve:
       - run_until: {check: c2}
@@ -164,6 +166,7 @@ steps:
   - id: noticed
     title: Stop the other app
     text: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
+    takeaway: Once the split is noticed, both Alertmanagers notify at the same time.
     kind: do
     anchor: {kind: node.stopped, at: app-2}
     solve:
@@ -183,6 +186,7 @@ steps:
   - id: heal
     title: Restore the link
     text: Right-click the cut link and choose *Restore*. Does the webhook receive anything because of it?
+    takeaway: The Alertmanagers reconnect by themselves, and do not repeat their notifications.
     kind: do
     production: nft delete table inet cut
     anchor: {kind: link.changed, match: {state: healthy, from: alertmanager-1, to: alertmanager-2}}
@@ -217,6 +221,7 @@ steps:
   - id: third
     title: A third Alertmanager?
     text: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
+    takeaway: Alertmanagers need no majority. Even one that is alone notifies.
     kind: explain
     solve:
       - answer: {id: third, value: more}

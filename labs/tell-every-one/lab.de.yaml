@@ -41,6 +41,8 @@ texts:
       Klick auf **app-1** und dann auf **Stoppen**.
 
       Beobachte, wohin der Alarm geht. Warte dann auf die Benachrichtigung.
+  - en: A load balancer passes an alert to only one Alertmanager at a time.
+    de: Ein Load Balancer gibt einen Alarm jeweils nur an einen Alertmanager weiter.
   - en: Where the alert arrives
     de: Wo der Alarm ankommt
   - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not, because Alertmanagers do not pass alerts on.
@@ -87,6 +89,8 @@ texts:
       Löse zuerst einen Alarm aus. Im nächsten Schritt schießt du den Alertmanager ab, der ihn erhält. Klick auf **app-2** und dann auf **Stoppen**.
 
       Beobachte, wohin der neue Alarm geht. Der ältere Alarm über app-1 spielt keine Rolle mehr.
+  - en: Gossip does not copy alerts from one Alertmanager to the other.
+    de: Gossip kopiert keine Alarme von einem Alertmanager zum anderen.
   - en: Where the new alert arrives
     de: Wo der neue Alarm ankommt
   - en: Only {{holder}} has the alert about app-2.
@@ -103,6 +107,8 @@ texts:
       Klick auf **{{holder}}** und dann auf **Abschießen**. Er hat den neuen Alarm über app-2 und hat den Webhook noch nicht benachrichtigt. Der andere Alertmanager hat höchstens den älteren Alarm über app-1.
 
       Erfährt der Webhook trotzdem von app-2?
+  - en: If an alert's only copy is lost, the notification waits for a resend.
+    de: Geht die einzige Kopie eines Alarms verloren, muss Prometheus ihn erst neu schicken.
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
@@ -125,6 +131,8 @@ texts:
       1. Klick auf **prometheus-1** und öffne *Konfiguration*.
       2. Such in `prometheus.yml` unter `alerting`. Ersetze `balancer` durch die beiden Alertmanager, jeder in einer eigenen Zeile. Der Port bleibt gleich.
       3. Klick auf *Neu laden*.
+  - en: Prometheus must send every alert directly to every Alertmanager.
+    de: Prometheus muss jeden Alarm direkt an jeden Alertmanager schicken.
   - en: Prometheus knows both Alertmanagers
     de: Prometheus kennt beide Alertmanager
   - en: prometheus-1 now sends its alerts to both, and no longer to the balancer.
@@ -157,6 +165,8 @@ texts:
       1. Klick auf **{{holder}}** und dann auf **Starten**.
       2. Warte, bis in seiner Ansicht „bereit, 2 von 2 Peers“ steht.
       3. Klick auf **app-3** und dann auf **Stoppen**.
+  - en: When both Alertmanagers have the alert, position 0 notifies without extra delay.
+    de: Haben beide Alertmanager den Alarm, benachrichtigt Position 0 ohne weitere Verzögerung.
   - en: Both Alertmanagers receive the alert
     de: Beide Alertmanager bekommen den Alarm
   - en: Both Alertmanagers received the alert at the same time. Now either of them may fail.
@@ -175,6 +185,8 @@ texts:
     de: Ein Load Balancer für Menschen
   - en: People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
     de: Menschen sollen die Webseiten der Alertmanager unter einer einzigen Adresse erreichen, auch wenn einer der beiden ausfällt.
+  - en: A load balancer is fine for silences, because gossip shares them.
+    de: Für Silences ist ein Load Balancer in Ordnung, denn Gossip verteilt sie.
   - en: Whether it is allowed here
     de: Ob das hier erlaubt ist
   - en: May this address belong to a load balancer?
@@ -209,6 +221,8 @@ texts:
     de: Auf diesen Seiten legt man Silences an. Spielt es eine Rolle, welcher Alertmanager eine bekommt?
   - en: In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
     de: In diesem Lab wartet eine neue Gruppe {{group_wait}} auf weitere Alarme (`group_wait`). Diesmal musste der Webhook noch einmal {{turn}} warten.
+  - en: Position 1 waits for position 0, even if that one lacks the alert.
+    de: Position 1 wartet auf Position 0, auch wenn dort der Alarm fehlt.
   - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, at least {{repeated}} after the first time. The alert was older than group_wait by then, so that wait was skipped."
     de: "{{from}} benachrichtigte {{elapsed}} nach dem Absturz. Er musste warten, bis prometheus-1 den Alarm noch einmal schickte, mindestens {{repeated}} nach dem ersten Mal. Da war der Alarm älter als group_wait, also entfiel diese Wartezeit."
   - en: A copy of your cluster survives failures

@@ -41,6 +41,8 @@ texts:
       Cliquez sur **app-1**, puis sur **Arrêter**.
 
       Observez où va l'alerte. Attendez ensuite la notification.
+  - en: A load balancer passes an alert to only one Alertmanager at a time.
+    fr: Un répartiteur de charge ne transmet une alerte qu'à un Alertmanager à la fois.
   - en: Where the alert arrives
     fr: Où l'alerte arrive
   - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not, because Alertmanagers do not pass alerts on.
@@ -87,6 +89,8 @@ texts:
       Déclenchez d'abord une alerte. À l'étape suivante, vous tuerez l'Alertmanager qui la reçoit. Cliquez sur **app-2**, puis sur **Arrêter**.
 
       Observez où va la nouvelle alerte. L'ancienne alerte sur app-1 ne compte plus.
+  - en: Gossip does not copy alerts from one Alertmanager to the other.
+    fr: Le gossip ne copie pas les alertes d'un Alertmanager à l'autre.
   - en: Where the new alert arrives
     fr: Où la nouvelle alerte arrive
   - en: Only {{holder}} has the alert about app-2.
@@ -103,6 +107,8 @@ texts:
       Cliquez sur **{{holder}}**, puis sur **Tuer**. Il a la nouvelle alerte sur app-2 et n'a pas encore notifié le webhook. L'autre Alertmanager a tout au plus l'ancienne alerte sur app-1.
 
       Le webhook apprend-il quand même la panne d'app-2 ?
+  - en: If an alert's only copy is lost, the notification waits for a resend.
+    fr: Si la seule copie d'une alerte est perdue, la notification attend un renvoi.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
@@ -125,6 +131,8 @@ texts:
       1. Cliquez sur **prometheus-1** et ouvrez *Configuration*.
       2. Dans `prometheus.yml`, regardez sous `alerting`. Remplacez `balancer` par les deux Alertmanagers, un par ligne. Le port reste le même.
       3. Cliquez sur *Recharger*.
+  - en: Prometheus must send every alert directly to every Alertmanager.
+    fr: Prometheus doit envoyer chaque alerte directement à chaque Alertmanager.
   - en: Prometheus knows both Alertmanagers
     fr: Prometheus connaît les deux Alertmanagers
   - en: prometheus-1 now sends its alerts to both, and no longer to the balancer.
@@ -157,6 +165,8 @@ texts:
       1. Cliquez sur **{{holder}}**, puis sur **Démarrer**.
       2. Attendez que son panneau affiche « prêt, 2 pairs sur 2 ».
       3. Cliquez sur **app-3**, puis sur **Arrêter**.
+  - en: When both Alertmanagers have the alert, position 0 notifies without extra delay.
+    fr: Quand les deux Alertmanagers ont l'alerte, la position 0 notifie sans délai de plus.
   - en: Both Alertmanagers receive the alert
     fr: Les deux Alertmanagers reçoivent l'alerte
   - en: Both Alertmanagers received the alert at the same time. Now either of them may fail.
@@ -175,6 +185,8 @@ texts:
     fr: Un répartiteur pour les personnes
   - en: People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
     fr: Les gens doivent atteindre les pages web des Alertmanagers à une seule adresse, même quand l'un des deux est en panne.
+  - en: A load balancer is fine for silences, because gossip shares them.
+    fr: Un répartiteur de charge convient aux silences, car le gossip les partage.
   - en: Whether it is allowed here
     fr: Si c'est permis ici
   - en: May this address belong to a load balancer?
@@ -209,6 +221,8 @@ texts:
     fr: Sur ces pages, on crée des silences. Importe-t-il quel Alertmanager en reçoit un ?
   - en: In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
     fr: Dans ce lab, un nouveau groupe attend d'autres alertes pendant {{group_wait}} (`group_wait`). Cette fois, le webhook a dû attendre {{turn}} de plus.
+  - en: Position 1 waits for position 0, even if that one lacks the alert.
+    fr: La position 1 attend la position 0, même si celle-ci n'a pas l'alerte.
   - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, at least {{repeated}} after the first time. The alert was older than group_wait by then, so that wait was skipped."
     fr: "{{from}} a notifié {{elapsed}} après le plantage. Il a dû attendre que prometheus-1 renvoie l'alerte, au moins {{repeated}} après la première fois. L'âge de l'alerte dépassait alors group_wait, donc cette attente a été sautée."
   - en: A copy of your cluster survives failures

@@ -93,6 +93,7 @@ steps:
       Click **app-1**, then **Stop**.
 
       Watch where the alert goes. Then wait for the notification.
+    takeaway: A load balancer passes an alert to only one Alertmanager at a time.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -134,6 +135,7 @@ steps:
     title: Later than necessary
     text: |-
       In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
+    takeaway: Position 1 waits for position 0, even if that one lacks the alert.
     kind: explain
     solve:
       - answer: {id: late, value: position}
@@ -163,6 +165,7 @@ steps:
       First raise an alert. In the next step, you kill the Alertmanager that receives it. Click **app-2**, then **Stop**.
 
       Watch where the new alert goes. The older alert about app-1 does not matter any more.
+    takeaway: Gossip does not copy alerts from one Alertmanager to the other.
     kind: do
     evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
@@ -188,6 +191,7 @@ steps:
       Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
 
       Does the webhook still learn about app-2?
+    takeaway: If an alert's only copy is lost, the notification waits for a resend.
     kind: do
     evidence: {alert: app-2}
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
@@ -228,6 +232,7 @@ steps:
       1. Click **prometheus-1** and open *Configuration*.
       2. In `prometheus.yml`, look below `alerting`. Replace `balancer` by the two Alertmanagers, one on each line. The port stays the same.
       3. Click *Reload*.
+    takeaway: Prometheus must send every alert directly to every Alertmanager.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -287,6 +292,7 @@ steps:
       1. Click **{{holder}}**, then **Start**.
       2. Wait until its panel says “ready, 2 of 2 peers”.
       3. Click **app-3**, then **Stop**.
+    takeaway: When both Alertmanagers have the alert, position 0 notifies without extra delay.
     kind: do
     evidence: {alert: app-3}
     anchor: {kind: node.stopped, at: app-3}
@@ -325,6 +331,7 @@ steps:
     title: A load balancer for people
     text: |-
       People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
+    takeaway: A load balancer is fine for silences, because gossip shares them.
     kind: explain
     solve:
       - answer: {id: window, value: shared}

@@ -69,6 +69,8 @@ texts:
       Klick auf **app-1** und dann auf **Stoppen**.
 
       Warte, bis beide Alertmanager den Alarm darüber haben. Sie benachrichtigen nicht sofort: Jeder wartet {{group_wait}} auf weitere Alarme.
+  - en: Each Alertmanager gets its own copy of the alert from Prometheus.
+    de: Jeder Alertmanager bekommt von Prometheus seine eigene Kopie des Alarms.
   - en: Both Alertmanagers have the alert
     de: Beide Alertmanager haben den Alarm
   - en: Both Alertmanagers had the alert {{elapsed}} after the stop.
@@ -91,6 +93,8 @@ texts:
       1. Klick auf **alertmanager-1** und dann auf **Stoppen**.
       2. Steht die Zeit, klick auf *Weiter*.
       3. Beobachte, wer die Benachrichtigung schickt und wann.
+  - en: After a proper stop, the peer takes over without delay.
+    de: Nach einem ordentlichen Stopp übernimmt der Peer ohne Verzögerung.
   - en: How many notifications about app-2 arrive
     de: Wie viele Benachrichtigungen über app-2 ankommen
   - en: How many notifications about app-1 arrive
@@ -133,6 +137,8 @@ texts:
       1. Klick auf **alertmanager-1** und dann auf **Abschießen**.
       2. Steht die Zeit, klick auf *Weiter*.
       3. Beobachte, wann die Benachrichtigung ankommt.
+  - en: A crash can delay the notification, but the peer still sends it.
+    de: Ein Absturz kann die Benachrichtigung verzögern, aber der Peer schickt sie.
   - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
     de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Absturz. alertmanager-2 schickte sie, weil alertmanager-1 es nicht getan hatte.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -165,6 +171,8 @@ texts:
       1. Klick auf **alertmanager-1** und dann auf **Anhalten**. Nimm den Knopf des Knotens, nicht den für die Zeit.
       2. Steht die Zeit, klick auf *Weiter*.
       3. Lass alertmanager-1 eingefroren und warte, bis **alertmanager-2** den Webhook benachrichtigt.
+  - en: To its peer, a frozen Alertmanager looks like a crashed one.
+    de: Für seinen Peer sieht ein eingefrorener Alertmanager aus wie ein abgestürzter.
   - en: alertmanager-2 notifies
     de: alertmanager-2 benachrichtigt
   - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
@@ -187,6 +195,8 @@ texts:
       1. Klick auf **alertmanager-1** und dann auf **Fortsetzen**.
       2. Steht die Zeit, klick auf *Weiter*.
       3. Beobachte den Webhook.
+  - en: A frozen Alertmanager can send a duplicate when it continues.
+    de: Ein eingefrorener Alertmanager kann ein Duplikat schicken, wenn er weiterläuft.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     de: alertmanager-2 hat den Webhook benachrichtigt. Setz alertmanager-1 jetzt fort und klick dann auf „Weiter“.
   - en: Where the time went
@@ -219,14 +229,20 @@ texts:
 
       - Nach dem Stopp benachrichtigte er dann sofort.
       - Nach dem Absturz wartete er weitere {{turn}}.
+  - en: Until the peer notices a crash, it still lets position 0 go first.
+    de: Bis der Peer einen Absturz bemerkt, lässt er Position 0 den Vortritt.
   - en: Prepare the crash
     de: Absturz vorbereiten
   - en: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
     de: "Als Nächstes kommt ein Absturz. Klick auf *Absturz vorbereiten*: Das Lab startet **alertmanager-1**, lässt ihn bereit werden und stoppt **app-2**."
+  - en: Once an Alertmanager is back, Prometheus sends it alerts again.
+    de: Sobald ein Alertmanager zurück ist, schickt Prometheus ihm wieder Alarme.
   - en: Prepare the pause
     de: Anhalten vorbereiten
   - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     de: "Zuletzt kommt ein eingefrorener Alertmanager. Klick auf *Anhalten vorbereiten*: Das Lab startet **alertmanager-1**, lässt ihn bereit werden und stoppt **app-3**."
+  - en: A start is enough to bring a crashed Alertmanager back.
+    de: Ein Start genügt, um einen abgestürzten Alertmanager zurückzuholen.
   - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
     de: "Duplikate von alertmanager-1: {{count}}. Klick auf „Schritt wiederholen“."
   - en: alertmanager-1 decides about the alert

@@ -69,6 +69,8 @@ texts:
       Cliquez sur **app-1**, puis sur **Arrêter**.
 
       Attendez que les deux Alertmanagers aient reçu l'alerte. Ils ne notifient pas tout de suite : chacun attend {{group_wait}} d'éventuelles autres alertes.
+  - en: Each Alertmanager gets its own copy of the alert from Prometheus.
+    fr: Chaque Alertmanager reçoit de Prometheus sa propre copie de l'alerte.
   - en: Both Alertmanagers have the alert
     fr: Les deux Alertmanagers ont l'alerte
   - en: Both Alertmanagers had the alert {{elapsed}} after the stop.
@@ -91,6 +93,8 @@ texts:
       1. Cliquez sur **alertmanager-1**, puis sur **Arrêter**.
       2. Si le temps est en pause, cliquez sur *Continuer*.
       3. Observez qui envoie la notification, et quand.
+  - en: After a proper stop, the peer takes over without delay.
+    fr: Après un arrêt propre, le pair prend le relais sans retard.
   - en: How many notifications about app-2 arrive
     fr: Combien de notifications sur app-2 arrivent
   - en: How many notifications about app-1 arrive
@@ -133,6 +137,8 @@ texts:
       1. Cliquez sur **alertmanager-1**, puis sur **Tuer**.
       2. Si le temps est en pause, cliquez sur *Continuer*.
       3. Observez quand la notification arrive.
+  - en: A crash can delay the notification, but the peer still sends it.
+    fr: Un plantage peut retarder la notification, mais le pair l'envoie quand même.
   - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
     fr: Une notification est arrivée, {{elapsed}} après le plantage. alertmanager-2 l'a envoyée, car alertmanager-1 ne l'avait pas fait.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -165,6 +171,8 @@ texts:
       1. Cliquez sur **alertmanager-1**, puis sur **Suspendre**. Utilisez le bouton du nœud, pas celui qui arrête le temps.
       2. Si le temps est en pause, cliquez sur *Continuer*.
       3. Laissez alertmanager-1 figé, et attendez qu'**alertmanager-2** notifie le webhook.
+  - en: To its peer, a frozen Alertmanager looks like a crashed one.
+    fr: Pour son pair, un Alertmanager figé ressemble à un Alertmanager planté.
   - en: alertmanager-2 notifies
     fr: alertmanager-2 notifie
   - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
@@ -187,6 +195,8 @@ texts:
       1. Cliquez sur **alertmanager-1**, puis sur **Reprendre**.
       2. Si le temps est en pause, cliquez sur *Continuer*.
       3. Observez le webhook.
+  - en: A frozen Alertmanager can send a duplicate when it continues.
+    fr: Un Alertmanager figé peut envoyer un doublon quand il reprend.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     fr: alertmanager-2 a notifié le webhook. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Where the time went
@@ -219,14 +229,20 @@ texts:
 
       - Après l'arrêt, il a ensuite notifié aussitôt.
       - Après le plantage, il a encore attendu {{turn}}.
+  - en: Until the peer notices a crash, it still lets position 0 go first.
+    fr: Tant que le pair ignore le plantage, il laisse la priorité à la position 0.
   - en: Prepare the crash
     fr: Préparer le plantage
   - en: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
     fr: "L'essai suivant est un plantage. Cliquez sur *Préparer le plantage* : le lab démarre **alertmanager-1**, lui laisse le temps d'être prêt et arrête **app-2**."
+  - en: Once an Alertmanager is back, Prometheus sends it alerts again.
+    fr: Dès qu'un Alertmanager est de retour, Prometheus lui renvoie des alertes.
   - en: Prepare the pause
     fr: Préparer la pause
   - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     fr: "Le dernier essai est un Alertmanager figé. Cliquez sur *Préparer la pause* : le lab démarre **alertmanager-1**, lui laisse le temps d'être prêt et arrête **app-3**."
+  - en: A start is enough to bring a crashed Alertmanager back.
+    fr: Un démarrage suffit à faire revenir un Alertmanager planté.
   - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
     fr: "Doublons d'alertmanager-1 : {{count}}. Cliquez sur « Recommencer cette étape »."
   - en: alertmanager-1 decides about the alert

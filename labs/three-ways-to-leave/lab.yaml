@@ -140,6 +140,7 @@ steps:
       Click **app-1**, then **Stop**.
 
       Wait until both Alertmanagers have received the alert about it. They do not notify at once: each waits {{group_wait}} for further alerts.
+    takeaway: Each Alertmanager gets its own copy of the alert from Prometheus.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -167,6 +168,7 @@ steps:
       1. Click **alertmanager-1**, then **Stop**.
       2. If time is paused, press *Continue*.
       3. Watch who sends the notification, and when.
+    takeaway: After a proper stop, the peer takes over without delay.
     kind: do
     production: systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopping, at: alertmanager-1, node_kind: alertmanager} # a kill is none
@@ -202,6 +204,7 @@ steps:
   - id: break-2
     title: Prepare the crash
     text: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
+    takeaway: Once an Alertmanager is back, Prometheus sends it alerts again.
     kind: do
     anchor: {kind: node.stopped, at: app-2}
     play:
@@ -237,6 +240,7 @@ steps:
       1. Click **alertmanager-1**, then **Kill**.
       2. If time is paused, press *Continue*.
       3. Watch when the notification arrives.
+    takeaway: A crash can delay the notification, but the peer still sends it.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.killed, at: alertmanager-1, node_kind: alertmanager}
@@ -270,6 +274,7 @@ steps:
   - id: break-3
     title: Prepare the pause
     text: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
+    takeaway: A start is enough to bring a crashed Alertmanager back.
     kind: do
     anchor: {kind: node.stopped, at: app-3}
     play:
@@ -303,6 +308,7 @@ steps:
       1. Click **alertmanager-1**, then **Pause**. Use the node's button, not the one that pauses time.
       2. If time is paused, press *Continue*.
       3. Leave alertmanager-1 frozen, and wait until **alertmanager-2** notifies the webhook.
+    takeaway: To its peer, a frozen Alertmanager looks like a crashed one.
     kind: do
     production: systemctl kill -s STOP prometheus-alertmanager
     anchor: {kind: node.paused, at: alertmanager-1, node_kind: alertmanager}
@@ -339,6 +345,7 @@ steps:
       1. Click **alertmanager-1**, then **Resume**.
       2. If time is paused, press *Continue*.
       3. Watch the webhook.
+    takeaway: A frozen Alertmanager can send a duplicate when it continues.
     kind: do
     production: systemctl kill -s CONT prometheus-alertmanager
     anchor: {kind: node.resumed, at: alertmanager-1, node_kind: alertmanager}
@@ -384,6 +391,7 @@ steps:
 
       - After the stop, it then notified at once.
       - After the crash, it waited another {{turn}}.
+    takeaway: Until the peer notices a crash, it still lets position 0 go first.
     kind: explain
     solve:
       - answer: {id: why, value: turn}

@@ -93,6 +93,8 @@ texts:
       1. Lies am Telefon ab, wie weit die Heartbeats auseinanderliegen.
       2. Klick auf einen Alertmanager und öffne *Konfiguration*.
       3. Such diese Zeit in der Datei.
+  - en: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.
+    de: Ein Heartbeat ist ein Alarm, der immer feuert. Hier gibt group_interval den Takt vor.
   - en: The setting
     de: Die Einstellung
   - en: Which setting equals the time between two heartbeats?
@@ -137,6 +139,8 @@ texts:
       Dein Ziel: Halte mit **Stoppen** möglichst viele der vier Server an, ohne dass der Heartbeat aufhört.
 
       Du wählst, welche. Lass den Webhook laufen.
+  - en: The heartbeat goes on even when half of the monitoring is down.
+    de: Der Heartbeat geht weiter, auch wenn das halbe Monitoring ausgefallen ist.
   - en: The heartbeat goes on
     de: Der Heartbeat geht weiter
   - en: No further server can be spared
@@ -149,10 +153,14 @@ texts:
     de: Den letzten Prometheus stoppen
   - en: "Click the Prometheus that is still running, then **Stop**. Watch the phone: how does the heartbeat end?"
     de: "Klick auf den Prometheus, der noch läuft, und dann auf **Stoppen**. Beobachte das Telefon: Wie endet der Heartbeat?"
+  - en: This failure shows only after a delay. The heartbeat ends with “resolved”.
+    de: Dieser Ausfall zeigt sich erst verzögert. Der Heartbeat endet mit „resolved“.
   - en: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
     de: Der Heartbeat ging zuerst weiter, und „resolved“ kam {{elapsed}} nach dem Stopp. Alertmanager hielt den Alarm bis zu {{life}} für firing und wartete dann auf den nächsten Flush.
   - en: The last notification says that the alert `Watchdog` is resolved.
     de: Die letzte Benachrichtigung sagt, dass der Alarm `Watchdog` resolved ist.
+  - en: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
+    de: "Bei einem Heartbeat ist „resolved“ eine schlechte Nachricht: Der Alarm kommt nicht mehr an."
   - en: The Alertmanager that is running still has its data. Which program did you stop last?
     de: Der laufende Alertmanager hat seine Daten noch. Welches Programm hast du zuletzt gestoppt?
   - en: The rule `vector(1)` is always true. Which server is left to evaluate it?
@@ -161,6 +169,8 @@ texts:
     de: Das Monitoring reparieren
   - en: Click each stopped server, then **Start**. How long does it take until the heartbeat is back?
     de: Klick auf jeden gestoppten Server und dann auf **Starten**. Wie lange dauert es, bis der Heartbeat wieder da ist?
+  - en: The heartbeat returns once the whole path from rule to webhook works again.
+    de: Der Heartbeat kehrt zurück, sobald der ganze Weg von der Regel zum Webhook funktioniert.
   - en: All four servers are ready
     de: Alle vier Server sind bereit
   - en: Both Alertmanagers have the alert again.
@@ -179,14 +189,20 @@ texts:
 
       1. Klick auf einen der beiden Alertmanager und dann auf **Abschießen**. Der Absender der Heartbeats ist der bessere Test. Das Telefon nennt ihn.
       2. Vergleiche die Zeiten der nächsten Heartbeats.
+  - en: The heartbeat survives the crash of one Alertmanager, but it can be late.
+    de: Der Heartbeat übersteht den Absturz eines Alertmanagers, kann sich aber verspäten.
   - en: Stop the last Alertmanager
     de: Den letzten Alertmanager stoppen
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
     de: "Klick auf den Alertmanager, der noch läuft, und dann auf **Stoppen**. Beobachte das Telefon: Wie endet der Heartbeat diesmal?"
+  - en: Without an Alertmanager, nothing reports the failure. The heartbeat just stops.
+    de: Ohne Alertmanager meldet nichts den Ausfall. Der Heartbeat hört einfach auf.
   - en: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
     de: Nichts kam an, nicht einmal „resolved“, denn kein Alertmanager war mehr da, um es zu schicken. Das kann nur ein Dienst von außen bemerken.
   - en: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
     de: Der Dienst von außen schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
+  - en: A limit of about three intervals tolerates one crash and still warns early.
+    de: Eine Grenze von etwa drei Intervallen verträgt einen Absturz und warnt trotzdem früh.
   - en: About three heartbeat intervals
     de: Etwa drei Heartbeat-Abstände
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.

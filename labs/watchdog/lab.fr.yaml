@@ -93,6 +93,8 @@ texts:
       1. Lisez sur le téléphone l'écart entre les signaux.
       2. Cliquez sur un Alertmanager et ouvrez *Configuration*.
       3. Cherchez cette durée dans le fichier.
+  - en: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.
+    fr: Un signal de vie est une alerte toujours active. Ici, group_interval fixe son rythme.
   - en: The setting
     fr: Le réglage
   - en: Which setting equals the time between two heartbeats?
@@ -137,6 +139,8 @@ texts:
       Votre but : **Arrêter** le plus possible des quatre serveurs, sans que le signal de vie cesse.
 
       À vous de choisir lesquels. Laissez le webhook en marche.
+  - en: The heartbeat goes on even when half of the monitoring is down.
+    fr: Le signal de vie continue même si la moitié de la supervision est en panne.
   - en: The heartbeat goes on
     fr: Le signal de vie continue
   - en: No further server can be spared
@@ -149,10 +153,14 @@ texts:
     fr: Arrêter le dernier Prometheus
   - en: "Click the Prometheus that is still running, then **Stop**. Watch the phone: how does the heartbeat end?"
     fr: "Cliquez sur le Prometheus encore en marche, puis sur **Arrêter**. Observez le téléphone : comment le signal de vie se termine-t-il ?"
+  - en: This failure shows only after a delay. The heartbeat ends with “resolved”.
+    fr: Cette panne ne se voit qu'après un délai. Le signal de vie finit par « resolved ».
   - en: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
     fr: Le signal de vie a d'abord continué, et « resolved » est arrivé {{elapsed}} après l'arrêt. Alertmanager a gardé l'alerte active jusqu'à {{life}}, puis a attendu le prochain flush.
   - en: The last notification says that the alert `Watchdog` is resolved.
     fr: La dernière notification dit que l'alerte `Watchdog` est résolue.
+  - en: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
+    fr: "Pour un signal de vie, « resolved » est une mauvaise nouvelle : l'alerte n'arrive plus."
   - en: The Alertmanager that is running still has its data. Which program did you stop last?
     fr: L'Alertmanager en marche a toujours ses données. Quel programme avez-vous arrêté en dernier ?
   - en: The rule `vector(1)` is always true. Which server is left to evaluate it?
@@ -161,6 +169,8 @@ texts:
     fr: Réparer la supervision
   - en: Click each stopped server, then **Start**. How long does it take until the heartbeat is back?
     fr: Cliquez sur chaque serveur arrêté, puis sur **Démarrer**. Combien de temps faut-il pour que le signal de vie revienne ?
+  - en: The heartbeat returns once the whole path from rule to webhook works again.
+    fr: Le signal de vie revient dès que tout le chemin de la règle au webhook fonctionne.
   - en: All four servers are ready
     fr: Les quatre serveurs sont prêts
   - en: Both Alertmanagers have the alert again.
@@ -179,14 +189,20 @@ texts:
 
       1. Cliquez sur l'un des deux Alertmanagers, puis sur **Tuer**. Celui qui envoie les signaux est le meilleur test. Le téléphone le nomme.
       2. Comparez les heures des signaux suivants.
+  - en: The heartbeat survives the crash of one Alertmanager, but it can be late.
+    fr: Le signal de vie survit au plantage d'un Alertmanager, mais il peut être en retard.
   - en: Stop the last Alertmanager
     fr: Arrêter le dernier Alertmanager
   - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
     fr: "Cliquez sur l'Alertmanager encore en marche, puis sur **Arrêter**. Observez le téléphone : comment le signal de vie se termine-t-il cette fois ?"
+  - en: Without an Alertmanager, nothing reports the failure. The heartbeat just stops.
+    fr: Sans Alertmanager, rien ne signale la panne. Le signal de vie s'arrête, c'est tout.
   - en: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
     fr: Rien n'est arrivé, pas même « resolved », car il ne restait aucun Alertmanager pour l'envoyer. Seul un service extérieur peut le remarquer.
   - en: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
     fr: Le service extérieur donne l'alarme quand aucun signal de vie n'est arrivé depuis un certain temps. Vous choisissez ce temps. Ici, un signal est dû toutes les {{beat}}.
+  - en: A limit of about three intervals tolerates one crash and still warns early.
+    fr: Une limite d'environ trois intervalles tolère un plantage et avertit encore tôt.
   - en: About three heartbeat intervals
     fr: Environ trois intervalles de signal
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.

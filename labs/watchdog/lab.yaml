@@ -82,6 +82,7 @@ steps:
       1. Read on the phone how far apart the heartbeats are.
       2. Click an Alertmanager and open *Configuration*.
       3. Find that time in the file.
+    takeaway: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.
     kind: observe
     solve:
       - answer: {id: rhythm, value: interval}
@@ -146,6 +147,7 @@ steps:
       Your goal: **Stop** as many of the four servers as you can, and keep the heartbeat going.
 
       You choose which ones. Leave the webhook running.
+    takeaway: The heartbeat goes on even when half of the monitoring is down.
     kind: goal
     production: systemctl stop prometheus
     anchor: {kind: node.stopped, node_kind: prometheus}
@@ -185,6 +187,7 @@ steps:
   - id: both
     title: Stop the last Prometheus
     text: "Click the Prometheus that is still running, then **Stop**. Watch the phone: how does the heartbeat end?"
+    takeaway: This failure shows only after a delay. The heartbeat ends with “resolved”.
     kind: do
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
@@ -209,6 +212,7 @@ steps:
     title: What “resolved” means here
     text: |-
       The last notification says that the alert `Watchdog` is resolved.
+    takeaway: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
     kind: explain
     solve:
       - answer: {id: meaning, value: unsaid}
@@ -236,6 +240,7 @@ steps:
     title: Repair the monitoring
     text: |-
       Click each stopped server, then **Start**. How long does it take until the heartbeat is back?
+    takeaway: The heartbeat returns once the whole path from rule to webhook works again.
     kind: do
     anchor: {kind: node.started, node_kind: prometheus}
     solve:
@@ -275,6 +280,7 @@ steps:
 
       1. Click either Alertmanager, then **Kill**. The one that sends the heartbeats is the better test. The phone names it.
       2. Compare the times of the next heartbeats.
+    takeaway: The heartbeat survives the crash of one Alertmanager, but it can be late.
     kind: do
     anchor: {kind: node.killed, node_kind: alertmanager}
     solve:
@@ -298,6 +304,7 @@ steps:
   - id: silence
     title: Stop the last Alertmanager
     text: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
+    takeaway: Without an Alertmanager, nothing reports the failure. The heartbeat just stops.
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -322,6 +329,7 @@ steps:
   - id: limit
     title: Choose the limit
     text: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    takeaway: A limit of about three intervals tolerates one crash and still warns early.
     kind: explain
     solve:
       - answer: {id: limit, value: enough}

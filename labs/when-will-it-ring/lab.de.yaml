@@ -39,6 +39,8 @@ texts:
     de: Die erste App stoppen
   - en: Click **app-1**, then **Stop**. Wait for the notification.
     de: Klick auf **app-1** und dann auf **Stoppen**. Warte auf die Benachrichtigung.
+  - en: The first notification waits for the alert to fire, and then for group_wait.
+    de: Die erste Benachrichtigung wartet, bis der Alarm feuert, und dann noch group_wait.
   - en: The first notification arrives
     de: Die erste Benachrichtigung kommt an
   - en: The first notification arrived {{elapsed}} after the stop. In the last {{group_wait}} Alertmanager waited for further alerts.
@@ -53,6 +55,8 @@ texts:
     de: Die zweite App stoppen
   - en: Click **app-2**, then **Stop**. When does the webhook learn about it?
     de: Klick auf **app-2** und dann auf **Stoppen**. Wann erfährt der Webhook davon?
+  - en: A later failure in the same group can wait a whole group_interval.
+    de: Ein späterer Ausfall in derselben Gruppe kann ein ganzes group_interval warten.
   - en: The first notification was the only one
     de: Die erste Benachrichtigung kam nur einmal
   - en: The other Alertmanager sent no duplicate.
@@ -75,6 +79,8 @@ texts:
     de: Auf die Erinnerung warten
   - en: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
     de: Ändere nichts. Beide Apps bleiben gestoppt, und es kommt kein neuer Alarm. Beobachte, wann die Erinnerung kommt.
+  - en: A reminder can come later than repeat_interval says.
+    de: Eine Erinnerung kann später kommen, als repeat_interval sagt.
   - en: The reminder arrives
     de: Die Erinnerung kommt an
   - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
@@ -93,6 +99,8 @@ texts:
     de: Der Zeitpunkt der Erinnerung
   - en: Alertmanager should remind you after {{repeat}}, but the reminder came later.
     de: Alertmanager sollte dich nach {{repeat}} erinnern, aber die Erinnerung kam später.
+  - en: A reminder that is due still waits for the next flush.
+    de: Auch eine fällige Erinnerung wartet auf den nächsten Flush.
   - en: Where the time went
     de: Wo die Zeit blieb
   - en: Why did the reminder take longer?

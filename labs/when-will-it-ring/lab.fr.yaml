@@ -39,6 +39,8 @@ texts:
     fr: Arrêter la première application
   - en: Click **app-1**, then **Stop**. Wait for the notification.
     fr: Cliquez sur **app-1**, puis sur **Arrêter**. Attendez la notification.
+  - en: The first notification waits for the alert to fire, and then for group_wait.
+    fr: La première notification attend que l'alerte soit active, puis encore group_wait.
   - en: The first notification arrives
     fr: La première notification arrive
   - en: The first notification arrived {{elapsed}} after the stop. In the last {{group_wait}} Alertmanager waited for further alerts.
@@ -53,6 +55,8 @@ texts:
     fr: Arrêter la deuxième application
   - en: Click **app-2**, then **Stop**. When does the webhook learn about it?
     fr: Cliquez sur **app-2**, puis sur **Arrêter**. Quand le webhook l'apprend-il ?
+  - en: A later failure in the same group can wait a whole group_interval.
+    fr: Une panne ultérieure du même groupe peut attendre tout un group_interval.
   - en: The first notification was the only one
     fr: La première notification est unique
   - en: The other Alertmanager sent no duplicate.
@@ -75,6 +79,8 @@ texts:
     fr: Attendre le rappel
   - en: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
     fr: Ne changez rien. Les deux applications restent arrêtées, et aucune nouvelle alerte n'arrive. Observez quand vient le rappel.
+  - en: A reminder can come later than repeat_interval says.
+    fr: Un rappel peut arriver plus tard que ne l'indique repeat_interval.
   - en: The reminder arrives
     fr: Le rappel arrive
   - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
@@ -93,6 +99,8 @@ texts:
     fr: Le moment du rappel
   - en: Alertmanager should remind you after {{repeat}}, but the reminder came later.
     fr: Alertmanager devait envoyer un rappel après {{repeat}}, mais le rappel est venu plus tard.
+  - en: A reminder that is due still waits for the next flush.
+    fr: Un rappel qui est dû attend encore le prochain flush.
   - en: Where the time went
     fr: Où est passé le temps
   - en: Why did the reminder take longer?

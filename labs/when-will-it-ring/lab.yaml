@@ -100,6 +100,7 @@ steps:
     title: Stop the first app
     text: |-
       Click **app-1**, then **Stop**. Wait for the notification.
+    takeaway: The first notification waits for the alert to fire, and then for group_wait.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -124,6 +125,7 @@ steps:
   - id: second
     title: Stop the second app
     text: Click **app-2**, then **Stop**. When does the webhook learn about it?
+    takeaway: A later failure in the same group can wait a whole group_interval.
     kind: do
     anchor: {kind: notification.received, at: webhook, match: {status: firing, instance: "app-1:8080"}}
     solve:
@@ -171,6 +173,7 @@ steps:
   - id: reminder
     title: Wait for the reminder
     text: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
+    takeaway: A reminder can come later than repeat_interval says.
     kind: observe
     anchor: {kind: notification.received, at: webhook, match: {status: firing, instance: "app-2:8080"}}
     solve:
@@ -200,6 +203,7 @@ steps:
   - id: why
     title: The time of the reminder
     text: Alertmanager should remind you after {{repeat}}, but the reminder came later.
+    takeaway: A reminder that is due still waits for the next flush.
     kind: explain
     solve:
       - answer: {id: why, value: flush}
