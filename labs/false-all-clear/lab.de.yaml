@@ -127,3 +127,13 @@ texts:
     de: Es kam eine Benachrichtigung, oder der Alarm von prometheus-2 war nicht die ganze Zeit firing. Warte, bis er es ist, und starte prometheus-1 dann noch einmal neu.
   - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
     de: "Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. In unseren Tests liefen Alarme mit einem `for` von 3 bis 9 Minuten ab. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.\n\nEin zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`."
+  - en: An alert fires only after the “for” of its rule has passed.
+    de: Ein Alarm feuert erst, wenn das „for“ seiner Regel verstrichen ist.
+  - en: Restarting your only Prometheus can cause a false “resolved”.
+    de: Ein Neustart deines einzigen Prometheus kann ein falsches „resolved“ auslösen.
+  - en: The restart made the alert pending again, so it expired in Alertmanager.
+    de: Nach dem Neustart war der Alarm wieder pending, also lief er im Alertmanager ab.
+  - en: Two servers can send the same alert. Alertmanager counts it once.
+    de: Zwei Server können denselben Alarm senden. Der Alertmanager zählt ihn einmal.
+  - en: With two servers, one keeps the alert firing while the other restarts.
+    de: Bei zwei Servern hält einer den Alarm aktiv, während der andere neu startet.

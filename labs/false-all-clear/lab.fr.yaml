@@ -127,3 +127,13 @@ texts:
     fr: Une notification est arrivée, ou l'alerte de prometheus-2 n'était pas firing tout le temps. Attendez qu'elle le soit, puis redémarrez prometheus-1.
   - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
     fr: "Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Dans nos tests, les alertes avec un `for` de 3 à 9 minutes ont expiré. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.\n\nUn second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`."
+  - en: An alert fires only after the “for” of its rule has passed.
+    fr: Une alerte ne se déclenche qu'une fois le « for » de sa règle écoulé.
+  - en: Restarting your only Prometheus can cause a false “resolved”.
+    fr: Redémarrer votre seul Prometheus peut provoquer un faux « resolved ».
+  - en: The restart made the alert pending again, so it expired in Alertmanager.
+    fr: Le redémarrage a remis l'alerte en « pending », elle a donc expiré dans Alertmanager.
+  - en: Two servers can send the same alert. Alertmanager counts it once.
+    fr: Deux serveurs peuvent envoyer la même alerte. Alertmanager la compte une fois.
+  - en: With two servers, one keeps the alert firing while the other restarts.
+    fr: Avec deux serveurs, l'un garde l'alerte active pendant que l'autre redémarre.

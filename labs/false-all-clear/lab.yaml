@@ -88,6 +88,7 @@ steps:
     title: Stop the app
     text: >-
       Only **prometheus-1** is running for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
+    takeaway: An alert fires only after the “for” of its rule has passed.
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
@@ -135,6 +136,7 @@ steps:
   - id: restart
     title: Restart prometheus-1
     text: Press *Restart* on **prometheus-1**. Leave the app stopped, and watch the webhook.
+    takeaway: Restarting your only Prometheus can cause a false “resolved”.
     kind: do
     production: systemctl restart prometheus
     anchor: {kind: node.started, at: prometheus-1}
@@ -174,6 +176,7 @@ steps:
   - id: race
     title: Find the cause
     text: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.
+    takeaway: The restart made the alert pending again, so it expired in Alertmanager.
     kind: explain
     solve:
       - answer: {id: race, value: hold}
@@ -203,6 +206,7 @@ steps:
   - id: second
     title: Start the second server
     text: Start **prometheus-2** and wait until its alert is firing, too.
+    takeaway: Two servers can send the same alert. Alertmanager counts it once.
     kind: do
     production: systemctl start prometheus
     anchor: {kind: node.started, at: prometheus-2}
@@ -226,6 +230,7 @@ steps:
   - id: again
     title: Restart prometheus-1 again
     text: Press *Restart* on **prometheus-1** once more. **prometheus-2** keeps running this time. Watch the webhook.
+    takeaway: With two servers, one keeps the alert firing while the other restarts.
     kind: do
     anchor: {kind: node.started, at: prometheus-1}
     solve:

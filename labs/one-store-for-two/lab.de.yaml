@@ -153,3 +153,13 @@ texts:
     de: prometheus-2 wird abgeschossen
   - en: The store kept receiving samples, whichever server was killed.
     de: Der Speicher bekam weiter Messwerte, egal welcher Server abgeschossen wurde.
+  - en: A store identifies a series by its labels, not by its sender.
+    de: Ein Speicher erkennt eine Zeitreihe an ihren Labels, nicht an ihrem Absender.
+  - en: When two servers write the same series, this store rejects samples.
+    de: Schreiben zwei Server dieselbe Zeitreihe, lehnt dieser Speicher Messwerte ab.
+  - en: A different replica label on each server keeps their series apart.
+    de: Ein eigenes Replica-Label auf jedem Server hält ihre Zeitreihen auseinander.
+  - en: For “up”, the maximum across the replicas gives one line.
+    de: Bei „up“ ergibt das Maximum über die Replicas eine einzige Linie.
+  - en: When both servers send their samples, each covers the gaps of the other.
+    de: Senden beide Server ihre Messwerte, deckt jeder die Lücken des anderen ab.

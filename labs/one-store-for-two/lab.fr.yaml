@@ -153,3 +153,13 @@ texts:
     fr: prometheus-2 est tué
   - en: The store kept receiving samples, whichever server was killed.
     fr: Le stockage a continué à recevoir des échantillons, quel que soit le serveur tué.
+  - en: A store identifies a series by its labels, not by its sender.
+    fr: Un stockage identifie une série par ses labels, pas par son expéditeur.
+  - en: When two servers write the same series, this store rejects samples.
+    fr: Quand deux serveurs écrivent la même série, ce stockage rejette des échantillons.
+  - en: A different replica label on each server keeps their series apart.
+    fr: Un label de réplica différent sur chaque serveur sépare leurs séries.
+  - en: For “up”, the maximum across the replicas gives one line.
+    fr: Pour « up », le maximum des réplicas donne une seule ligne.
+  - en: When both servers send their samples, each covers the gaps of the other.
+    fr: Quand les deux serveurs envoient leurs échantillons, chacun couvre les trous de l'autre.

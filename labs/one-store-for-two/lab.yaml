@@ -47,6 +47,7 @@ steps:
     title: Ask the store
     text: >-
       Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`. Select **store**, open its page *Expression*, and enter `count(up{job="app"})`.
+    takeaway: A store identifies a series by its labels, not by its sender.
     kind: observe
     production: promtool query instant http://store:9090 'count(up{job="app"})'
     solve:
@@ -72,6 +73,7 @@ steps:
   - id: quarrel
     title: Find the error
     text: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
+    takeaway: When two servers write the same series, this store rejects samples.
     kind: observe
     production: >-
       for a in prometheus-1:9090 prometheus-2:9090; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
@@ -110,6 +112,7 @@ steps:
       ```
 
       Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
+    takeaway: A different replica label on each server keeps their series apart.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -187,6 +190,7 @@ steps:
       The store now receives one series from each server. The label `replica` tells them apart. The old series without it gets no more samples, but queries find it for five more minutes.
 
       A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
+    takeaway: For “up”, the maximum across the replicas gives one line.
     kind: explain
     solve:
       - answer: {id: question, value: max}
@@ -214,6 +218,7 @@ steps:
   - id: why
     title: Why both should send
     text: A colleague suggests that only one of the two servers should send samples to the store. That would avoid the errors, too.
+    takeaway: When both servers send their samples, each covers the gaps of the other.
     kind: explain
     solve:
       - answer: {id: why, value: gaps}

@@ -231,3 +231,17 @@ texts:
     de: "In der Bereitschaft siehst du Grafiken, keine Streifen. Die Metrik `up` ist 1, wenn ein Scrape gelang, und 0, wenn er scheiterte.\n\nAls Nächstes zeichnest du die Metrik `up` aus den Messwerten von **prometheus-1**."
   - en: "1. Click **prometheus-1**, open *Expression*, and choose *Chart*.\n2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.\n3. Draw the same chart on **prometheus-2**."
     de: "1. Klick auf **prometheus-1**, öffne *Ausdruck* und wähle *Grafik*.\n2. Setz das Feld *letzte* auf `{{range}}`. Gib den Metriknamen `up` ein und drück Enter.\n3. Zeichne dieselbe Grafik auf **prometheus-2**."
+  - en: Two Prometheus servers do not share the work. They double the scrapes.
+    de: Zwei Prometheus-Server teilen sich die Arbeit nicht. Sie verdoppeln die Scrapes.
+  - en: A Prometheus records a failure only if it is running at the time.
+    de: Ein Prometheus zeichnet einen Ausfall nur auf, wenn er gerade läuft.
+  - en: A restarted Prometheus does not catch up. Missed samples stay missing.
+    de: Ein neu gestarteter Prometheus holt nichts nach. Verpasste Messwerte fehlen weiter.
+  - en: A chart can look healthy although its server missed an outage.
+    de: Ein Diagramm kann gut aussehen, obwohl sein Server einen Ausfall verpasst hat.
+  - en: To find a gap, count the samples instead of reading their values.
+    de: Um eine Lücke zu finden, zähle die Messwerte, statt ihre Werte zu lesen.
+  - en: By default, a query looks back up to 5 minutes for a sample.
+    de: Standardmäßig sucht eine Abfrage bis zu 5 Minuten zurück nach einem Messwert.
+  - en: A load balancer switches between the two histories. It does not merge them.
+    de: Ein Load Balancer wechselt zwischen den beiden Verläufen. Er vereint sie nicht.

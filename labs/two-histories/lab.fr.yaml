@@ -231,3 +231,17 @@ texts:
     fr: "D'astreinte, vous voyez des graphiques, pas des bandes. La métrique `up` vaut 1 si une collecte a réussi, et 0 si elle a échoué.\n\nEnsuite, vous tracez la métrique `up` à partir des échantillons de **prometheus-1**."
   - en: "1. Click **prometheus-1**, open *Expression*, and choose *Chart*.\n2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.\n3. Draw the same chart on **prometheus-2**."
     fr: "1. Cliquez sur **prometheus-1**, ouvrez *Expression* et choisissez *Graphique*.\n2. Mettez le champ *dernières* à `{{range}}`. Tapez le nom de métrique `up`, et appuyez sur Entrée.\n3. Tracez le même graphique sur **prometheus-2**."
+  - en: Two Prometheus servers do not share the work. They double the scrapes.
+    fr: Deux serveurs Prometheus ne se partagent pas le travail. Ils doublent les collectes.
+  - en: A Prometheus records a failure only if it is running at the time.
+    fr: Un Prometheus n'enregistre une panne que s'il tourne à ce moment-là.
+  - en: A restarted Prometheus does not catch up. Missed samples stay missing.
+    fr: Un Prometheus redémarré ne rattrape rien. Les échantillons manqués restent absents.
+  - en: A chart can look healthy although its server missed an outage.
+    fr: Un graphique peut sembler normal alors que son serveur a manqué une panne.
+  - en: To find a gap, count the samples instead of reading their values.
+    fr: Pour trouver un trou, comptez les échantillons au lieu de lire leurs valeurs.
+  - en: By default, a query looks back up to 5 minutes for a sample.
+    fr: Par défaut, une requête cherche un échantillon jusqu'à 5 minutes en arrière.
+  - en: A load balancer switches between the two histories. It does not merge them.
+    fr: Un répartiteur alterne entre les deux historiques. Il ne les fusionne pas.

@@ -52,6 +52,7 @@ steps:
   - id: rate
     title: Count the scrapes
     text: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Do they share the work? Watch the counter on **app**, and the strip of samples on each server."
+    takeaway: Two Prometheus servers do not share the work. They double the scrapes.
     kind: observe
     solve:
       - answer: {id: rate, value: twice}
@@ -103,6 +104,7 @@ steps:
       Your goal: the app fails for a few seconds and comes back. **prometheus-2** records the failure, and **prometheus-1** misses all of it.
 
       Use only **Stop** and **Start**. In which order do you need them? Watch the two strips.
+    takeaway: A Prometheus records a failure only if it is running at the time.
     kind: do
     production: systemctl stop prometheus
     anchor: {kind: node.stopped, at: app}
@@ -158,6 +160,7 @@ steps:
   - id: back
     title: Start the server again
     text: Start **prometheus-1** and watch its strip. Does it catch up with prometheus-2?
+    takeaway: A restarted Prometheus does not catch up. Missed samples stay missing.
     kind: do
     production: systemctl start prometheus
     anchor: {kind: node.started, at: prometheus-1}
@@ -204,6 +207,7 @@ steps:
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
       2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
+    takeaway: A chart can look healthy although its server missed an outage.
     kind: observe
     production: promtool query instant http://prometheus-1:9090 'min_over_time(up{job="app"}[{{range}}])'
     solve:
@@ -256,6 +260,7 @@ steps:
       - `up == 0`
       - `min_over_time(up[5m])`
       - `count_over_time(up[{{short}}])`
+    takeaway: To find a gap, count the samples instead of reading their values.
     kind: observe
     solve:
       - answer: {id: reveal, value: count}
@@ -278,6 +283,7 @@ steps:
   - id: source
     title: Explain the line
     text: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
+    takeaway: By default, a query looks back up to 5 minutes for a sample.
     kind: explain
     solve:
       - answer: {id: source, value: last}
@@ -304,6 +310,7 @@ steps:
   - id: dashboard
     title: One dashboard for both
     text: A colleague puts a load balancer in front of both servers. It sends each query to the next server in turn. A dashboard uses its address.
+    takeaway: A load balancer switches between the two histories. It does not merge them.
     kind: explain
     solve:
       - answer: {id: dashboard, value: changing}

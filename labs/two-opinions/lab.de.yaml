@@ -169,3 +169,15 @@ texts:
     de: Du hast die App gestoppt. Klicke auf „Schritt wiederholen“ und trenne stattdessen ihre Verbindung zu prometheus-2.
   - en: What will the webhook receive next?
     de: Was bekommt der Webhook als Nächstes?
+  - en: A scrape can fail although the app is running.
+    de: Ein Scrape kann fehlschlagen, obwohl die App läuft.
+  - en: Two servers can agree on an alert and still both be wrong.
+    de: Zwei Server können sich über einen Alarm einig sein und sich beide irren.
+  - en: When two servers disagree, their alert can flap between “firing” and “resolved”.
+    de: Sind zwei Server uneins, kann ihr Alarm zwischen „firing“ und „resolved“ flattern.
+  - en: The metric “up” shows only whether this server can scrape the app.
+    de: Die Metrik „up“ zeigt nur, ob dieser Server die App scrapen kann.
+  - en: The flapping ends when both servers agree again.
+    de: Das Flattern endet, wenn sich beide Server wieder einig sind.
+  - en: A flapping alert can mean that your Prometheus servers disagree.
+    de: Ein flatternder Alarm kann heißen, dass deine Prometheus-Server uneins sind.

@@ -169,3 +169,15 @@ texts:
     fr: Vous avez arrêté l'app. Cliquez sur « Recommencer cette étape » et coupez plutôt sa liaison avec prometheus-2.
   - en: What will the webhook receive next?
     fr: Que recevra ensuite le webhook ?
+  - en: A scrape can fail although the app is running.
+    fr: Une collecte peut échouer alors que l'app tourne.
+  - en: Two servers can agree on an alert and still both be wrong.
+    fr: Deux serveurs peuvent s'accorder sur une alerte et se tromper tous les deux.
+  - en: When two servers disagree, their alert can flap between “firing” and “resolved”.
+    fr: Quand deux serveurs divergent, leur alerte peut osciller entre « firing » et « resolved ».
+  - en: The metric “up” shows only whether this server can scrape the app.
+    fr: La métrique « up » montre seulement si ce serveur peut collecter l'app.
+  - en: The flapping ends when both servers agree again.
+    fr: L'oscillation cesse quand les deux serveurs sont de nouveau d'accord.
+  - en: A flapping alert can mean that your Prometheus servers disagree.
+    fr: Une alerte qui oscille peut signifier que vos serveurs Prometheus divergent.

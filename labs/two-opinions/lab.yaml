@@ -84,6 +84,7 @@ steps:
     title: Cut the first link
     text: >-
       The app keeps running during the whole exercise. Right-click the link between **prometheus-1** and **app** and choose *Cut*.
+    takeaway: A scrape can fail although the app is running.
     kind: do
     # Not the link: cut in one direction only, it has the same effect.
     anchor: {kind: target.down, at: prometheus-1}
@@ -115,6 +116,7 @@ steps:
   - id: second
     title: Cut the second link
     text: Now cut the link between **prometheus-2** and **app**, too. Both servers then agree that the app is down.
+    takeaway: Two servers can agree on an alert and still both be wrong.
     kind: do
     # Not the second link: the webhook may have been notified before somebody cuts it.
     anchor: {kind: alert.firing, at: prometheus-1}
@@ -178,6 +180,7 @@ steps:
   - id: heal
     title: Restore one link
     text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
+    takeaway: When two servers disagree, their alert can flap between “firing” and “resolved”.
     kind: do
     # Not the link: with both restored at once the last repair would begin here, too.
     anchor: {kind: alert.resolved, at: prometheus-1}
@@ -214,6 +217,7 @@ steps:
   - id: ask
     title: Ask both servers
     text: 'Open the page *Expression* of each Prometheus and enter `up{job="app"}`.'
+    takeaway: The metric “up” shows only whether this server can scrape the app.
     kind: observe
     production: >-
       for a in prometheus-1:9090 prometheus-2:9090; do curl -gfsS "http://$a/api/v1/query?query=up{job='app'}"; echo; done
@@ -253,6 +257,7 @@ steps:
   - id: agree
     title: Make them agree
     text: Now repair the cause, so that both servers see the app again. Do not stop a server, and do not silence the alert.
+    takeaway: The flapping ends when both servers agree again.
     kind: do
     anchor: {kind: link.changed, match: {state: healthy, from: prometheus-2, to: app}}
     solve:
@@ -291,6 +296,7 @@ steps:
   - id: sign
     title: Next time
     text: The webhook receives “firing”, “resolved”, and “firing” again, although nothing has changed.
+    takeaway: A flapping alert can mean that your Prometheus servers disagree.
     kind: explain
     solve:
       - answer: {id: sign, value: alerts}

@@ -257,3 +257,19 @@ texts:
     de: Ein Prometheus verliert eine Adresse
   - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
     de: TooFewAddresses muss feuern, solange ein Prometheus nur einen Alertmanager kennt.
+  - en: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
+    de: Prometheus und Alertmanager liefern Metriken über sich selbst. Darauf kannst du alarmieren.
+  - en: Prometheus servers do not share their rules. Each loads its own file.
+    de: Prometheus-Server teilen ihre Regeln nicht. Jeder lädt seine eigene Datei.
+  - en: When a program is down, its scrape fails and “up” becomes 0.
+    de: Ist ein Programm ausgefallen, schlägt sein Scrape fehl, und „up“ wird 0.
+  - en: Once you repair the cause, the alerts resolve by themselves.
+    de: Sobald du die Ursache behebst, enden die Alarme von selbst.
+  - en: To detect a split cluster, count the members that each Alertmanager sees.
+    de: Um einen geteilten Cluster zu erkennen, zähle die Mitglieder, die jeder Alertmanager sieht.
+  - en: Alertmanagers do not compare their configurations. Your rule has to do that.
+    de: Alertmanager vergleichen ihre Konfigurationen nicht. Das muss deine Regel tun.
+  - en: A Prometheus can look healthy while it knows only one Alertmanager.
+    de: Ein Prometheus kann gesund aussehen, obwohl er nur einen Alertmanager kennt.
+  - en: A Prometheus that is down evaluates no rules. The other must report it.
+    de: Ein ausgefallener Prometheus wertet keine Regeln aus. Der andere muss ihn melden.

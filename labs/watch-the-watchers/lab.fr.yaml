@@ -257,3 +257,19 @@ texts:
     fr: Un Prometheus perd une adresse
   - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
     fr: TooFewAddresses doit rester active tant qu'un Prometheus ne connaît qu'un Alertmanager.
+  - en: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
+    fr: Prometheus et Alertmanager publient des métriques sur eux-mêmes. Vous pouvez en tirer des alertes.
+  - en: Prometheus servers do not share their rules. Each loads its own file.
+    fr: Les serveurs Prometheus ne partagent pas leurs règles. Chacun charge son propre fichier.
+  - en: When a program is down, its scrape fails and “up” becomes 0.
+    fr: Quand un programme est en panne, sa collecte échoue et « up » passe à 0.
+  - en: Once you repair the cause, the alerts resolve by themselves.
+    fr: Une fois la cause réparée, les alertes se résolvent d'elles-mêmes.
+  - en: To detect a split cluster, count the members that each Alertmanager sees.
+    fr: Pour détecter un cluster divisé, comptez les membres que voit chaque Alertmanager.
+  - en: Alertmanagers do not compare their configurations. Your rule has to do that.
+    fr: Les Alertmanagers ne comparent pas leurs configurations. C'est à votre règle de le faire.
+  - en: A Prometheus can look healthy while it knows only one Alertmanager.
+    fr: Un Prometheus peut sembler sain alors qu'il ne connaît qu'un Alertmanager.
+  - en: A Prometheus that is down evaluates no rules. The other must report it.
+    fr: Un Prometheus en panne n'évalue aucune règle. L'autre doit le signaler.

@@ -82,6 +82,7 @@ steps:
       Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
 
       **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
+    takeaway: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -202,6 +203,7 @@ steps:
   - id: both
     title: Copy them to the other server
     text: "Copy the whole `rules.yml` to **prometheus-2**, and press *Reload* there."
+    takeaway: Prometheus servers do not share their rules. Each loads its own file.
     kind: repair
     production: scp rules.yml prometheus-2:/etc/prometheus/ && ssh prometheus-2 systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-2, match: {ok: "true"}}
@@ -253,6 +255,7 @@ steps:
   - id: death
     title: A program crashes
     text: Start with the simplest fault. Select **alertmanager-2** and press *Kill*.
+    takeaway: When a program is down, its scrape fails and “up” becomes 0.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopped, node_kind: alertmanager}
@@ -279,6 +282,7 @@ steps:
   - id: back
     title: Repair it
     text: "Start **alertmanager-2**, and wait until no alert is firing."
+    takeaway: Once you repair the cause, the alerts resolve by themselves.
     kind: do
     # Not the start: a restart in the step before would earn the points of this one.
     anchor: {kind: alert.resolved, match: {alertname: ProgramDown}}
@@ -320,6 +324,7 @@ steps:
   - id: cut
     title: The cluster is split
     text: "Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}."
+    takeaway: To detect a split cluster, count the members that each Alertmanager sees.
     kind: do
     production: >-
       nft 'table inet cut { chain in { type filter hook input priority 0; th dport 9094 drop; }; chain out { type filter hook output priority 0; th dport 9094 drop; }; }'
@@ -360,6 +365,7 @@ steps:
       Right-click the cut link and choose *Restore*.
 
       Then somebody changes one Alertmanager and forgets the other. Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+    takeaway: Alertmanagers do not compare their configurations. Your rule has to do that.
     kind: do
     production: curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
@@ -405,6 +411,7 @@ steps:
       The last fault is an address that got lost. Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
 
       You can leave the file of **alertmanager-2** as it is.
+    takeaway: A Prometheus can look healthy while it knows only one Alertmanager.
     kind: do
     production: systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -435,6 +442,7 @@ steps:
   - id: why
     title: The rules on both servers
     text: Both servers have the same four rules. Alertmanager combines their alerts, so you are notified only once.
+    takeaway: A Prometheus that is down evaluates no rules. The other must report it.
     kind: explain
     solve:
       - answer: {id: why, value: self}
