@@ -93,8 +93,8 @@ texts:
     de: Der erste Scrape kam nach wenigen Sekunden. In welchem Zustand war der Alarm danach?
   - en: Alertmanagers do not exchange alerts. Each gets them from Prometheus.
     de: Alertmanager tauschen keine Alarme aus. Jeder bekommt sie von Prometheus.
-  - en: Right. Prometheus sends only firing alerts. After four resend delays without news, Alertmanager treats an alert as resolved.
-    de: Richtig. Prometheus sendet nur Alarme, die feuern. Nach vier Resend-Delays ohne Nachricht gilt ein Alarm für den Alertmanager als beendet.
+  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
+    de: Richtig. Prometheus sendet keine Alarme, die pending sind. Kommt ein feuernder Alarm vier Resend-Delays lang nicht erneut, gilt er für den Alertmanager als beendet.
   - en: 'Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}.'
     de: 'Prometheus sendet einen feuernden Alarm alle {{resend}} erneut. Der Alertmanager wartet viermal so lange, also {{life}}. Vergleiche das mit dem `for` der Regel: {{hold}}.'
   - en: Start the second server
@@ -125,8 +125,14 @@ texts:
     de: prometheus-1 läuft nicht. Starte ihn und lass ihn laufen.
   - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
     de: Es kam eine Benachrichtigung, oder der Alarm von prometheus-2 war nicht die ganze Zeit firing. Warte, bis er es ist, und starte prometheus-1 dann noch einmal neu.
-  - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
-    de: "Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. In unseren Tests liefen Alarme mit einem `for` von 3 bis 9 Minuten ab. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.\n\nEin zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`."
+  - en: |-
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+
+      With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
+    de: |-
+      Der Neustart eines einzelnen Prometheus kann ein falsches „resolved“ auslösen. Ein zweiter Prometheus verhindert das. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`.
+
+      Mit den Standardwerten betrifft das Alarme mit einem `for` von etwa 3 bis 9 Minuten. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.
   - en: An alert fires only after the “for” of its rule has passed.
     de: Ein Alarm feuert erst, wenn das „for“ seiner Regel verstrichen ist.
   - en: Restarting your only Prometheus can cause a false “resolved”.

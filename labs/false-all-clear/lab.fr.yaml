@@ -93,8 +93,8 @@ texts:
     fr: La première collecte est venue en quelques secondes. Dans quel état était l'alerte ensuite ?
   - en: Alertmanagers do not exchange alerts. Each gets them from Prometheus.
     fr: Les Alertmanagers n'échangent pas d'alertes. Chacun les reçoit de Prometheus.
-  - en: Right. Prometheus sends only firing alerts. After four resend delays without news, Alertmanager treats an alert as resolved.
-    fr: Exact. Prometheus n'envoie que les alertes « firing ». Après quatre délais de renvoi sans nouvelles, Alertmanager considère une alerte comme résolue.
+  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
+    fr: Exact. Prometheus n'envoie pas les alertes « pending ». Si une alerte « firing » n'est pas renvoyée pendant quatre délais de renvoi, Alertmanager la considère comme résolue.
   - en: 'Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}.'
     fr: 'Prometheus renvoie une alerte « firing » toutes les {{resend}}. Alertmanager attend quatre fois plus, soit {{life}}. Comparez avec le `for` de la règle : {{hold}}.'
   - en: Start the second server
@@ -125,8 +125,14 @@ texts:
     fr: prometheus-1 ne tourne pas. Démarrez-le et laissez-le tourner.
   - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
     fr: Une notification est arrivée, ou l'alerte de prometheus-2 n'était pas firing tout le temps. Attendez qu'elle le soit, puis redémarrez prometheus-1.
-  - en: "With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.\n\nA second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`."
-    fr: "Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Dans nos tests, les alertes avec un `for` de 3 à 9 minutes ont expiré. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.\n\nUn second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`."
+  - en: |-
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+
+      With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
+    fr: |-
+      Redémarrer un Prometheus seul peut provoquer un faux « resolved ». Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`.
+
+      Avec les valeurs par défaut, cela touche les alertes avec un `for` d'environ 3 à 9 minutes. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.
   - en: An alert fires only after the “for” of its rule has passed.
     fr: Une alerte ne se déclenche qu'une fois le « for » de sa règle écoulé.
   - en: Restarting your only Prometheus can cause a false “resolved”.

@@ -199,7 +199,7 @@ steps:
             the rule's for was longer than four resend delays: hold
             the scrape interval was longer than the group's wait: scrape
             the restart took longer than the gossip: gossip
-        pass: Right. Prometheus sends only firing alerts. After four resend delays without news, Alertmanager treats an alert as resolved.
+        pass: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
     hints:
       - {after: 60s, say: "Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}."}
 
@@ -262,7 +262,7 @@ steps:
 
 finish:
   text: |-
-    With the default settings, this can happen when you restart a single Prometheus. In our tests, alerts with a `for` from 3 to 9 minutes expired. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
+    Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
 
-    A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+    With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
 grading: {pass: 70}

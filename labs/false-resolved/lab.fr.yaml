@@ -18,7 +18,7 @@ texts:
   - en: |-
       The disk of **db** is full, and it stays full. Both Prometheus servers report it, and the webhook has the notification.
 
-      Make the webhook receive “resolved” all the same. You have **one action**, and “resolved” must arrive within {{limit}} after it.
+      Make the webhook receive “resolved” anyway. You have **one action**, and “resolved” must arrive within {{limit}} after it.
 
       Files, flags and silences stay as they are. **db** and **webhook** keep running. Looking around costs no action.
     fr: |-
@@ -35,23 +35,23 @@ texts:
     fr: Le webhook reçoit « resolved »
   - en: '{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, so this “resolved” is false.'
     fr: '{{from}} a envoyé « resolved » {{elapsed}} après votre action. Le disque est toujours plein, ce « resolved » est donc faux.'
-  - en: A Prometheus that is not running says nothing at all. The other one keeps the alert firing.
-    fr: Un Prometheus qui ne tourne pas ne dit rien du tout. L'autre garde l'alerte active.
+  - en: A Prometheus that is down sends nothing, not even “resolved”. The other one keeps the alert firing.
+    fr: Un Prometheus en panne n'envoie rien, pas même « resolved ». L'autre garde l'alerte active.
   - en: The other Alertmanager still receives the firing alert from both Prometheus servers.
     fr: L'autre Alertmanager reçoit toujours l'alerte active des deux serveurs Prometheus.
   - en: A restarted Prometheus has forgotten its alert, but it does not send “resolved”. The other one keeps the alert firing.
     fr: Un Prometheus redémarré a oublié son alerte, mais il n'envoie pas « resolved ». L'autre garde l'alerte active.
   - en: No “resolved” arrived. An Alertmanager sends it when a Prometheus ends the alert, or when the alert expires.
     fr: Aucun « resolved » n'est arrivé. Un Alertmanager l'envoie quand un Prometheus clôt l'alerte, ou quand l'alerte expire.
-  - en: A Prometheus that says nothing cannot end the alert while the other one sends it. You need one that says “resolved”. Read the rule in `rules.yml`.
-    fr: Tant qu'un Prometheus envoie l'alerte, le mutisme de l'autre ne la clôt pas. Il en faut un qui dise « resolved ». Lisez la règle dans `rules.yml`.
+  - en: A Prometheus that is down cannot end the alert while the other one sends it. You need one that sends “resolved”. Read the rule in `rules.yml`.
+    fr: Tant qu'un Prometheus envoie l'alerte, la panne de l'autre ne la clôt pas. Il en faut un qui envoie « resolved ». Lisez la règle dans `rules.yml`.
   - en: The rule fires as long as its expression finds a series. When does a Prometheus lose the series of a target?
     fr: La règle se déclenche tant que son expression trouve une série. Quand un Prometheus perd-il les séries d'une cible ?
   - en: One failed scrape ends all series of that target. Let only one Prometheus fail to scrape db.
     fr: Un scrape en échec termine toutes les séries de cette cible. Faites échouer le scrape de db sur un seul Prometheus.
-  - en: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
-    fr: "**Un Prometheus a perdu sa cible.** Sa série s'est terminée, donc il a résolu l'alerte. Alertmanager croit le dernier serveur qui a parlé. Contre une brève perte de scrapes, `keep_firing_for` aide."
+  - en: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the latest report. Against a short loss of scrapes, `keep_firing_for` helps."
+    fr: "**Un Prometheus a perdu sa cible.** Sa série s'est terminée, donc il a résolu l'alerte. Alertmanager croit le dernier rapport. Contre une brève perte de scrapes, `keep_firing_for` aide."
   - en: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
     fr: "**L'horloge d'un Alertmanager est fausse.** Chaque alerte porte une heure de fin, elle semblait donc expirée."
-  - en: A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
-    fr: Une paire vous protège d'un serveur qui ne dit rien, mais pas d'un serveur qui se trompe. Ne prenez donc pas « resolved » pour une preuve, et surveillez les serveurs eux-mêmes.
+  - en: A pair protects you from a server that is down, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
+    fr: Une paire vous protège d'un serveur en panne, mais pas d'un serveur qui se trompe. Ne prenez donc pas « resolved » pour une preuve, et surveillez les serveurs eux-mêmes.

@@ -82,7 +82,7 @@ steps:
     text: |-
       The disk of **db** is full, and it stays full. Both Prometheus servers report it, and the webhook has the notification.
 
-      Make the webhook receive “resolved” all the same. You have **one action**, and “resolved” must arrive within {{limit}} after it.
+      Make the webhook receive “resolved” anyway. You have **one action**, and “resolved” must arrive within {{limit}} after it.
 
       Files, flags and silences stay as they are. **db** and **webhook** keep running. Looking around costs no action.
     kind: challenge
@@ -101,7 +101,7 @@ steps:
       - run_until: {check: resolved}
     ways:
       - when: {any: [{event: {kind: move, match: {target: db}}}, {event: {kind: move, match: {other: db}}}]}
-        say: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the server that spoke last. Against a short loss of scrapes, `keep_firing_for` helps."
+        say: "**One Prometheus lost its target.** Its series ended, so it resolved the alert. Alertmanager believes the latest report. Against a short loss of scrapes, `keep_firing_for` helps."
       - when: {any: [{event: {kind: move, match: {fault: skew, target: alertmanager-1}}}, {event: {kind: move, match: {fault: skew, target: alertmanager-2}}}]}
         say: "**The clock of an Alertmanager is wrong.** Each alert carries an end time, so it seemed to have expired."
     checks:
@@ -113,19 +113,19 @@ steps:
         pass: "{{from}} sent “resolved” {{elapsed}} after your action. The disk is still full, so this “resolved” is false."
         fail:
           - when: {any: [{node: {name: prometheus-1, state: away}}, {node: {name: prometheus-2, state: away}}]}
-            say: A Prometheus that is not running says nothing at all. The other one keeps the alert firing.
+            say: A Prometheus that is down sends nothing, not even “resolved”. The other one keeps the alert firing.
           - when: {any: [{node: {name: alertmanager-1, state: away}}, {node: {name: alertmanager-2, state: away}}]}
             say: The other Alertmanager still receives the firing alert from both Prometheus servers.
           - when: {any: [{event: {kind: node.started, at: prometheus-1}}, {event: {kind: node.started, at: prometheus-2}}]}
             say: A restarted Prometheus has forgotten its alert, but it does not send “resolved”. The other one keeps the alert firing.
           - say: No “resolved” arrived. An Alertmanager sends it when a Prometheus ends the alert, or when the alert expires.
     hints:
-      - {after: 90s, say: "A Prometheus that says nothing cannot end the alert while the other one sends it. You need one that says “resolved”. Read the rule in `rules.yml`."}
+      - {after: 90s, say: "A Prometheus that is down cannot end the alert while the other one sends it. You need one that sends “resolved”. Read the rule in `rules.yml`."}
       - {after: 3m, cost: 5, say: "The rule fires as long as its expression finds a series. When does a Prometheus lose the series of a target?"}
       - {after: 5m, cost: 15, say: "One failed scrape ends all series of that target. Let only one Prometheus fail to scrape db."}
 
 finish:
   text: |-
-    A pair protects you from a server that says nothing, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
+    A pair protects you from a server that is down, but not from one that is wrong. So do not take “resolved” as proof, and monitor the servers themselves.
 
 grading: {pass: 70}

@@ -125,8 +125,8 @@ texts:
     de: Die Verbindung zwischen **prometheus-2** und **app** ist noch getrennt.
   - en: Next time
     de: Nächstes Mal
-  - en: The webhook receives “firing”, “resolved”, and “firing” again, although nothing has changed.
-    de: Der Webhook bekommt „firing“, „resolved“ und wieder „firing“, obwohl sich nichts geändert hat.
+  - en: Imagine that you are on call. You receive “firing”, “resolved”, and “firing” again, although nothing has changed.
+    de: Stell dir vor, du hast Bereitschaft. Du bekommst „firing“, „resolved“ und wieder „firing“, obwohl sich nichts geändert hat.
   - en: The sign
     de: Das Zeichen
   - en: How do you recognise that two Prometheus servers disagree?

@@ -125,8 +125,8 @@ texts:
     fr: La liaison entre **prometheus-2** et **app** est toujours coupée.
   - en: Next time
     fr: La prochaine fois
-  - en: The webhook receives “firing”, “resolved”, and “firing” again, although nothing has changed.
-    fr: Le webhook reçoit « firing », « resolved », puis de nouveau « firing », alors que rien n'a changé.
+  - en: Imagine that you are on call. You receive “firing”, “resolved”, and “firing” again, although nothing has changed.
+    fr: Imaginez que vous êtes d'astreinte. Vous recevez « firing », « resolved », puis de nouveau « firing », alors que rien n'a changé.
   - en: The sign
     fr: Le signe
   - en: How do you recognise that two Prometheus servers disagree?

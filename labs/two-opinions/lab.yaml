@@ -295,7 +295,7 @@ steps:
 
   - id: sign
     title: Next time
-    text: The webhook receives “firing”, “resolved”, and “firing” again, although nothing has changed.
+    text: Imagine that you are on call. You receive “firing”, “resolved”, and “firing” again, although nothing has changed.
     takeaway: A flapping alert can mean that your Prometheus servers disagree.
     kind: explain
     solve:

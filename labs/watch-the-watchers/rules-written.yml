@@ -4,7 +4,7 @@ groups:
   - alert: ProgramDown
     expr: up{job="ha"} == 0
     annotations:
-      summary: One of the four programs of the job ha does not answer
+      summary: A Prometheus or an Alertmanager is down (job="ha")
 
   - alert: ClusterTooSmall
     expr: alertmanager_cluster_members < 2

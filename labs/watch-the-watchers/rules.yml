@@ -5,7 +5,7 @@ groups:
   - alert: ProgramDown
     expr: vector(0) == 1
     annotations:
-      summary: One of the four programs of the job ha does not answer
+      summary: A Prometheus or an Alertmanager is down (job="ha")
 
   - alert: ClusterTooSmall
     expr: vector(0) == 1

@@ -12,7 +12,7 @@
   do: [{kill: prometheus-1}]
   for: 35s
   not: [resolved]
-  says: says nothing at all
+  says: sends nothing, not even
 - step: goal
   name: a Prometheus is restarted
   do: [{restart: prometheus-2}]
