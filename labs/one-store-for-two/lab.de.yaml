@@ -11,8 +11,18 @@ texts:
     de: beide Server können die App scrapen, und der Speicher empfängt Messwerte
   - en: Ask the store
     de: Den Speicher fragen
-  - en: Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`. Select **store**, open its page *Expression*, and enter `count(up{job="app"})`.
-    de: Beide Prometheus-Server scrapen dieselbe App und senden ihre Messwerte per `remote_write` an **store**. Wähle **store** aus, öffne die Seite *Ausdruck* und gib `count(up{job="app"})` ein.
+  - en: |-
+      Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`.
+
+      1. Select **store**.
+      2. Open its page *Expression*.
+      3. Enter `count(up{job="app"})`.
+    de: |-
+      Beide Prometheus-Server scrapen dieselbe App und senden ihre Messwerte per `remote_write` an **store**.
+
+      1. Wähle **store** aus.
+      2. Öffne die Seite *Ausdruck*.
+      3. Gib `count(up{job="app"})` ein.
   - en: Number of series
     de: Zahl der Zeitreihen
   - en: How many series does the store have for this app?
@@ -23,8 +33,16 @@ texts:
     de: Richtig. Der Speicher macht eine Zeitreihe aus allen Messwerten mit denselben Labels, egal welcher Server sie sendet.
   - en: Find the error
     de: Den Fehler finden
-  - en: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
-    de: Öffne *Log* von **prometheus-1**, dann von **prometheus-2**. Einer der beiden bekommt vom Speicher immer wieder einen Fehler.
+  - en: |-
+      One of the two servers keeps getting an error from the store.
+
+      1. Select **prometheus-1** and open *Log*.
+      2. Do the same on **prometheus-2**.
+    de: |-
+      Einer der beiden Server bekommt vom Speicher immer wieder einen Fehler.
+
+      1. Wähle **prometheus-1** aus und öffne *Log*.
+      2. Tu dasselbe bei **prometheus-2**.
   - en: Answer of the store
     de: Antwort des Speichers
   - en: Which error does the store return?

@@ -11,8 +11,18 @@ texts:
     fr: les deux serveurs peuvent collecter l'app, et le stockage reçoit des échantillons
   - en: Ask the store
     fr: Interroger le stockage
-  - en: Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`. Select **store**, open its page *Expression*, and enter `count(up{job="app"})`.
-    fr: Les deux serveurs Prometheus collectent la même app et envoient leurs échantillons à **store** par `remote_write`. Sélectionnez **store**, ouvrez sa page *Expression* et saisissez `count(up{job="app"})`.
+  - en: |-
+      Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`.
+
+      1. Select **store**.
+      2. Open its page *Expression*.
+      3. Enter `count(up{job="app"})`.
+    fr: |-
+      Les deux serveurs Prometheus collectent la même app et envoient leurs échantillons à **store** par `remote_write`.
+
+      1. Sélectionnez **store**.
+      2. Ouvrez sa page *Expression*.
+      3. Saisissez `count(up{job="app"})`.
   - en: Number of series
     fr: Nombre de séries
   - en: How many series does the store have for this app?
@@ -23,8 +33,16 @@ texts:
     fr: Exact. Le stockage fait une seule série de tous les échantillons qui ont les mêmes labels, quel que soit le serveur qui les envoie.
   - en: Find the error
     fr: Trouver l'erreur
-  - en: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
-    fr: Ouvrez *Journal* de **prometheus-1**, puis de **prometheus-2**. L'un d'eux reçoit sans cesse une erreur du stockage.
+  - en: |-
+      One of the two servers keeps getting an error from the store.
+
+      1. Select **prometheus-1** and open *Log*.
+      2. Do the same on **prometheus-2**.
+    fr: |-
+      L'un des deux serveurs reçoit sans cesse une erreur du stockage.
+
+      1. Sélectionnez **prometheus-1** et ouvrez *Journal*.
+      2. Faites de même sur **prometheus-2**.
   - en: Answer of the store
     fr: Réponse du stockage
   - en: Which error does the store return?

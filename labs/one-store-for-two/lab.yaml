@@ -45,8 +45,12 @@ ready:
 steps:
   - id: series
     title: Ask the store
-    text: >-
-      Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`. Select **store**, open its page *Expression*, and enter `count(up{job="app"})`.
+    text: |-
+      Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`.
+
+      1. Select **store**.
+      2. Open its page *Expression*.
+      3. Enter `count(up{job="app"})`.
     takeaway: A store identifies a series by its labels, not by its sender.
     kind: observe
     production: promtool query instant http://store:9090 'count(up{job="app"})'
@@ -72,7 +76,11 @@ steps:
 
   - id: quarrel
     title: Find the error
-    text: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
+    text: |-
+      One of the two servers keeps getting an error from the store.
+
+      1. Select **prometheus-1** and open *Log*.
+      2. Do the same on **prometheus-2**.
     takeaway: When two servers write the same series, this store rejects samples.
     kind: observe
     production: >-

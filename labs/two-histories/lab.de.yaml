@@ -210,13 +210,21 @@ texts:
 
       If you need one complete history, send the samples of both servers to a store that can merge them.
 
-      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Cluster*.
+      The second server doubles the scrapes. To see what that costs:
+
+      1. Press *Details*.
+      2. Click the background of the picture.
+      3. Open *Cluster*.
     de: |-
       Zwei Prometheus-Server haben zwei getrennte Verläufe, und jeder hat seine eigenen Lücken. Graphen ziehen eine Linie über Lücken von weniger als 5 Minuten. `count_over_time` deckt sie auf.
 
       Wenn du einen vollständigen Verlauf brauchst, schick die Messwerte beider Server an einen Speicher, der sie vereinen kann.
 
-      Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Cluster*.
+      Der zweite Server verdoppelt die Scrapes. So siehst du, was das kostet:
+
+      1. Klick auf *Details*.
+      2. Klick auf den Hintergrund des Bildes.
+      3. Öffne *Cluster*.
   - en: prometheus-1 does not record it
     de: prometheus-1 zeichnet ihn nicht auf
   - en: The app is back

@@ -210,13 +210,21 @@ texts:
 
       If you need one complete history, send the samples of both servers to a store that can merge them.
 
-      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Cluster*.
+      The second server doubles the scrapes. To see what that costs:
+
+      1. Press *Details*.
+      2. Click the background of the picture.
+      3. Open *Cluster*.
     fr: |-
       Deux serveurs Prometheus ont deux historiques séparés, et chacun a ses propres trous. Les graphiques tracent une ligne par-dessus les trous de moins de 5 minutes. `count_over_time` les révèle.
 
       S'il vous faut un historique complet, envoyez les échantillons des deux serveurs à un stockage capable de les fusionner.
 
-      Le second serveur double les collectes. Pour voir ce que cela coûte, cliquez sur *Détails*, puis sur le fond de l'image, et ouvrez *Cluster*.
+      Le second serveur double les collectes. Pour voir ce que cela coûte :
+
+      1. Cliquez sur *Détails*.
+      2. Cliquez sur le fond de l'image.
+      3. Ouvrez *Cluster*.
   - en: prometheus-1 does not record it
     fr: prometheus-1 ne l'enregistre pas
   - en: The app is back

@@ -340,5 +340,9 @@ finish:
 
     If you need one complete history, send the samples of both servers to a store that can merge them.
 
-    The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Cluster*.
+    The second server doubles the scrapes. To see what that costs:
+
+    1. Press *Details*.
+    2. Click the background of the picture.
+    3. Open *Cluster*.
 grading: {pass: 70}

@@ -83,8 +83,14 @@ texts:
     de: Der Alarm von prometheus-2 feuert nicht.
   - en: Ask both servers
     de: Beide Server fragen
-  - en: Open the page *Expression* of each Prometheus and enter `up{job="app"}`.
-    de: Öffne bei jedem Prometheus die Seite *Ausdruck* und gib `up{job="app"}` ein.
+  - en: |-
+      1. Select **prometheus-1** and open *Expression*.
+      2. Enter `up{job="app"}`.
+      3. Do the same on **prometheus-2**.
+    de: |-
+      1. Wähle **prometheus-1** aus und öffne *Ausdruck*.
+      2. Gib `up{job="app"}` ein.
+      3. Tu dasselbe bei **prometheus-2**.
   - en: Answer of prometheus-1
     de: Antwort von prometheus-1
   - en: What does prometheus-1 answer?

@@ -83,8 +83,14 @@ texts:
     fr: L'alerte de prometheus-2 n'est pas « firing ».
   - en: Ask both servers
     fr: Interroger les deux serveurs
-  - en: Open the page *Expression* of each Prometheus and enter `up{job="app"}`.
-    fr: Ouvrez la page *Expression* de chaque Prometheus et saisissez `up{job="app"}`.
+  - en: |-
+      1. Select **prometheus-1** and open *Expression*.
+      2. Enter `up{job="app"}`.
+      3. Do the same on **prometheus-2**.
+    fr: |-
+      1. Sélectionnez **prometheus-1** et ouvrez *Expression*.
+      2. Saisissez `up{job="app"}`.
+      3. Faites de même sur **prometheus-2**.
   - en: Answer of prometheus-1
     fr: Réponse de prometheus-1
   - en: What does prometheus-1 answer?

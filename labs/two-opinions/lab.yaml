@@ -216,7 +216,10 @@ steps:
 
   - id: ask
     title: Ask both servers
-    text: 'Open the page *Expression* of each Prometheus and enter `up{job="app"}`.'
+    text: |-
+      1. Select **prometheus-1** and open *Expression*.
+      2. Enter `up{job="app"}`.
+      3. Do the same on **prometheus-2**.
     takeaway: The metric “up” shows only whether this server can scrape the app.
     kind: observe
     production: >-

@@ -55,8 +55,14 @@ texts:
     de: Probiere deine Ausdrücke auf der Seite *Ausdruck* von **prometheus-1** aus. `alertmanager_cluster_members` liefert für jeden Alertmanager eine Zahl.
   - en: Copy them to the other server
     de: Auf den anderen Server kopieren
-  - en: Copy the whole `rules.yml` to **prometheus-2**, and press *Reload* there.
-    de: Kopiere die ganze `rules.yml` nach **prometheus-2** und drücke dort *Neu laden*.
+  - en: |-
+      1. In *Configuration* of **prometheus-1**, copy all of `rules.yml`.
+      2. Select **prometheus-2**, and replace its `rules.yml` with your copy.
+      3. Press *Reload*.
+    de: |-
+      1. Kopiere in *Konfiguration* von **prometheus-1** die ganze `rules.yml`.
+      2. Wähle **prometheus-2** aus und ersetze seine `rules.yml` durch deine Kopie.
+      3. Drücke *Neu laden*.
   - en: prometheus-2 has the rules
     de: prometheus-2 hat die Regeln
   - en: Each server now watches all four programs, including the other server.
@@ -222,17 +228,25 @@ texts:
   - en: No new alert fires
     de: Kein neuer Alarm feuert
   - en: |-
-      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
+      When one half of a pair fails, the other keeps working, so nobody notices. Four rules can detect that.
 
-      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
+      1. Open `rules.yml` in *Configuration* of **prometheus-1**.
+      2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
+      3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
+      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+
+      **app** is stopped on purpose. Your rules must not fire for it.
     de: |-
-      Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt niemand das Problem. Vier Regeln können es erkennen. Sie stehen in `rules.yml` von **prometheus-1**, aber ihre Ausdrücke sind nie wahr.
+      Fällt eine Hälfte eines Paars aus, arbeitet die andere weiter, deshalb bemerkt es niemand. Vier Regeln können das erkennen.
 
-      Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt. Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`. Drücke dann *Neu laden*.
+      1. Öffne `rules.yml` in *Konfiguration* von **prometheus-1**.
+      2. Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt.
+      3. Drücke *Neu laden*. Das Labor testet deine Regeln dann mit simulierten Störungen.
 
-      **app** ist absichtlich ausgeschaltet. Um sie geht es in den Regeln nicht, sie dürfen also nicht feuern. Das Labor testet sie mit simulierten Störungen.
+      Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`.
+
+      **app** ist absichtlich gestoppt. Für sie dürfen deine Regeln nicht feuern.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     de: Eine Regel hat gefeuert, obwohl nichts kaputt ist. Zeigt die Seite „Alarme“ sie noch, korrigiere sie und lade neu.
   - en: Your rules report failures in a copy of the cluster

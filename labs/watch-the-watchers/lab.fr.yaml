@@ -55,8 +55,14 @@ texts:
     fr: Essayez vos expressions sur la page *Expression* de **prometheus-1**. `alertmanager_cluster_members` donne un nombre pour chaque Alertmanager.
   - en: Copy them to the other server
     fr: Les copier sur l'autre serveur
-  - en: Copy the whole `rules.yml` to **prometheus-2**, and press *Reload* there.
-    fr: Copiez tout le fichier `rules.yml` sur **prometheus-2** et appuyez-y sur *Recharger*.
+  - en: |-
+      1. In *Configuration* of **prometheus-1**, copy all of `rules.yml`.
+      2. Select **prometheus-2**, and replace its `rules.yml` with your copy.
+      3. Press *Reload*.
+    fr: |-
+      1. Dans *Configuration* de **prometheus-1**, copiez tout `rules.yml`.
+      2. Sélectionnez **prometheus-2** et remplacez son `rules.yml` par votre copie.
+      3. Appuyez sur *Recharger*.
   - en: prometheus-2 has the rules
     fr: prometheus-2 a les règles
   - en: Each server now watches all four programs, including the other server.
@@ -222,17 +228,25 @@ texts:
   - en: No new alert fires
     fr: Aucune nouvelle alerte
   - en: |-
-      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
+      When one half of a pair fails, the other keeps working, so nobody notices. Four rules can detect that.
 
-      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
+      1. Open `rules.yml` in *Configuration* of **prometheus-1**.
+      2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
+      3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
+      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+
+      **app** is stopped on purpose. Your rules must not fire for it.
     fr: |-
-      Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne remarque donc le problème. Quatre règles peuvent le détecter. Elles sont dans `rules.yml` de **prometheus-1**, mais leurs expressions ne sont jamais vraies.
+      Quand une moitié d'une paire tombe en panne, l'autre continue, personne ne le remarque donc. Quatre règles peuvent le détecter.
 
-      Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle. La page *Expression* vous aide à trouver des métriques : tapez `up`, `alertmanager_` ou `prometheus_`. Appuyez ensuite sur *Recharger*.
+      1. Ouvrez `rules.yml` dans *Configuration* de **prometheus-1**.
+      2. Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle.
+      3. Appuyez sur *Recharger*. Le labo teste alors vos règles en simulant des pannes.
 
-      **app** est arrêtée exprès. Les règles ne la concernent pas, elles ne doivent donc pas se déclencher. Le labo les teste en simulant des pannes.
+      Pour trouver des métriques, tapez `up`, `alertmanager_` ou `prometheus_` sur la page *Expression*.
+
+      **app** est arrêtée exprès. Vos règles ne doivent pas se déclencher pour elle.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.
     fr: Une règle s'est déclenchée alors que rien n'est en panne. Si la page « Alertes » la montre encore, corrigez-la et rechargez.
   - en: Your rules report failures in a copy of the cluster

@@ -77,11 +77,15 @@ steps:
   - id: write
     title: Write four rules
     text: |-
-      When one half of a pair fails, the other keeps working, so nobody notices the problem. Four rules can detect it. They are in `rules.yml` of **prometheus-1**, but their expressions are never true.
+      When one half of a pair fails, the other keeps working, so nobody notices. Four rules can detect that.
 
-      Replace each `vector(0) == 1` with an expression that matches the summary of the rule. The page *Expression* helps you to find metrics: type `up`, `alertmanager_` or `prometheus_`. Then press *Reload*.
+      1. Open `rules.yml` in *Configuration* of **prometheus-1**.
+      2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
+      3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      **app** is switched off on purpose. The rules are not about it, so they must not fire. The lab tests them by simulating faults.
+      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+
+      **app** is stopped on purpose. Your rules must not fire for it.
     takeaway: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
@@ -202,7 +206,10 @@ steps:
 
   - id: both
     title: Copy them to the other server
-    text: "Copy the whole `rules.yml` to **prometheus-2**, and press *Reload* there."
+    text: |-
+      1. In *Configuration* of **prometheus-1**, copy all of `rules.yml`.
+      2. Select **prometheus-2**, and replace its `rules.yml` with your copy.
+      3. Press *Reload*.
     takeaway: Prometheus servers do not share their rules. Each loads its own file.
     kind: repair
     production: scp rules.yml prometheus-2:/etc/prometheus/ && ssh prometheus-2 systemctl reload prometheus
