@@ -15,6 +15,8 @@ timings:
   workshop: {}
   classroom: {}
 
+like: {prometheus: "3.5"}
+
 topology:
   defaults:
     prometheus:

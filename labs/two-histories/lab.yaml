@@ -19,6 +19,8 @@ timings:
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s}
 
+like: {prometheus: "3.5"}
+
 topology:
   defaults:
     prometheus:
