@@ -65,8 +65,8 @@ texts:
       3. Drücke *Neu laden*.
   - en: prometheus-2 has the rules
     de: prometheus-2 hat die Regeln
-  - en: Each server now watches all four programs, including the other server.
-    de: Jeder Server überwacht jetzt alle vier Programme, auch den anderen Server.
+  - en: prometheus-2 uses your four expressions.
+    de: prometheus-2 benutzt deine vier Ausdrücke.
   - en: prometheus-2 rejected the file and still uses the old one. Its log names the line with the mistake.
     de: prometheus-2 hat die Datei abgelehnt und benutzt weiter die alte. Sein Log nennt die Zeile mit dem Fehler.
   - en: At least one rule of prometheus-2 still has the old expression.
@@ -287,3 +287,11 @@ texts:
     de: Ein Prometheus kann gesund aussehen, obwohl er nur einen Alertmanager kennt.
   - en: A Prometheus that is down evaluates no rules. The other must report it.
     de: Ein ausgefallener Prometheus wertet keine Regeln aus. Der andere muss ihn melden.
+  - en: alertmanager-1 is killed
+    de: alertmanager-1 wird abgeschossen
+  - en: alertmanager-2 is killed
+    de: alertmanager-2 wird abgeschossen
+  - en: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
+    de: ProgramDown hat gefeuert, aber das ausgefallene Programm nicht genannt. Behalte das Label „instance“.
+  - en: ProgramDown did not fire. It has to cover the Alertmanagers, too.
+    de: ProgramDown hat nicht gefeuert. Die Regel muss auch die Alertmanager abdecken.

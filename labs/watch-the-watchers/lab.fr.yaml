@@ -65,8 +65,8 @@ texts:
       3. Appuyez sur *Recharger*.
   - en: prometheus-2 has the rules
     fr: prometheus-2 a les règles
-  - en: Each server now watches all four programs, including the other server.
-    fr: Chaque serveur surveille maintenant les quatre programmes, y compris l'autre serveur.
+  - en: prometheus-2 uses your four expressions.
+    fr: prometheus-2 utilise vos quatre expressions.
   - en: prometheus-2 rejected the file and still uses the old one. Its log names the line with the mistake.
     fr: prometheus-2 a refusé le fichier et utilise toujours l'ancien. Son journal indique la ligne de l'erreur.
   - en: At least one rule of prometheus-2 still has the old expression.
@@ -287,3 +287,11 @@ texts:
     fr: Un Prometheus peut sembler sain alors qu'il ne connaît qu'un Alertmanager.
   - en: A Prometheus that is down evaluates no rules. The other must report it.
     fr: Un Prometheus en panne n'évalue aucune règle. L'autre doit le signaler.
+  - en: alertmanager-1 is killed
+    fr: alertmanager-1 est tué
+  - en: alertmanager-2 is killed
+    fr: alertmanager-2 est tué
+  - en: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
+    fr: ProgramDown s'est déclenchée, mais sans nommer le programme en panne. Gardez le label « instance ».
+  - en: ProgramDown did not fire. It has to cover the Alertmanagers, too.
+    fr: ProgramDown ne s'est pas déclenchée. Elle doit aussi couvrir les Alertmanagers.

@@ -151,6 +151,18 @@ steps:
           promises: [noticed]
           trials:
             - kill: prometheus-2
+            # The promise “noticed” is not enough here: ClusterTooSmall alone would keep it.
+            - title: alertmanager-1 is killed
+              do: [{kill: alertmanager-1}]
+              anchor: {kind: node.stopped, at: alertmanager-1}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-1, match: {alertname: ProgramDown, instance: "alertmanager-1:9093"}, state: firing}
+                  eventually: {within: 6m}
+                  fail:
+                    - when: {prom.alert: {at: prometheus-1, match: {alertname: ProgramDown}, state: firing}}
+                      say: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
+                    - say: ProgramDown did not fire. It has to cover the Alertmanagers, too.
             - cut: [alertmanager-1, alertmanager-2]
             - title: alertmanager-2 alone loads a new file
               do:
@@ -227,7 +239,7 @@ steps:
           - not: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
           - prom.rules: {at: prometheus-2, file: /etc/prometheus/rules.yml}
         eventually: {within: 30m}
-        pass: Each server now watches all four programs, including the other server.
+        pass: prometheus-2 uses your four expressions.
         fail:
           - when: {all: [{event: {kind: config.reloaded, at: prometheus-2, match: {ok: "false"}}}, {not: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, in_use: true}}}]}
             say: prometheus-2 rejected the file and still uses the old one. Its log names the line with the mistake.
@@ -245,6 +257,17 @@ steps:
           promises: [noticed]
           trials:
             - kill: prometheus-1
+            - title: alertmanager-2 is killed
+              do: [{kill: alertmanager-2}]
+              anchor: {kind: node.stopped, at: alertmanager-2}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-2, match: {alertname: ProgramDown, instance: "alertmanager-2:9093"}, state: firing}
+                  eventually: {within: 6m}
+                  fail:
+                    - when: {prom.alert: {at: prometheus-2, match: {alertname: ProgramDown}, state: firing}}
+                      say: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
+                    - say: ProgramDown did not fire. It has to cover the Alertmanagers, too.
             - title: A Prometheus loses one address
               do:
                 - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-one-address.yml}

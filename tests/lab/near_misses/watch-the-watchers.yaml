@@ -90,3 +90,21 @@
     - reload: prometheus-1
   not: [reports]
   says: no Alertmanager at all
+
+- step: write
+  name: ProgramDown covers only the Prometheus servers
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: rules-written.yml}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'up{instance=~"prometheus.*"} == 0'}
+    - reload: prometheus-1
+  not: [reports]
+  says: It has to cover the Alertmanagers, too
+
+- step: both
+  name: the copy of ProgramDown does not name the instance
+  do:
+    - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, source: rules-written.yml}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'sum(up{job="ha"}) < 4'}
+    - reload: prometheus-2
+  not: [reports-too]
+  says: did not name the program that is down
