@@ -64,25 +64,13 @@ texts:
   - en: Label each server
     de: Jedem Server ein Label geben
   - en: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
+      Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      ```yaml
-      global:
-        external_labels:
-          replica: a
-      ```
-
-      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
+      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     de: |-
-      Öffne *Konfiguration* von **prometheus-1**. Füge in prometheus.yml unter `global` zwei Zeilen ein:
+      Dein Ziel: Der Speicher führt für jeden Server eine eigene Zeitreihe und lehnt keine Messwerte ab.
 
-      ```yaml
-      global:
-        external_labels:
-          replica: a
-      ```
-
-      Drücke *Neu laden*. Tu danach dasselbe bei **prometheus-2**, aber mit einem anderen Wert für `replica`.
+      Nimm dafür ein externes Label namens `replica`. Ändere *Konfiguration* von **prometheus-1** und **prometheus-2** und drücke bei beiden *Neu laden*.
   - en: Two complete series
     de: Zwei vollständige Zeitreihen
   - en: The store has one series for each server, and no longer refuses samples.
@@ -181,3 +169,7 @@ texts:
     de: Bei „up“ ergibt das Maximum über die Replicas eine einzige Linie.
   - en: When both servers send their samples, each covers the gaps of the other.
     de: Senden beide Server ihre Messwerte, deckt jeder die Lücken des anderen ab.
+  - en: Prometheus adds the labels in `global.external_labels` to every sample that it sends.
+    de: Prometheus hängt die Labels aus `global.external_labels` an jeden Messwert, den er sendet.
+  - en: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."
+    de: "Füge bei **prometheus-1** unter `global` eingerückt die Zeile `external_labels: {replica: a}` ein. Nimm `b` bei **prometheus-2**. Lade beide neu."

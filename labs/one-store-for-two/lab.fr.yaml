@@ -64,25 +64,13 @@ texts:
   - en: Label each server
     fr: Étiqueter chaque serveur
   - en: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
+      Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      ```yaml
-      global:
-        external_labels:
-          replica: a
-      ```
-
-      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
+      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     fr: |-
-      Ouvrez *Configuration* de **prometheus-1**. Dans prometheus.yml, ajoutez deux lignes sous `global` :
+      Votre objectif : le stockage garde une série distincte pour chaque serveur et ne rejette aucun échantillon.
 
-      ```yaml
-      global:
-        external_labels:
-          replica: a
-      ```
-
-      Appuyez sur *Recharger*. Faites ensuite de même sur **prometheus-2**, mais avec une autre valeur pour `replica`.
+      Utilisez un label externe nommé `replica`. Modifiez *Configuration* de **prometheus-1** et de **prometheus-2**, et appuyez sur *Recharger* pour chacun.
   - en: Two complete series
     fr: Deux séries complètes
   - en: The store has one series for each server, and no longer refuses samples.
@@ -181,3 +169,7 @@ texts:
     fr: Pour « up », le maximum des réplicas donne une seule ligne.
   - en: When both servers send their samples, each covers the gaps of the other.
     fr: Quand les deux serveurs envoient leurs échantillons, chacun couvre les trous de l'autre.
+  - en: Prometheus adds the labels in `global.external_labels` to every sample that it sends.
+    fr: Prometheus ajoute les labels de `global.external_labels` à chaque échantillon qu'il envoie.
+  - en: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."
+    fr: "Sur **prometheus-1**, ajoutez sous `global` la ligne indentée `external_labels: {replica: a}`. Mettez `b` sur **prometheus-2**. Rechargez les deux."

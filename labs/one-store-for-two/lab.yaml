@@ -113,15 +113,9 @@ steps:
   - id: label
     title: Label each server
     text: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
+      Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      ```yaml
-      global:
-        external_labels:
-          replica: a
-      ```
-
-      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
+      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     takeaway: A different replica label on each server keeps their series apart.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
@@ -153,12 +147,17 @@ steps:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica}}
             say: Name the label “replica” on both servers, so that one query can remove it.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true, in_use: true}}
+          - when:
+              any:
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true, in_use: true}
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: $HOSTNAME, in_use: true}
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: "${HOSTNAME}", in_use: true}
             say: Both servers now have their own label. The store needs about 20 seconds of samples from each.
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true}}
+                - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: $}} # a variable can differ
             say: Both files have the same external labels, so the samples still end up in one series. Give them different values.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}}
             say: Both files have a label, but a server has not read its file yet. Press “Reload” on both.
@@ -193,6 +192,9 @@ steps:
                   eventually: {within: 20s}
                   fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
         pass: The store kept receiving samples, whichever server was killed.
+    hints:
+      - {after: 45s, say: "Prometheus adds the labels in `global.external_labels` to every sample that it sends."}
+      - {after: 90s, say: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."}
 
   - id: question
     title: A line for the dashboard

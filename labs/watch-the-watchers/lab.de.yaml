@@ -140,13 +140,13 @@ texts:
   - en: Different configurations
     de: Verschiedene Konfigurationen
   - en: |-
-      Right-click the cut link and choose *Restore*.
+      First right-click the cut link and choose *Restore*.
 
-      Then somebody changes one Alertmanager and forgets the other. Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+      Now play a colleague who updates **alertmanager-2** and forgets the other Alertmanager. Your goal: `ConfigsDiffer` fires on both Prometheus servers.
     de: |-
-      Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*.
+      Klicke zuerst mit rechts auf die getrennte Verbindung und wähle *Verbinden*.
 
-      Dann ändert jemand einen Alertmanager und vergisst den anderen. Öffne *Konfiguration* von **alertmanager-2**, setze `repeat_interval` auf `3h` und drücke *Neu laden*.
+      Spiele jetzt einen Kollegen, der **alertmanager-2** ändert und den anderen Alertmanager vergisst. Dein Ziel: `ConfigsDiffer` feuert auf beiden Prometheus-Servern.
   - en: ConfigsDiffer is firing
     de: ConfigsDiffer feuert
   - en: The alert is firing on both servers, {{elapsed}} after the reload. Neither Alertmanager notices this by itself.
@@ -174,19 +174,19 @@ texts:
   - en: A missing address
     de: Eine fehlende Adresse
   - en: |-
-      The last fault is an address that got lost. Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
+      The last fault is a missing address. Your goal: **prometheus-1** sends its alerts to only one Alertmanager, but still scrapes both. Does `TooFewAddresses` fire?
 
-      You can leave the file of **alertmanager-2** as it is.
+      You can leave the file of alertmanager-2 as it is.
     de: |-
-      Der letzte Fehler ist eine Adresse, die verloren ging. Öffne *Konfiguration* von **prometheus-1**. Lösche in `prometheus.yml` die Zeile mit `alertmanager-2:9093` unter `alerting` und drücke *Neu laden*.
+      Der letzte Fehler ist eine fehlende Adresse. Dein Ziel: **prometheus-1** sendet seine Alarme nur an einen Alertmanager, scrapt aber weiter beide. Feuert `TooFewAddresses`?
 
-      Die Datei von **alertmanager-2** kannst du lassen, wie sie ist.
+      Die Datei von alertmanager-2 kannst du lassen, wie sie ist.
   - en: TooFewAddresses is firing
     de: TooFewAddresses feuert
-  - en: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
-    de: Der Alarm feuert auf beiden Servern. Fiele jetzt alertmanager-1 aus, erreichten die Alarme von prometheus-1 niemanden.
-  - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
-    de: prometheus-1 hat noch beide Adressen. Lösche die unter alerting, nicht die unter scrape_configs, und lade neu.
+  - en: The alert is firing on both servers. If its only Alertmanager failed now, the alerts of prometheus-1 would reach nobody.
+    de: Der Alarm feuert auf beiden Servern. Fiele jetzt sein einziger Alertmanager aus, erreichten die Alarme von prometheus-1 niemanden.
+  - en: prometheus-1 still has both addresses. Delete one below alerting, not those below scrape_configs, and reload.
+    de: prometheus-1 hat noch beide Adressen. Lösche eine unter alerting, nicht die unter scrape_configs, und lade neu.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.
     de: prometheus-1 hat seine Datei beim Start gelesen. Drücke einmal „Neu laden“, damit der Alarm geprüft wird.
   - en: TooFewAddresses is not firing on both servers. Correct the rule on both, and reload prometheus-1 again.
@@ -295,3 +295,9 @@ texts:
     de: ProgramDown hat gefeuert, aber das ausgefallene Programm nicht genannt. Behalte das Label „instance“.
   - en: ProgramDown did not fire. It has to cover the Alertmanagers, too.
     de: ProgramDown hat nicht gefeuert. Die Regel muss auch die Alertmanager abdecken.
+  - en: Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+    de: Öffne *Konfiguration* von **alertmanager-2**, setze `repeat_interval` auf `3h` und drücke *Neu laden*.
+  - en: Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
+    de: Öffne *Konfiguration* von **prometheus-1**. Lösche in `prometheus.yml` die Zeile mit `alertmanager-2:9093` unter `alerting` und drücke *Neu laden*.
+  - en: The file of prometheus-1 has no Alertmanager left. Keep one address below alerting, and reload.
+    de: Die Datei von prometheus-1 nennt keinen Alertmanager mehr. Behalte eine Adresse unter alerting und lade neu.

@@ -140,13 +140,13 @@ texts:
   - en: Different configurations
     fr: Des configurations différentes
   - en: |-
-      Right-click the cut link and choose *Restore*.
+      First right-click the cut link and choose *Restore*.
 
-      Then somebody changes one Alertmanager and forgets the other. Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+      Now play a colleague who updates **alertmanager-2** and forgets the other Alertmanager. Your goal: `ConfigsDiffer` fires on both Prometheus servers.
     fr: |-
-      Faites un clic droit sur la liaison coupée et choisissez *Rétablir*.
+      Faites d'abord un clic droit sur la liaison coupée et choisissez *Rétablir*.
 
-      Ensuite, quelqu'un modifie un Alertmanager et oublie l'autre. Ouvrez *Configuration* de **alertmanager-2**, mettez `repeat_interval` à `3h` et appuyez sur *Recharger*.
+      Jouez maintenant un collègue qui modifie **alertmanager-2** et oublie l'autre Alertmanager. Votre objectif : `ConfigsDiffer` se déclenche sur les deux serveurs Prometheus.
   - en: ConfigsDiffer is firing
     fr: ConfigsDiffer est « firing »
   - en: The alert is firing on both servers, {{elapsed}} after the reload. Neither Alertmanager notices this by itself.
@@ -174,19 +174,19 @@ texts:
   - en: A missing address
     fr: Une adresse manquante
   - en: |-
-      The last fault is an address that got lost. Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
+      The last fault is a missing address. Your goal: **prometheus-1** sends its alerts to only one Alertmanager, but still scrapes both. Does `TooFewAddresses` fire?
 
-      You can leave the file of **alertmanager-2** as it is.
+      You can leave the file of alertmanager-2 as it is.
     fr: |-
-      La dernière panne est une adresse perdue. Ouvrez *Configuration* de **prometheus-1**. Dans `prometheus.yml`, supprimez la ligne avec `alertmanager-2:9093` sous `alerting` et appuyez sur *Recharger*.
+      La dernière panne est une adresse manquante. Votre objectif : **prometheus-1** n'envoie ses alertes qu'à un seul Alertmanager, mais collecte toujours les deux. `TooFewAddresses` se déclenche-t-elle ?
 
-      Vous pouvez laisser le fichier d'**alertmanager-2** tel quel.
+      Vous pouvez laisser le fichier d'alertmanager-2 tel quel.
   - en: TooFewAddresses is firing
     fr: TooFewAddresses est « firing »
-  - en: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
-    fr: L'alerte est « firing » sur les deux serveurs. Si alertmanager-1 tombait maintenant, les alertes de prometheus-1 n'atteindraient personne.
-  - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
-    fr: prometheus-1 a encore les deux adresses. Supprimez celle sous alerting, pas celles sous scrape_configs, et rechargez.
+  - en: The alert is firing on both servers. If its only Alertmanager failed now, the alerts of prometheus-1 would reach nobody.
+    fr: L'alerte est « firing » sur les deux serveurs. Si son seul Alertmanager tombait maintenant, les alertes de prometheus-1 n'atteindraient personne.
+  - en: prometheus-1 still has both addresses. Delete one below alerting, not those below scrape_configs, and reload.
+    fr: prometheus-1 a encore les deux adresses. Supprimez-en une sous alerting, pas celles sous scrape_configs, et rechargez.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.
     fr: prometheus-1 a lu son fichier à son démarrage. Appuyez une fois sur « Recharger » pour que l'alerte soit vérifiée.
   - en: TooFewAddresses is not firing on both servers. Correct the rule on both, and reload prometheus-1 again.
@@ -295,3 +295,9 @@ texts:
     fr: ProgramDown s'est déclenchée, mais sans nommer le programme en panne. Gardez le label « instance ».
   - en: ProgramDown did not fire. It has to cover the Alertmanagers, too.
     fr: ProgramDown ne s'est pas déclenchée. Elle doit aussi couvrir les Alertmanagers.
+  - en: Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+    fr: Ouvrez *Configuration* de **alertmanager-2**, mettez `repeat_interval` à `3h` et appuyez sur *Recharger*.
+  - en: Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
+    fr: Ouvrez *Configuration* de **prometheus-1**. Dans `prometheus.yml`, supprimez la ligne avec `alertmanager-2:9093` sous `alerting` et appuyez sur *Recharger*.
+  - en: The file of prometheus-1 has no Alertmanager left. Keep one address below alerting, and reload.
+    fr: Le fichier de prometheus-1 n'a plus aucun Alertmanager. Gardez une adresse sous alerting et rechargez.

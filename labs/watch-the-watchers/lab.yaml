@@ -392,9 +392,9 @@ steps:
   - id: differ
     title: Different configurations
     text: |-
-      Right-click the cut link and choose *Restore*.
+      First right-click the cut link and choose *Restore*.
 
-      Then somebody changes one Alertmanager and forgets the other. Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*.
+      Now play a colleague who updates **alertmanager-2** and forgets the other Alertmanager. Your goal: `ConfigsDiffer` fires on both Prometheus servers.
     takeaway: Alertmanagers do not compare their configurations. Your rule has to do that.
     kind: do
     production: curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
@@ -433,14 +433,15 @@ steps:
             say: The Alertmanagers do not see each other yet. If their link is still cut, right-click it and choose “Restore”.
           - say: The Alertmanagers do not see each other.
     hints:
+      - {after: 45s, say: "Open *Configuration* of **alertmanager-2**, set `repeat_interval` to `3h`, and press *Reload*."}
       - {after: 60s, say: "`count_values(\"hash\", alertmanager_config_hash)` returns one element for each different configuration. Count them."}
 
   - id: forget
     title: A missing address
     text: |-
-      The last fault is an address that got lost. Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*.
+      The last fault is a missing address. Your goal: **prometheus-1** sends its alerts to only one Alertmanager, but still scrapes both. Does `TooFewAddresses` fire?
 
-      You can leave the file of **alertmanager-2** as it is.
+      You can leave the file of alertmanager-2 as it is.
     takeaway: A Prometheus can look healthy while it knows only one Alertmanager.
     kind: do
     production: systemctl reload prometheus
@@ -459,14 +460,21 @@ steps:
           - prom.query: {at: [prometheus-1, prometheus-2], expr: 'min_over_time(prometheus_notifications_alertmanagers_discovered{instance="prometheus-1:9090"}[{{steady}}])', op: "==", value: 1}
         eventually: {within: {workshop: 75s, classroom: 12s}}
         tolerance: 3s
-        pass: The alert is firing on both servers. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+        pass: The alert is firing on both servers. If its only Alertmanager failed now, the alerts of prometheus-1 would reach nobody.
         fail:
-          - when: {all: [{event: {kind: config.reloaded, at: prometheus-1}}, {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2"}}]}
-            say: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
+          - when: {not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-"}}}
+            say: The file of prometheus-1 has no Alertmanager left. Keep one address below alerting, and reload.
+          - when:
+              all:
+                - event: {kind: config.reloaded, at: prometheus-1}
+                - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-1"}
+                - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2"}
+            say: prometheus-1 still has both addresses. Delete one below alerting, not those below scrape_configs, and reload.
           - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {event: {kind: config.changed, at: prometheus-1}}, {not: {event: {kind: config.reloaded, at: prometheus-1}}}]}
             say: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.
           - say: TooFewAddresses is not firing on both servers. Correct the rule on both, and reload prometheus-1 again.
     hints:
+      - {after: 45s, say: "Open *Configuration* of **prometheus-1**. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`, and press *Reload*."}
       - {after: 60s, say: "`prometheus_notifications_alertmanagers_discovered` is the number of Alertmanagers that a Prometheus sends its alerts to."}
 
   - id: why

@@ -53,3 +53,12 @@
     - reload: {node: prometheus-2}
   not: [c3]
   says: Both files have the same external labels
+- step: label
+  name: both files are the same, and take the label from the host name
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: '{replica: "${HOSTNAME}"}'}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: '{replica: "${HOSTNAME}"}'}
+    - reload: {node: prometheus-1}
+    - reload: {node: prometheus-2}
+  for: 20s
+  ticks: [c3]

@@ -108,3 +108,20 @@
     - reload: prometheus-2
   not: [reports-too]
   says: did not name the program that is down
+
+- step: forget
+  name: the other address is deleted
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: '["alertmanager-2:9093"]'}
+    - reload: prometheus-1
+  for: 15s
+  ticks: [c9]
+
+- step: forget
+  name: both addresses are deleted
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, value: "{}"}
+    - reload: prometheus-1
+  for: 16s
+  not: [c9]
+  says: has no Alertmanager left
