@@ -77,8 +77,8 @@ texts:
     de: Der Speicher hat für jeden Server eine Zeitreihe und lehnt keine Messwerte mehr ab.
   - en: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
     de: Der Server hat seine neue Datei abgelehnt und benutzt weiter die alte. Sein Log nennt die Zeile mit dem Fehler.
-  - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.
-    de: Beide Server haben jetzt ihr eigenes Label. Der Speicher braucht von jedem etwa 20 Sekunden lang Messwerte.
+  - en: Both servers now have their own label. The store needs a few seconds of samples from each.
+    de: Beide Server haben jetzt ihr eigenes Label. Der Speicher braucht von jedem einige Sekunden lang Messwerte.
   - en: Both files have the same external labels, so the samples still end up in one series. Give them different values.
     de: Beide Dateien haben dieselben externen Labels, also landen die Messwerte weiter in einer Zeitreihe. Gib ihnen verschiedene Werte.
   - en: Both files have a label, but a server has not read its file yet. Press “Reload” on both.

@@ -77,8 +77,8 @@ texts:
     fr: Le stockage a une série pour chaque serveur et ne refuse plus d'échantillons.
   - en: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
     fr: Le serveur a refusé son nouveau fichier et utilise toujours l'ancien. Son journal indique la ligne de l'erreur.
-  - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.
-    fr: Les deux serveurs ont maintenant chacun leur label. Le stockage a besoin d'environ 20 secondes d'échantillons de chacun.
+  - en: Both servers now have their own label. The store needs a few seconds of samples from each.
+    fr: Les deux serveurs ont maintenant chacun leur label. Le stockage a besoin de quelques secondes d'échantillons de chacun.
   - en: Both files have the same external labels, so the samples still end up in one series. Give them different values.
     fr: Les deux fichiers ont les mêmes labels externes, les échantillons finissent donc toujours dans une seule série. Donnez-leur des valeurs différentes.
   - en: Both files have a label, but a server has not read its file yet. Press “Reload” on both.

@@ -88,7 +88,7 @@ steps:
     production: >-
       for a in prometheus-1:9090 prometheus-2:9090; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
     solve:
-      - wait: {workshop: 15s, classroom: 15s}
+      - wait: 5s
       - answer: {id: refusal, value: order}
     checks:
       - id: c2
@@ -131,10 +131,11 @@ steps:
         title: Two complete series
         points: 45
         # Both at the same time: a renamed server leaves its old series behind, which can still be queried.
+        # Remote write sends a batch every 5 s, hence the offset.
         # The next step needs the label name “replica”.
         prom.query:
           at: store
-          expr: 'count(count_over_time(up{job="app", replica!=""}[10s] offset 8s) >= 4)'
+          expr: 'count(count_over_time(up{job="app", replica!=""}[7s] offset 5s) >= 3)'
           op: "=="
           value: 2
         eventually: {within: 30m}
@@ -152,7 +153,7 @@ steps:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true, in_use: true}
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: $HOSTNAME, in_use: true}
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: "${HOSTNAME}", in_use: true}
-            say: Both servers now have their own label. The store needs about 20 seconds of samples from each.
+            say: Both servers now have their own label. The store needs a few seconds of samples from each.
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}

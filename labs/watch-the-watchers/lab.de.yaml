@@ -119,8 +119,8 @@ texts:
     de: Gespeichert. Jetzt probiere es aus.
   - en: The cluster is split
     de: Der Cluster ist getrennt
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}.
-    de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Beobachte {{quiet}} lang die Alarme beider Server.
+  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers.
+    de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Beobachte die Alarme beider Server.
   - en: What ProgramDown does
     de: Was ProgramDown tut
   - en: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.

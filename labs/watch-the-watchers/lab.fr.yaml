@@ -119,8 +119,8 @@ texts:
     fr: Enregistré. Essayez maintenant.
   - en: The cluster is split
     fr: Le cluster est coupé en deux
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}.
-    fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Observez les alertes des deux serveurs pendant {{quiet}}.
+  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers.
+    fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Observez les alertes des deux serveurs.
   - en: What ProgramDown does
     fr: Ce que fait ProgramDown
   - en: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.

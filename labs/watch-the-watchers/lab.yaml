@@ -13,10 +13,10 @@ picture: [phone]
 
 timings:
   workshop:
-    values: {quiet: 45 s, steady: 35s}
+    values: {steady: 35s}
     args: {prometheus: {rules.alert.resend-delay: 15s}}
   classroom:
-    values: {quiet: 10 s, steady: 4s}
+    values: {steady: 4s}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 2s, global.evaluation_interval: 1s}
       /etc/alertmanager/config.yml: {route.group_wait: 2s, route.group_interval: 6s}
@@ -131,7 +131,7 @@ steps:
           - event: {kind: alert.firing, at: prometheus-1}
           - config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}
           - node: {name: prometheus-1, state: stopped}
-        never: {until: {workshop: 45s, classroom: 10s}}
+        never: {until: {workshop: 35s, classroom: 6s}}
         guard: true
         pass: No rule has started to fire since the reload.
         fail:
@@ -353,7 +353,7 @@ steps:
 
   - id: cut
     title: The cluster is split
-    text: "Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}."
+    text: "Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers."
     takeaway: To detect a split cluster, count the members that each Alertmanager sees.
     kind: do
     production: >-
@@ -368,7 +368,7 @@ steps:
         title: What ProgramDown does
         points: 5
         not: {prom.alert: {at: any, match: {alertname: ProgramDown}, state: firing}}
-        always: {for: {workshop: 45s, classroom: 10s}}
+        always: {for: {workshop: 35s, classroom: 6s}}
         guard: true
         pass: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.
         fail:
