@@ -65,8 +65,8 @@ texts:
     de: Eine Verbindung wiederherstellen
   - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
     de: Klicke mit rechts auf die Verbindung zwischen **prometheus-1** und **app** und wähle *Verbinden*. Lass die andere getrennt, damit prometheus-2 die App weiter als ausgefallen meldet. Beobachte das Telefon.
-  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. While the servers disagree, “firing” and “resolved” can alternate again and again.
-    de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1. Solange die Server uneins sind, können „firing“ und „resolved“ immer wieder wechseln.
+  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
+    de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
     de: Du hast die Verbindung von prometheus-2 wiederhergestellt. Drücke „Schritt wiederholen“ und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
@@ -119,14 +119,14 @@ texts:
     de: prometheus-2 ist gestoppt, du hast also nur noch einen Server. Starte ihn und stelle seine Verbindung zur App wieder her.
   - en: The servers do not agree yet. Both links to the app have to work.
     de: Die Server sind sich noch nicht einig. Beide Verbindungen zur App müssen funktionieren.
-  - en: No further “firing”
-    de: Kein weiteres „firing“
+  - en: The alert is resolved
+    de: Der Alarm ist beendet
   - en: The false alert is gone.
     de: Der falsche Alarm ist weg.
   - en: A silence hides the alert, also when the app really fails. Expire it, then cut and restore the link of prometheus-2 once more.
     de: Eine Silence verbirgt den Alarm auch dann, wenn die App wirklich ausfällt. Beende sie, trenne die Verbindung von prometheus-2 noch einmal und stelle sie wieder her.
-  - en: The webhook received “firing” again. Cut and restore the link of prometheus-2 once more.
-    de: Der Webhook hat wieder „firing“ bekommen. Trenne die Verbindung von prometheus-2 noch einmal und stelle sie wieder her.
+  - en: The alert was not resolved in time. Cut and restore the link of prometheus-2 once more.
+    de: Der Alarm wurde nicht rechtzeitig beendet. Trenne die Verbindung von prometheus-2 noch einmal und stelle sie wieder her.
   - en: The link between **prometheus-2** and **app** is still cut.
     de: Die Verbindung zwischen **prometheus-2** und **app** ist noch getrennt.
   - en: Next time
@@ -187,3 +187,9 @@ texts:
     de: Das Flattern endet, wenn sich beide Server wieder einig sind.
   - en: A flapping alert can mean that your Prometheus servers disagree.
     de: Ein flatternder Alarm kann heißen, dass deine Prometheus-Server uneins sind.
+  - en: The webhook, a while later
+    de: Der Webhook, etwas später
+  - en: The webhook did not receive “resolved” and then “firing”.
+    de: Der Webhook bekam nicht erst „resolved“ und dann „firing“.
+  - en: “Firing” came again, because prometheus-2 resent its alert. prometheus-1 resends “resolved” for 15 minutes, so the two can keep alternating.
+    de: „Firing“ kam wieder, weil prometheus-2 seinen Alarm erneut gesendet hat. prometheus-1 wiederholt „resolved“ 15 Minuten lang, also kann beides immer wieder wechseln.

@@ -65,8 +65,8 @@ texts:
     fr: Rétablir une liaison
   - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
     fr: Faites un clic droit sur la liaison entre **prometheus-1** et **app** et choisissez *Rétablir*. Laissez l'autre coupée, pour que prometheus-2 signale toujours l'app en panne. Observez le téléphone.
-  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. While the servers disagree, “firing” and “resolved” can alternate again and again.
-    fr: « Resolved » est arrivé après {{elapsed}}, alors que l'alerte de prometheus-2 est firing. Alertmanager croit le dernier rapport, qui venait de prometheus-1. Tant que les serveurs divergent, « firing » et « resolved » peuvent alterner sans cesse.
+  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
+    fr: « Resolved » est arrivé après {{elapsed}}, alors que l'alerte de prometheus-2 est firing. Alertmanager croit le dernier rapport, qui venait de prometheus-1.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
     fr: Vous avez rétabli la liaison de prometheus-2. Cliquez sur « Recommencer cette étape » et ne rétablissez que la liaison de prometheus-1.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
@@ -119,14 +119,14 @@ texts:
     fr: prometheus-2 est arrêté, il ne vous reste qu'un serveur. Démarrez-le et rétablissez sa liaison vers l'app.
   - en: The servers do not agree yet. Both links to the app have to work.
     fr: Les serveurs ne sont pas encore d'accord. Les deux liaisons vers l'app doivent fonctionner.
-  - en: No further “firing”
-    fr: Aucun autre « firing »
+  - en: The alert is resolved
+    fr: L'alerte est résolue
   - en: The false alert is gone.
     fr: La fausse alerte a disparu.
   - en: A silence hides the alert, also when the app really fails. Expire it, then cut and restore the link of prometheus-2 once more.
     fr: Un silence cache l'alerte, même quand l'app tombe vraiment. Terminez-le, puis coupez et rétablissez encore la liaison de prometheus-2.
-  - en: The webhook received “firing” again. Cut and restore the link of prometheus-2 once more.
-    fr: Le webhook a de nouveau reçu « firing ». Coupez et rétablissez encore une fois la liaison de prometheus-2.
+  - en: The alert was not resolved in time. Cut and restore the link of prometheus-2 once more.
+    fr: L'alerte n'a pas été résolue à temps. Coupez et rétablissez encore une fois la liaison de prometheus-2.
   - en: The link between **prometheus-2** and **app** is still cut.
     fr: La liaison entre **prometheus-2** et **app** est toujours coupée.
   - en: Next time
@@ -187,3 +187,9 @@ texts:
     fr: L'oscillation cesse quand les deux serveurs sont de nouveau d'accord.
   - en: A flapping alert can mean that your Prometheus servers disagree.
     fr: Une alerte qui oscille peut signifier que vos serveurs Prometheus divergent.
+  - en: The webhook, a while later
+    fr: Le webhook, un peu plus tard
+  - en: The webhook did not receive “resolved” and then “firing”.
+    fr: Le webhook n'a pas reçu « resolved » puis « firing ».
+  - en: “Firing” came again, because prometheus-2 resent its alert. prometheus-1 resends “resolved” for 15 minutes, so the two can keep alternating.
+    fr: « Firing » est revenu, car prometheus-2 a renvoyé son alerte. prometheus-1 renvoie « resolved » pendant 15 minutes, les deux peuvent donc continuer à alterner.

@@ -11,6 +11,9 @@ runtimes: [loopback, simulated]
 seed: 42
 picture: [samples, phone]
 
+# Both servers evaluate at the same moments, and resend at the first evaluation after their delay: every 2 and 3
+# evaluations in the workshop, every 3 and 5 in the classroom. These numbers must have no common factor. Otherwise each
+# “firing” of prometheus-2 can coincide with a “resolved” of prometheus-1, and the alert may never flap.
 timings:
   workshop:
     files:
@@ -27,7 +30,7 @@ timings:
     args:
       alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 1s}
       prometheus-1: {rules.alert.resend-delay: 2s}
-      prometheus-2: {rules.alert.resend-delay: 5s}
+      prometheus-2: {rules.alert.resend-delay: 4s}
 
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
@@ -187,6 +190,7 @@ steps:
     solve:
       - heal: {a: prometheus-1, b: app}
       - run_until: {check: c3}
+      - run_until: {check: flaps}
     checks:
       - id: c3
         title: What the webhook receives
@@ -196,7 +200,7 @@ steps:
           - prom.alert: {at: prometheus-2, match: {alertname: AppDown}, state: firing}
         eventually: {within: {workshop: 80s, classroom: 10s}}
         tolerance: 3s
-        pass: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. While the servers disagree, “firing” and “resolved” can alternate again and again.
+        pass: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
         fail:
           - when: {all: [{prom.target: {at: prometheus-2, instance: "app:8080", health: up}}, {prom.target: {at: prometheus-1, instance: "app:8080", health: down}}]}
             say: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
@@ -213,6 +217,18 @@ steps:
           - when: {prom.target: {at: prometheus-2, instance: "app:8080", health: up}}
             say: prometheus-2 can reach the app again. Its link has to stay cut.
           - say: The alert of prometheus-2 is not firing.
+      - id: flaps
+        title: The webhook, a while later
+        points: 0
+        all:
+          - event: {kind: notification.received, at: webhook, match: {status: resolved}}
+          - newest: {kind: notification.received, at: webhook, is: {status: firing}}
+          - prom.target: {at: prometheus-1, instance: "app:8080", health: up}
+        eventually: {within: {workshop: 4m, classroom: 30s}}
+        tolerance: 3s
+        pass: “Firing” came again, because prometheus-2 resent its alert. prometheus-1 resends “resolved” for 15 minutes, so the two can keep alternating.
+        fail:
+          - say: The webhook did not receive “resolved” and then “firing”.
 
   - id: ask
     title: Ask both servers
@@ -279,20 +295,23 @@ steps:
             say: prometheus-2 is stopped, so you have only one server left. Start it, and restore its link to the app.
           - say: The servers do not agree yet. Both links to the app have to work.
       - id: c7
-        title: No further “firing”
+        title: The alert is resolved
         points: 10
-        any:
-          - notification: {receiver: webhook, status: firing}
-          - am.silence: {at: any, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}
-          - node: {name: [alertmanager-1, alertmanager-2], state: away}
-        never: {until: {workshop: 75s, classroom: 9s}}
+        # Not “no further firing”: prometheus-2 may resend its alert once more before its next scrape.
+        all:
+          - prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(ALERTS) or vector(0)', op: "==", value: 0}
+          - newest: {kind: notification.received, at: webhook, is: {status: resolved}}
+          - not: {am.silence: {at: any, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
+          - not: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
+        eventually: {within: {workshop: 90s, classroom: 10s}}
+        tolerance: 3s
         pass: The false alert is gone.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
           - when: {am.silence: {at: any, covers: *appDown, state: active}}
             say: A silence hides the alert, also when the app really fails. Expire it, then cut and restore the link of prometheus-2 once more.
-          - say: The webhook received “firing” again. Cut and restore the link of prometheus-2 once more.
+          - say: The alert was not resolved in time. Cut and restore the link of prometheus-2 once more.
     hints:
       - {after: 45s, say: "The link between **prometheus-2** and **app** is still cut."}
 

@@ -13,7 +13,7 @@
   name: both links work again
   do: [{heal: {a: prometheus-1, b: app}}, {heal: {a: prometheus-2, b: app}}]
   for: 20s
-  not: [c3, c3b, c6, c7]
+  not: [c3, c3b, flaps, c6, c7]
 - step: agree
   name: the alert is silenced, and the other link is cut
   do:
@@ -49,3 +49,8 @@
   for: 15s
   not: [c7]
   says: A silence hides the alert
+- step: agree
+  name: the link of prometheus-1 is cut again, so its alert keeps firing
+  do: [{partition: {a: prometheus-1, b: app}}, {wait: 4s}, {heal: {a: prometheus-2, b: app}}]
+  for: 15s
+  not: [c6, c7]
