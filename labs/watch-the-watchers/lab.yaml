@@ -457,7 +457,7 @@ steps:
         all:
           - prom.alert: {at: [prometheus-1, prometheus-2], match: {alertname: TooFewAddresses, instance: "prometheus-1:9090"}, state: firing}
           # The metric is 0 for a moment after a reload. A rule that fires only then does not count.
-          - prom.query: {at: [prometheus-1, prometheus-2], expr: 'min_over_time(prometheus_notifications_alertmanagers_discovered{instance="prometheus-1:9090"}[{{steady}}])', op: "==", value: 1}
+          - prom.query: {at: [prometheus-1, prometheus-2], expr: 'min_over_time(prometheus_notifications_alertmanagers_discovered{instance="prometheus-1:9090"}[{{steady}}]) and on (instance) ALERTS{alertname="TooFewAddresses", alertstate="firing"}', op: "==", value: 1}
         eventually: {within: {workshop: 75s, classroom: 12s}}
         tolerance: 3s
         pass: The alert is firing on both servers. If its only Alertmanager failed now, the alerts of prometheus-1 would reach nobody.
