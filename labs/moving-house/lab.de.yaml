@@ -21,6 +21,8 @@ texts:
     de: Zuerst eine Silence anlegen
   - en: '**alertmanager-2** has to move to a new machine with another address. There it will be called **alertmanager-3**. Nothing may get lost. To test this, create a silence for `alertname="Backup"` on **alertmanager-2**.'
     de: '**alertmanager-2** muss auf eine neue Maschine mit anderer Adresse umziehen. Dort heißt er **alertmanager-3**. Nichts darf verloren gehen. Um das zu prüfen, lege auf **alertmanager-2** eine Silence für `alertname="Backup"` an.'
+  - en: Silences are state that a move must not lose.
+    de: Silences sind Zustand, der beim Umzug nicht verloren gehen darf.
   - en: alertmanager-2 has the silence
     de: alertmanager-2 hat die Silence
   - en: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
@@ -35,6 +37,8 @@ texts:
     de: Den neuen Alertmanager starten
   - en: Start **alertmanager-3**. Its flag `--cluster.peer` has the address of **alertmanager-1**.
     de: Starte **alertmanager-3**. Sein Flag `--cluster.peer` hat die Adresse von **alertmanager-1**.
+  - en: A new Alertmanager gets the silences from its peers when it joins.
+    de: Ein neuer Alertmanager bekommt beim Beitritt die Silences von seinen Peers.
   - en: The cluster has 3 members
     de: Das Cluster hat 3 Mitglieder
   - en: All three Alertmanagers see each other.
@@ -51,8 +55,18 @@ texts:
     de: alertmanager-3 hat die Silence noch nicht.
   - en: Where are the alerts?
     de: Wo sind die Alarme?
-  - en: An alert has been firing all the time. Open *Alerts* of **alertmanager-1**, then *Alerts* of **alertmanager-3**. The new one has none.
-    de: Die ganze Zeit feuert ein Alarm. Öffne *Alarme* von **alertmanager-1**, dann *Alarme* von **alertmanager-3**. Der neue hat keinen.
+  - en: |-
+      An alert has been firing all the time, but the new Alertmanager does not have it. Compare:
+
+      1. Click **alertmanager-1**, and open *Alerts*.
+      2. Click **alertmanager-3**, and open *Alerts*.
+    de: |-
+      Die ganze Zeit feuert ein Alarm, aber der neue Alertmanager hat ihn nicht. Vergleiche:
+
+      1. Klicke auf **alertmanager-1** und öffne *Alarme*.
+      2. Klicke auf **alertmanager-3** und öffne *Alarme*.
+  - en: Alertmanagers do not share alerts. Prometheus must send them to each one.
+    de: Alertmanager teilen keine Alarme. Prometheus muss sie an jeden senden.
   - en: The missing alert
     de: Der fehlende Alarm
   - en: Why does alertmanager-3 have the silence, but not the alert?
@@ -72,27 +86,15 @@ texts:
   - en: Add the new address
     de: Die neue Adresse eintragen
   - en: |-
-      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+      Make both Prometheus servers send their alerts to **alertmanager-3**, too. The old Alertmanagers are still running, so they must keep receiving every alert.
 
-      ```yaml
-      - targets:
-        - alertmanager-1:9093
-        - alertmanager-2:9093
-        - alertmanager-3:9093
-      ```
-
-      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+      Each Prometheus has its own files under *Configuration*. Press **Reload** after you change one.
     de: |-
-      Öffne *Konfiguration* von **prometheus-1**. Füge unter `alerting` eine dritte Adresse ein, eingerückt wie die anderen beiden:
+      Sorge dafür, dass beide Prometheus-Server ihre Alarme auch an **alertmanager-3** senden. Die alten Alertmanager laufen noch und müssen weiter jeden Alarm bekommen.
 
-      ```yaml
-      - targets:
-        - alertmanager-1:9093
-        - alertmanager-2:9093
-        - alertmanager-3:9093
-      ```
-
-      Drücke **Neu laden** und mach dasselbe bei **prometheus-2**. Behalte die alte Adresse: **alertmanager-2** läuft noch und braucht jeden Alarm.
+      Jedes Prometheus hat unter *Konfiguration* eigene Dateien. Drücke **Neu laden**, wenn du eine geändert hast.
+  - en: During a move, Prometheus needs both the old address and the new one.
+    de: Während des Umzugs braucht Prometheus die alte und die neue Adresse.
   - en: Both send to all three Alertmanagers
     de: Beide senden an alle drei Alertmanager
   - en: alertmanager-3 receives every alert, and alertmanager-2 still does.
@@ -101,6 +103,8 @@ texts:
     de: Ein Prometheus hat seine Datei abgelehnt und behält die alte Konfiguration. Sein Log nennt die Zeile mit dem Fehler.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     de: Port 9094 ist für Gossip zwischen Alertmanagern. Alarme gehen dort verloren. Nimm Port 9093.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
+    de: Prüfe die neue Adresse. alertmanager-3 empfängt Alarme auf Port 9093, wie die anderen beiden.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     de: Beide Dateien sind richtig. Drücke bei beiden „Neu laden“ und warte, bis beide ihre Alarme wieder gesendet haben.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -109,18 +113,26 @@ texts:
     de: Nur ein Prometheus hat die neue Adresse. Ergänze sie auch beim anderen.
   - en: No Prometheus has the address of alertmanager-3 yet.
     de: Noch kein Prometheus hat die Adresse von alertmanager-3.
+  - en: alertmanager-3 does not repeat the notification
+    de: alertmanager-3 wiederholt die Benachrichtigung nicht
   - en: No notification arrives
     de: Es kommt keine Benachrichtigung
   - en: alertmanager-3 found the alert in the notification log, so it did not notify again.
     de: alertmanager-3 fand den Alarm im Benachrichtigungsprotokoll. Deshalb hat er nicht noch einmal benachrichtigt.
   - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
     de: Eine Silence verbirgt den Alarm AppDown, und diese Übung braucht seine Benachrichtigungen. Beende diese Silence. Klick dann auf „Schritt wiederholen“.
-  - en: Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it.
-    de: Klick ans Ende der Zeile mit alertmanager-2, drücke Enter und schreib die neue Zeile. Davor stehen gleich viele Leerzeichen.
   - en: Change the flag of alertmanager-1
     de: Das Flag von alertmanager-1 ändern
-  - en: When **alertmanager-1** starts, it asks **alertmanager-2** for the cluster. That address will soon be gone. Open *Configuration* of **alertmanager-1**, and change `--cluster.peer` under *Flags* to `alertmanager-3:9094`. Press **Restart**.
-    de: Beim Start fragt **alertmanager-1** bei **alertmanager-2** nach dem Cluster. Diese Adresse gibt es bald nicht mehr. Öffne *Konfiguration* von **alertmanager-1** und ändere `--cluster.peer` unter *Flags* in `alertmanager-3:9094`. Drücke **Neu starten**.
+  - en: |-
+      When **alertmanager-1** starts, it joins the cluster through **alertmanager-2**. That address will soon be gone. Make it join through **alertmanager-3** instead.
+
+      Its flags are under *Configuration*. Press **Restart** after you change one.
+    de: |-
+      Beim Start tritt **alertmanager-1** dem Cluster über **alertmanager-2** bei. Diese Adresse gibt es bald nicht mehr. Lass ihn stattdessen über **alertmanager-3** beitreten.
+
+      Seine Flags stehen unter *Konfiguration*. Drücke **Neu starten**, wenn du eines geändert hast.
+  - en: Peer addresses are flags, so a new one needs a restart.
+    de: Peer-Adressen sind Flags. Eine neue braucht deshalb einen Neustart.
   - en: alertmanager-1 has the new address
     de: alertmanager-1 hat die neue Adresse
   - en: At its next start, it asks an Alertmanager that is still there.
@@ -129,6 +141,8 @@ texts:
     de: Du hast das Flag geändert, aber alertmanager-1 läuft noch mit dem alten. Drücke „Neu starten“.
   - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
     de: Port 9093 ist für die Webseite und für Alarme. Untereinander sprechen Alertmanager auf Port 9094.
+  - en: Check the new address. alertmanager-3 listens for its peers on port 9094.
+    de: Prüfe die neue Adresse. alertmanager-3 erwartet seine Peers auf Port 9094.
   - en: alertmanager-2 is stopped already, and alertmanager-1 still has its address. It may be alone after its next start. Change the flag.
     de: alertmanager-2 ist schon gestoppt, und alertmanager-1 hat noch dessen Adresse. Nach dem nächsten Start ist er vielleicht allein. Ändere das Flag.
   - en: alertmanager-1 still has the address of alertmanager-2.
@@ -143,6 +157,8 @@ texts:
     de: Den alten Alertmanager stoppen
   - en: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
     de: Stoppe **alertmanager-2**. Der Alarm feuert noch, aber in den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: An Alertmanager can leave quietly, because its peers have the notification log.
+    de: Ein Alertmanager kann still gehen, denn seine Peers haben das Benachrichtigungsprotokoll.
   - en: The cluster has 2 members
     de: Das Cluster hat 2 Mitglieder
   - en: alertmanager-2 received every alert until it stopped.
@@ -157,8 +173,10 @@ texts:
     de: Der Webhook hat eine Benachrichtigung erhalten. Drücke „Schritt wiederholen“, und stoppe nur alertmanager-2.
   - en: Remove the old address
     de: Die alte Adresse entfernen
-  - en: '**alertmanager-2** is stopped, so Prometheus no longer needs its address. Under `alerting` of **prometheus-1** and **prometheus-2**, delete the line with `alertmanager-2:9093`. Press **Reload** on both.'
-    de: '**alertmanager-2** ist gestoppt, also braucht Prometheus seine Adresse nicht mehr. Lösche unter `alerting` von **prometheus-1** und **prometheus-2** die Zeile mit `alertmanager-2:9093`. Drücke bei beiden **Neu laden**.'
+  - en: "**alertmanager-2** is stopped, but both Prometheus servers still try to send alerts to it. Make them send only to the two Alertmanagers that are left."
+    de: "**alertmanager-2** ist gestoppt, aber beide Prometheus-Server versuchen noch, ihm Alarme zu senden. Sorge dafür, dass sie nur noch an die zwei übrigen Alertmanager senden."
+  - en: The old address goes last, after the old Alertmanager has stopped.
+    de: Die alte Adresse fällt zuletzt weg, wenn der alte Alertmanager gestoppt ist.
   - en: Both have only the two current addresses
     de: Beide haben nur die zwei aktuellen Adressen
   - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
@@ -171,6 +189,8 @@ texts:
     de: Welcher Peer ist ausgefallen?
   - en: On **alertmanager-3**, the metric `alertmanager_cluster_failed_peers` is 1 now. If you have an alert on this metric, it will fire.
     de: Bei **alertmanager-3** ist die Metrik `alertmanager_cluster_failed_peers` jetzt 1. Wenn du einen Alarm auf diese Metrik hast, feuert er.
+  - en: Even a peer that left on purpose counts as failed for six hours.
+    de: Auch ein absichtlich gestoppter Peer gilt sechs Stunden lang als ausgefallen.
   - en: The failed peer
     de: Der ausgefallene Peer
   - en: Why is it 1?
@@ -191,6 +211,8 @@ texts:
     de: alertmanager-3 allein testen
   - en: Can the new Alertmanager do the work alone? Stop **alertmanager-1**. Then start **app**, and wait for the “resolved” notification.
     de: Schafft der neue Alertmanager die Arbeit allein? Stoppe **alertmanager-1**. Dann starte **app** und warte auf die Benachrichtigung „resolved“.
+  - en: The new Alertmanager can send “resolved” for an alert from before the move.
+    de: Der neue Alertmanager kann „resolved“ für einen Alarm von vor dem Umzug senden.
   - en: alertmanager-3 sends “resolved”
     de: alertmanager-3 sendet „resolved“
   - en: alertmanager-3 sent “resolved” without the help of a peer.
@@ -205,6 +227,8 @@ texts:
     de: Die App fällt wieder aus
   - en: Stop **app**. Now alertmanager-3 has to report a new alert.
     de: Stoppe **app**. Jetzt muss alertmanager-3 einen neuen Alarm melden.
+  - en: A move is proven when the new Alertmanager has sent a notification itself.
+    de: Ein Umzug ist bewiesen, wenn der neue Alertmanager selbst benachrichtigt hat.
   - en: One notification from alertmanager-3
     de: Eine Benachrichtigung von alertmanager-3
   - en: It came {{elapsed}} after the stop. The move is complete.
@@ -226,6 +250,8 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und stopp nur alertmanager-2.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: Both Prometheus servers dropped alertmanager-2 too early. Press “Try this step again”, and keep its address.
+    de: Beide Prometheus-Server haben alertmanager-2 zu früh entfernt. Klick auf „Schritt wiederholen“ und behalte seine Adresse.
   - en: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
     de: Der Webhook hat eine Benachrichtigung erhalten, obwohl sich bei der App nichts geändert hat. Klick auf „Schritt wiederholen“.
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
@@ -236,9 +262,15 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever server was killed.
     de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
+  - en: In `prometheus.yml` of both Prometheus servers, delete the line `- alertmanager-2:9093`. Press **Reload** on both.
+    de: Lösche in `prometheus.yml` beider Prometheus-Server die Zeile `- alertmanager-2:9093`. Drücke bei beiden **Neu laden**.
   - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
     de: Einem Prometheus fehlt alertmanager-1:9093 oder alertmanager-3:9093. Füge die Zeile wieder ein und lade neu.
   - en: Each alert arrived, also when only alertmanager-3 was left.
     de: Jeder Alarm kam an, auch als nur alertmanager-3 übrig war.
+  - en: In `prometheus.yml`, add the line `- alertmanager-3:9093` under `alerting`, indented like the other two addresses. Press **Reload**, and do the same on the other Prometheus.
+    de: Füge in `prometheus.yml` unter `alerting` die Zeile `- alertmanager-3:9093` ein, eingerückt wie die anderen zwei Adressen. Drücke **Neu laden** und mach dasselbe beim anderen Prometheus.
   - en: The copy ran without alertmanager-2, and each alert arrived once.
     de: Die Kopie lief ohne alertmanager-2, und jeder Alarm kam einmal an.
+  - en: Under *Flags* of **alertmanager-1**, change `--cluster.peer` to `alertmanager-3:9094`. Then press **Restart**.
+    de: Ändere unter *Flags* von **alertmanager-1** `--cluster.peer` in `alertmanager-3:9094`. Drücke dann **Neu starten**.

@@ -21,6 +21,8 @@ texts:
     fr: Créer d'abord un silence
   - en: '**alertmanager-2** has to move to a new machine with another address. There it will be called **alertmanager-3**. Nothing may get lost. To test this, create a silence for `alertname="Backup"` on **alertmanager-2**.'
     fr: '**alertmanager-2** doit passer sur une nouvelle machine, à une autre adresse. Là-bas, il s''appellera **alertmanager-3**. Rien ne doit se perdre. Pour le vérifier, créez un silence pour `alertname="Backup"` sur **alertmanager-2**.'
+  - en: Silences are state that a move must not lose.
+    fr: Les silences sont un état à ne pas perdre en déménageant.
   - en: alertmanager-2 has the silence
     fr: alertmanager-2 a le silence
   - en: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
@@ -35,6 +37,8 @@ texts:
     fr: Démarrer le nouvel Alertmanager
   - en: Start **alertmanager-3**. Its flag `--cluster.peer` has the address of **alertmanager-1**.
     fr: Démarrez **alertmanager-3**. Son option `--cluster.peer` a l'adresse d'**alertmanager-1**.
+  - en: A new Alertmanager gets the silences from its peers when it joins.
+    fr: Un nouvel Alertmanager reçoit les silences de ses pairs en les rejoignant.
   - en: The cluster has 3 members
     fr: Le cluster a 3 membres
   - en: All three Alertmanagers see each other.
@@ -51,8 +55,18 @@ texts:
     fr: alertmanager-3 n'a pas encore le silence.
   - en: Where are the alerts?
     fr: Où sont les alertes ?
-  - en: An alert has been firing all the time. Open *Alerts* of **alertmanager-1**, then *Alerts* of **alertmanager-3**. The new one has none.
-    fr: Une alerte est firing depuis le début. Ouvrez *Alertes* d'**alertmanager-1**, puis *Alertes* d'**alertmanager-3**. Le nouveau n'en a aucune.
+  - en: |-
+      An alert has been firing all the time, but the new Alertmanager does not have it. Compare:
+
+      1. Click **alertmanager-1**, and open *Alerts*.
+      2. Click **alertmanager-3**, and open *Alerts*.
+    fr: |-
+      Une alerte est firing depuis le début, mais le nouvel Alertmanager ne l'a pas. Comparez :
+
+      1. Cliquez sur **alertmanager-1** et ouvrez *Alertes*.
+      2. Cliquez sur **alertmanager-3** et ouvrez *Alertes*.
+  - en: Alertmanagers do not share alerts. Prometheus must send them to each one.
+    fr: Les Alertmanagers ne partagent pas les alertes. Prometheus doit les envoyer à chacun.
   - en: The missing alert
     fr: L'alerte manquante
   - en: Why does alertmanager-3 have the silence, but not the alert?
@@ -72,27 +86,15 @@ texts:
   - en: Add the new address
     fr: Ajouter la nouvelle adresse
   - en: |-
-      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+      Make both Prometheus servers send their alerts to **alertmanager-3**, too. The old Alertmanagers are still running, so they must keep receiving every alert.
 
-      ```yaml
-      - targets:
-        - alertmanager-1:9093
-        - alertmanager-2:9093
-        - alertmanager-3:9093
-      ```
-
-      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+      Each Prometheus has its own files under *Configuration*. Press **Reload** after you change one.
     fr: |-
-      Ouvrez *Configuration* de **prometheus-1**. Sous `alerting`, ajoutez une troisième adresse, indentée comme les deux autres :
+      Faites en sorte que les deux serveurs Prometheus envoient aussi leurs alertes à **alertmanager-3**. Les anciens Alertmanagers tournent encore et doivent continuer à recevoir chaque alerte.
 
-      ```yaml
-      - targets:
-        - alertmanager-1:9093
-        - alertmanager-2:9093
-        - alertmanager-3:9093
-      ```
-
-      Appuyez sur **Recharger** et faites de même sur **prometheus-2**. Gardez l'ancienne adresse : **alertmanager-2** tourne encore et a besoin de chaque alerte.
+      Chaque Prometheus a ses propres fichiers sous *Configuration*. Appuyez sur **Recharger** après en avoir modifié un.
+  - en: During a move, Prometheus needs both the old address and the new one.
+    fr: Pendant le déménagement, Prometheus a besoin de l'ancienne adresse et de la nouvelle.
   - en: Both send to all three Alertmanagers
     fr: Les deux envoient aux trois Alertmanagers
   - en: alertmanager-3 receives every alert, and alertmanager-2 still does.
@@ -101,6 +103,8 @@ texts:
     fr: Un Prometheus a refusé son fichier et garde l'ancienne configuration. Son journal indique la ligne de l'erreur.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     fr: Le port 9094 sert au gossip entre Alertmanagers. Les alertes envoyées là sont perdues. Utilisez le port 9093.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
+    fr: Vérifiez la nouvelle adresse. alertmanager-3 reçoit les alertes sur le port 9093, comme les deux autres.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     fr: Les deux fichiers sont bons. Appuyez sur « Recharger » pour les deux et attendez que les deux aient renvoyé leurs alertes.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -109,18 +113,26 @@ texts:
     fr: Un seul Prometheus a la nouvelle adresse. Ajoutez-la aussi à l'autre.
   - en: No Prometheus has the address of alertmanager-3 yet.
     fr: Aucun Prometheus n'a encore l'adresse d'alertmanager-3.
+  - en: alertmanager-3 does not repeat the notification
+    fr: alertmanager-3 ne répète pas la notification
   - en: No notification arrives
     fr: Aucune notification n'arrive
   - en: alertmanager-3 found the alert in the notification log, so it did not notify again.
     fr: alertmanager-3 a trouvé l'alerte dans le journal des notifications, il n'a donc pas notifié de nouveau.
   - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
     fr: Un silence cache l'alerte AppDown, et cet exercice a besoin de ses notifications. Terminez ce silence. Cliquez ensuite sur « Recommencer cette étape ».
-  - en: Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it.
-    fr: Cliquez à la fin de la ligne d'alertmanager-2, appuyez sur Entrée et tapez la nouvelle ligne. Il faut les mêmes espaces devant.
   - en: Change the flag of alertmanager-1
     fr: Changer l'option d'alertmanager-1
-  - en: When **alertmanager-1** starts, it asks **alertmanager-2** for the cluster. That address will soon be gone. Open *Configuration* of **alertmanager-1**, and change `--cluster.peer` under *Flags* to `alertmanager-3:9094`. Press **Restart**.
-    fr: Au démarrage, **alertmanager-1** demande le cluster à **alertmanager-2**. Cette adresse va bientôt disparaître. Ouvrez *Configuration* d'**alertmanager-1** et changez `--cluster.peer` sous *Options* en `alertmanager-3:9094`. Appuyez sur **Redémarrer**.
+  - en: |-
+      When **alertmanager-1** starts, it joins the cluster through **alertmanager-2**. That address will soon be gone. Make it join through **alertmanager-3** instead.
+
+      Its flags are under *Configuration*. Press **Restart** after you change one.
+    fr: |-
+      Au démarrage, **alertmanager-1** rejoint le cluster par **alertmanager-2**. Cette adresse va bientôt disparaître. Faites-le passer par **alertmanager-3** à la place.
+
+      Ses options sont sous *Configuration*. Appuyez sur **Redémarrer** après en avoir modifié une.
+  - en: Peer addresses are flags, so a new one needs a restart.
+    fr: "Les adresses des pairs sont des options : en changer demande un redémarrage."
   - en: alertmanager-1 has the new address
     fr: alertmanager-1 a la nouvelle adresse
   - en: At its next start, it asks an Alertmanager that is still there.
@@ -129,6 +141,8 @@ texts:
     fr: Vous avez changé l'option, mais alertmanager-1 tourne encore avec l'ancienne. Appuyez sur « Redémarrer ».
   - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
     fr: Le port 9093 sert à la page web et aux alertes. Entre eux, les Alertmanagers utilisent le port 9094.
+  - en: Check the new address. alertmanager-3 listens for its peers on port 9094.
+    fr: Vérifiez la nouvelle adresse. alertmanager-3 attend ses pairs sur le port 9094.
   - en: alertmanager-2 is stopped already, and alertmanager-1 still has its address. It may be alone after its next start. Change the flag.
     fr: alertmanager-2 est déjà arrêté, et alertmanager-1 a encore son adresse. Après son prochain démarrage, il sera peut-être seul. Changez l'option.
   - en: alertmanager-1 still has the address of alertmanager-2.
@@ -143,6 +157,8 @@ texts:
     fr: Arrêter l'ancien Alertmanager
   - en: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
     fr: Arrêtez **alertmanager-2**. L'alerte est toujours firing, mais aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: An Alertmanager can leave quietly, because its peers have the notification log.
+    fr: Un Alertmanager peut partir sans bruit, car ses pairs ont le journal des notifications.
   - en: The cluster has 2 members
     fr: Le cluster a 2 membres
   - en: alertmanager-2 received every alert until it stopped.
@@ -157,8 +173,10 @@ texts:
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape » et arrêtez seulement alertmanager-2.
   - en: Remove the old address
     fr: Retirer l'ancienne adresse
-  - en: '**alertmanager-2** is stopped, so Prometheus no longer needs its address. Under `alerting` of **prometheus-1** and **prometheus-2**, delete the line with `alertmanager-2:9093`. Press **Reload** on both.'
-    fr: '**alertmanager-2** est arrêté, Prometheus n''a donc plus besoin de son adresse. Sous `alerting` de **prometheus-1** et de **prometheus-2**, supprimez la ligne avec `alertmanager-2:9093`. Appuyez sur **Recharger** pour les deux.'
+  - en: "**alertmanager-2** is stopped, but both Prometheus servers still try to send alerts to it. Make them send only to the two Alertmanagers that are left."
+    fr: "**alertmanager-2** est arrêté, mais les deux serveurs Prometheus essaient encore de lui envoyer des alertes. Faites en sorte qu'ils n'envoient plus qu'aux deux Alertmanagers restants."
+  - en: The old address goes last, after the old Alertmanager has stopped.
+    fr: L'ancienne adresse part en dernier, après l'arrêt de l'ancien Alertmanager.
   - en: Both have only the two current addresses
     fr: Les deux n'ont que les deux adresses actuelles
   - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
@@ -171,6 +189,8 @@ texts:
     fr: Quel pair est en panne ?
   - en: On **alertmanager-3**, the metric `alertmanager_cluster_failed_peers` is 1 now. If you have an alert on this metric, it will fire.
     fr: Sur **alertmanager-3**, la métrique `alertmanager_cluster_failed_peers` vaut maintenant 1. Si vous avez une alerte sur cette métrique, elle se déclenchera.
+  - en: Even a peer that left on purpose counts as failed for six hours.
+    fr: Même un pair arrêté exprès compte comme en panne pendant six heures.
   - en: The failed peer
     fr: Le pair en panne
   - en: Why is it 1?
@@ -191,6 +211,8 @@ texts:
     fr: Tester alertmanager-3 seul
   - en: Can the new Alertmanager do the work alone? Stop **alertmanager-1**. Then start **app**, and wait for the “resolved” notification.
     fr: Le nouvel Alertmanager peut-il faire le travail seul ? Arrêtez **alertmanager-1**. Démarrez ensuite **app** et attendez la notification « resolved ».
+  - en: The new Alertmanager can send “resolved” for an alert from before the move.
+    fr: Le nouvel Alertmanager peut envoyer « resolved » pour une alerte d'avant le déménagement.
   - en: alertmanager-3 sends “resolved”
     fr: alertmanager-3 envoie « resolved »
   - en: alertmanager-3 sent “resolved” without the help of a peer.
@@ -205,6 +227,8 @@ texts:
     fr: L'app retombe en panne
   - en: Stop **app**. Now alertmanager-3 has to report a new alert.
     fr: Arrêtez **app**. C'est maintenant à alertmanager-3 d'annoncer une nouvelle alerte.
+  - en: A move is proven when the new Alertmanager has sent a notification itself.
+    fr: Un déménagement est validé quand le nouvel Alertmanager a lui-même notifié.
   - en: One notification from alertmanager-3
     fr: Une notification d'alertmanager-3
   - en: It came {{elapsed}} after the stop. The move is complete.
@@ -226,6 +250,8 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et n’arrêtez que alertmanager-2.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+  - en: Both Prometheus servers dropped alertmanager-2 too early. Press “Try this step again”, and keep its address.
+    fr: Les deux serveurs Prometheus ont retiré alertmanager-2 trop tôt. Cliquez sur « Recommencer cette étape » et gardez son adresse.
   - en: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
     fr: Le webhook a reçu une notification, bien que rien n'ait changé pour l'app. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
@@ -236,9 +262,15 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever server was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
+  - en: In `prometheus.yml` of both Prometheus servers, delete the line `- alertmanager-2:9093`. Press **Reload** on both.
+    fr: Dans `prometheus.yml` des deux serveurs Prometheus, supprimez la ligne `- alertmanager-2:9093`. Appuyez sur **Recharger** pour les deux.
   - en: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
     fr: Il manque alertmanager-1:9093 ou alertmanager-3:9093 à un Prometheus. Remettez cette ligne et rechargez.
   - en: Each alert arrived, also when only alertmanager-3 was left.
     fr: Chaque alerte est arrivée, même quand il ne restait qu'alertmanager-3.
+  - en: In `prometheus.yml`, add the line `- alertmanager-3:9093` under `alerting`, indented like the other two addresses. Press **Reload**, and do the same on the other Prometheus.
+    fr: Dans `prometheus.yml`, ajoutez sous `alerting` la ligne `- alertmanager-3:9093`, indentée comme les deux autres adresses. Appuyez sur **Recharger** et faites de même sur l'autre Prometheus.
   - en: The copy ran without alertmanager-2, and each alert arrived once.
     fr: La copie a tourné sans alertmanager-2, et chaque alerte est arrivée une fois.
+  - en: Under *Flags* of **alertmanager-1**, change `--cluster.peer` to `alertmanager-3:9094`. Then press **Restart**.
+    fr: Sous *Options* d'**alertmanager-1**, changez `--cluster.peer` en `alertmanager-3:9094`. Appuyez ensuite sur **Redémarrer**.

@@ -89,6 +89,7 @@ steps:
     text: >-
       **alertmanager-2** has to move to a new machine with another address. There it will be called **alertmanager-3**. Nothing may get lost.
       To test this, create a silence for `alertname="Backup"` on **alertmanager-2**.
+    takeaway: Silences are state that a move must not lose.
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=Backup --duration=2h --comment="new disks"
@@ -115,6 +116,7 @@ steps:
   - id: in
     title: Start the new Alertmanager
     text: Start **alertmanager-3**. Its flag `--cluster.peer` has the address of **alertmanager-1**.
+    takeaway: A new Alertmanager gets the silences from its peers when it joins.
     kind: do
     production: prometheus-alertmanager --cluster.peer=alertmanager-1:9094
     anchor: {kind: node.started, at: alertmanager-3}
@@ -144,8 +146,12 @@ steps:
 
   - id: empty
     title: Where are the alerts?
-    text: >-
-      An alert has been firing all the time. Open *Alerts* of **alertmanager-1**, then *Alerts* of **alertmanager-3**. The new one has none.
+    text: |-
+      An alert has been firing all the time, but the new Alertmanager does not have it. Compare:
+
+      1. Click **alertmanager-1**, and open *Alerts*.
+      2. Click **alertmanager-3**, and open *Alerts*.
+    takeaway: Alertmanagers do not share alerts. Prometheus must send them to each one.
     kind: explain
     solve:
       - answer: {id: empty, value: not-told}
@@ -173,16 +179,10 @@ steps:
   - id: servers
     title: Add the new address
     text: |-
-      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+      Make both Prometheus servers send their alerts to **alertmanager-3**, too. The old Alertmanagers are still running, so they must keep receiving every alert.
 
-      ```yaml
-      - targets:
-        - alertmanager-1:9093
-        - alertmanager-2:9093
-        - alertmanager-3:9093
-      ```
-
-      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+      Each Prometheus has its own files under *Configuration*. Press **Reload** after you change one.
+    takeaway: During a move, Prometheus needs both the old address and the new one.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: alert.post_ok, at: prometheus-2, to: alertmanager-3}
@@ -212,6 +212,15 @@ steps:
           - when:
               any:
                 - all:
+                    - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
+                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
+                - all:
+                    - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
+                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
+            say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
+          - when:
+              any:
+                - all:
                     - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
                     - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
                 - all:
@@ -226,13 +235,18 @@ steps:
             say: Only one Prometheus has the new address. Add it to the other one, too.
           - say: No Prometheus has the address of alertmanager-3 yet.
       - id: c12
-        title: No notification arrives
+        title: alertmanager-3 does not repeat the notification
         points: 4
         any:
           - notification: {receiver: webhook}
           - am.silence: {at: any, covers: *appDown, state: active}
           - node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}
-        never: {until: {workshop: 150s, classroom: 32s}}
+          - &droppedEarly
+            all:
+              - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
+              - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
+        # Until alertmanager-3 has decided once: group_wait, and two peer timeouts at position 2.
+        never: {until: {workshop: 45s, classroom: 9s}}
         guard: true
         pass: alertmanager-3 found the alert in the notification log, so it did not notify again.
         fail:
@@ -240,6 +254,8 @@ steps:
             say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
+          - when: *droppedEarly
+            say: Both Prometheus servers dropped alertmanager-2 too early. Press “Try this step again”, and keep its address.
           - say: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
       - id: reaches
         title: A copy of your cluster survives failures
@@ -247,13 +263,15 @@ steps:
         drill: {trials: [{kill: [alertmanager-1, alertmanager-2]}, {kill: prometheus-1}], promises: [notified]}
         pass: Each alert arrived, also when only alertmanager-3 was left.
     hints:
-      - {after: 60s, say: "Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it."}
+      - {after: 60s, say: "In `prometheus.yml`, add the line `- alertmanager-3:9093` under `alerting`, indented like the other two addresses. Press **Reload**, and do the same on the other Prometheus."}
 
   - id: names
     title: Change the flag of alertmanager-1
-    text: >-
-      When **alertmanager-1** starts, it asks **alertmanager-2** for the cluster. That address will soon be gone. Open *Configuration* of **alertmanager-1**, and
-      change `--cluster.peer` under *Flags* to `alertmanager-3:9094`. Press **Restart**.
+    text: |-
+      When **alertmanager-1** starts, it joins the cluster through **alertmanager-2**. That address will soon be gone. Make it join through **alertmanager-3** instead.
+
+      Its flags are under *Configuration*. Press **Restart** after you change one.
+    takeaway: Peer addresses are flags, so a new one needs a restart.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-1}
@@ -274,6 +292,8 @@ steps:
             say: You changed the flag, but alertmanager-1 is still running with the old one. Press “Restart”.
           - when: {config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9093"}}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
+          - when: {config: {at: alertmanager-1, flag: cluster.peer, has: alertmanager-3}}
+            say: Check the new address. alertmanager-3 listens for its peers on port 9094.
           - when: {node: {name: alertmanager-2, state: stopped}}
             say: alertmanager-2 is stopped already, and alertmanager-1 still has its address. It may be alone after its next start. Change the flag.
           - when: {event: {kind: node.started, at: alertmanager-1}}
@@ -294,10 +314,13 @@ steps:
         points: 0
         drill: {trials: [{restart: alertmanager-1}, {kill: alertmanager-3}], promises: [notified, once], without: alertmanager-2}
         pass: The copy ran without alertmanager-2, and each alert arrived once.
+    hints:
+      - {after: 60s, say: "Under *Flags* of **alertmanager-1**, change `--cluster.peer` to `alertmanager-3:9094`. Then press **Restart**."}
 
   - id: out
     title: Stop the old Alertmanager
     text: Stop **alertmanager-2**. The alert is still firing. The step passes if no notification arrives for {{quiet}}.
+    takeaway: An Alertmanager can leave quietly, because its peers have the notification log.
     kind: do
     production: systemctl disable --now prometheus-alertmanager
     anchor: {kind: node.stopped, at: alertmanager-2}
@@ -337,9 +360,8 @@ steps:
 
   - id: address
     title: Remove the old address
-    text: >-
-      **alertmanager-2** is stopped, so Prometheus no longer needs its address. Under `alerting` of **prometheus-1** and **prometheus-2**, delete the line with
-      `alertmanager-2:9093`. Press **Reload** on both.
+    text: "**alertmanager-2** is stopped, but both Prometheus servers still try to send alerts to it. Make them send only to the two Alertmanagers that are left."
+    takeaway: The old address goes last, after the old Alertmanager has stopped.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -374,11 +396,14 @@ steps:
         points: 0
         drill: {failures: [kill], promises: [notified, in-time, once], without: alertmanager-2}
         pass: Each alert arrived once, whichever server was killed.
+    hints:
+      - {after: 60s, say: "In `prometheus.yml` of both Prometheus servers, delete the line `- alertmanager-2:9093`. Press **Reload** on both."}
 
   - id: remembered
     title: Which peer has failed?
     text: >-
       On **alertmanager-3**, the metric `alertmanager_cluster_failed_peers` is 1 now. If you have an alert on this metric, it will fire.
+    takeaway: Even a peer that left on purpose counts as failed for six hours.
     kind: explain
     solve:
       - answer: {id: remembered, value: old-peer}
@@ -407,6 +432,7 @@ steps:
     title: Test alertmanager-3 alone
     text: >-
       Can the new Alertmanager do the work alone? Stop **alertmanager-1**. Then start **app**, and wait for the “resolved” notification.
+    takeaway: The new Alertmanager can send “resolved” for an alert from before the move.
     kind: do
     anchor: {kind: node.started, at: app}
     solve:
@@ -433,6 +459,7 @@ steps:
   - id: ring
     title: Break the app again
     text: Stop **app**. Now alertmanager-3 has to report a new alert.
+    takeaway: A move is proven when the new Alertmanager has sent a notification itself.
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:

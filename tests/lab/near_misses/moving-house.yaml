@@ -18,6 +18,16 @@
     - reload: {node: prometheus-2}
   for: 60s
   not: [c4, c12]
+  says: dropped alertmanager-2 too early
+
+- step: servers
+  name: the new address has the published port
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[alertmanager-1:9093, alertmanager-2:9093, alertmanager-3:9095]"}
+    - reload: prometheus-1
+  for: 3s
+  not: [c4]
+  says: receives alerts on port 9093
 
 - step: names
   name: the flag is set and not read
@@ -84,3 +94,4 @@
   do: [{args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-3:90944"}}}, {restart: alertmanager-1}]
   for: 10s
   not: [c6, c7]
+  says: listens for its peers on port 9094
