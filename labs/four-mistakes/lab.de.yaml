@@ -29,8 +29,10 @@ texts:
     de: Das Paar testen
   - en: Stop **alertmanager-1**. Then stop **app**, and watch the webhook.
     de: Stoppe **alertmanager-1**. Dann stoppe **app** und beobachte den Webhook.
-  - en: What the webhook receives
-    de: Was der Webhook bekommt
+  - en: Two running Alertmanagers do not prove that a pair survives a failure.
+    de: Zwei laufende Alertmanager beweisen nicht, dass ein Paar einen Ausfall übersteht.
+  - en: How often the webhook is notified about the app
+    de: Wie oft der Webhook über die App benachrichtigt wird
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
     de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen. Die Benachrichtigung auf dem Telefon ist eine ältere.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
@@ -49,6 +51,8 @@ texts:
     de: Alles wieder starten
   - en: Start **app** and **alertmanager-1**. Then you look for the mistakes.
     de: Starte **app** und **alertmanager-1**. Danach suchst du die Fehler.
+  - en: Every node can be up and ready while the pair is still broken.
+    de: Jeder Knoten kann laufen und bereit sein, und das Paar ist trotzdem kaputt.
   - en: Everything is running
     de: Alles läuft
   - en: app is still stopped. Start it.
@@ -57,18 +61,34 @@ texts:
     de: Noch nicht alle Programme laufen und sind bereit.
   - en: Find the four mistakes
     de: Die vier Fehler finden
-  - en: Four wrong lines
-    de: Vier falsche Zeilen
-  - en: Which lines are wrong?
-    de: Welche Zeilen sind falsch?
-  - en: '- alertmanager-1:9093'
-    de: '- alertmanager-1:9093'
-  - en: '- alertmanager-1:9094'
-    de: '- alertmanager-1:9094'
-  - en: '- rules.yml'
-    de: '- rules.yml'
-  - en: "- app:9100"
-    de: "- app:9100"
+  - en: |-
+      Four of the nine settings below are mistakes. The files do not show these two facts:
+
+      - Both Prometheus servers run on one machine and share its disk.
+      - **app** answers on port 8080. Nobody has installed a node_exporter on its port 9100.
+
+      The link below a setting opens it in the configuration. Look first, then choose the four mistakes. Each wrong choice costs points.
+    de: |-
+      Vier der neun Einstellungen unten sind Fehler. Diese zwei Tatsachen stehen nicht in den Dateien:
+
+      - Beide Prometheus-Server laufen auf einer Maschine und teilen sich deren Festplatte.
+      - **app** antwortet auf Port 8080. Auf ihrem Port 9100 hat niemand einen node_exporter installiert.
+
+      Der Link unter einer Einstellung öffnet sie in der Konfiguration. Sieh erst nach und wähle dann die vier Fehler. Jede falsche Wahl kostet Punkte.
+  - en: A setting can be valid and still be wrong for your cluster.
+    de: Eine Einstellung kann gültig und für dein Cluster trotzdem falsch sein.
+  - en: The four mistakes
+    de: Die vier Fehler
+  - en: Which settings are mistakes?
+    de: Welche Einstellungen sind Fehler?
+  - en: Alerts go to alertmanager-1:9093
+    de: Alarme gehen an alertmanager-1:9093
+  - en: Alerts go to alertmanager-1:9094
+    de: Alarme gehen an alertmanager-1:9094
+  - en: Both Prometheus servers load rules.yml
+    de: Beide Prometheus-Server laden rules.yml
+  - en: Prometheus scrapes app:9100
+    de: Prometheus scrapt app:9100
   - en: '--storage.tsdb.path=/data'
     de: '--storage.tsdb.path=/data'
   - en: 'group_by: [alertname, instance]'
@@ -77,8 +97,8 @@ texts:
     de: 'repeat_interval: 4h'
   - en: 'url: http://webhook:8080/'
     de: 'url: http://webhook:8080/'
-  - en: no --cluster.peer
-    de: kein --cluster.peer
+  - en: No Alertmanager has --cluster.peer
+    de: Kein Alertmanager hat --cluster.peer
   - en: This is the web port of alertmanager-1. Alerts belong there.
     de: Das ist der Web-Port von alertmanager-1. Dorthin gehören Alarme.
   - en: Both Prometheus servers should have the same rules. Alertmanager makes one notification of their two alerts.
@@ -89,8 +109,8 @@ texts:
     de: Das sagt nur, wie oft Alertmanager erinnert.
   - en: Both Alertmanagers should notify the same webhook. In a cluster, only one of them does.
     de: Beide Alertmanager sollen denselben Webhook benachrichtigen. In einem Cluster tut es nur einer von ihnen.
-  - en: All four lines are valid, so Prometheus and Alertmanager did not complain.
-    de: Alle vier Zeilen sind gültig, also haben sich Prometheus und Alertmanager nicht beschwert.
+  - en: All four settings are valid, so Prometheus and Alertmanager accepted them.
+    de: Alle vier Einstellungen sind gültig, also haben Prometheus und Alertmanager sie angenommen.
   - en: Compare the port numbers. Which port is for alerts, and which one for gossip between Alertmanagers?
     de: Vergleiche die Portnummern. Welcher Port ist für Alarme, und welcher für Gossip zwischen Alertmanagern?
   - en: Both Prometheus servers have the same flags. Which flag must be different on one machine? And how does **alertmanager-2** find its peer?
@@ -100,11 +120,13 @@ texts:
   - en: |-
       You can see each mistake before something fails. Click the nodes, open their pages, and answer.
 
-      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+      Prometheus normally locks its data directory, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
     de: |-
       Du kannst jeden Fehler sehen, bevor etwas ausfällt. Klicke auf die Knoten, öffne ihre Seiten und antworte.
 
-      Normalerweise sperrt Prometheus seinen Datenordner, damit kein zweiter ihn benutzen kann. Diese beiden verhalten sich wie das Paket von Debian 12, das keine Sperre setzt.
+      Normalerweise sperrt Prometheus sein Datenverzeichnis, damit kein zweites es benutzen kann. Diese beiden verhalten sich wie das Paket von Debian 12, das keine Sperre setzt.
+  - en: Each of these mistakes is visible before an outage, if you look.
+    de: Jeder dieser Fehler ist vor einem Ausfall zu sehen, wenn du hinschaust.
   - en: The wrong port
     de: Der falsche Port
   - en: Prometheus sends alerts to the gossip port. Where do you see it?
@@ -121,18 +143,18 @@ texts:
     de: Für promtool ist das eine Adresse wie jede andere. Es prüft nicht, wer dort antwortet.
   - en: Yes. An alert is firing right now, and alertmanager-2 does not have it.
     de: Ja. Gerade feuert ein Alarm, und alertmanager-2 hat ihn nicht.
-  - en: The shared folder
-    de: Der gemeinsame Ordner
-  - en: Two Prometheus servers write to the same folder. Where do you see it?
-    de: Zwei Prometheus-Server schreiben in denselben Ordner. Wo siehst du das?
-  - en: Both have the same folder in their flags
-    de: Beide haben denselben Ordner in ihren Flags
+  - en: The shared directory
+    de: Das gemeinsame Verzeichnis
+  - en: Two Prometheus servers write to the same directory. Where do you see it?
+    de: Zwei Prometheus-Server schreiben in dasselbe Verzeichnis. Wo siehst du das?
+  - en: Both have the same directory in their flags
+    de: Beide haben dasselbe Verzeichnis in ihren Flags
   - en: The second one does not start
     de: Der zweite startet nicht
   - en: One of them has no targets
     de: Einer von ihnen hat keine Targets
-  - en: That would happen with a lock on the folder. These two take none, and both are running.
-    de: Das würde mit einer Sperre auf dem Ordner passieren. Diese beiden setzen keine, und beide laufen.
+  - en: That would happen with a lock on the directory. These two take none, and both are running.
+    de: Das würde mit einer Sperre auf dem Verzeichnis passieren. Diese beiden setzen keine, und beide laufen.
   - en: Both scrape their targets. They damage each other's data on the disk.
     de: Beide scrapen ihre Targets. Auf der Platte beschädigen sie einander die Daten.
   - en: Yes. You see the damage only after a restart, when each one reads what the other has written.
@@ -172,25 +194,21 @@ texts:
   - en: Repair the files
     de: Die Dateien reparieren
   - en: |-
-      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
+      Two mistakes are in `prometheus.yml`. Repair them on **prometheus-1** and on **prometheus-2**:
 
-      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
+      - Alerts must reach both Alertmanagers.
+      - Prometheus must stop scraping the target where nothing is installed. Remove only the target, and keep its job. If you delete the whole job, its alert fires for five more minutes.
 
-      ```yaml
-      expr: up{job="app"} == 0
-      ```
-
-      Press **Reload**. Then do the same on **prometheus-2**.
+      The file is under *Configuration*. Press **Reload** after you change it.
     de: |-
-      Öffne *Konfiguration* von **prometheus-1**. Ändere die zweite Adresse unter `alerting` in `alertmanager-2:9093`.
+      Zwei Fehler stehen in `prometheus.yml`. Repariere sie bei **prometheus-1** und bei **prometheus-2**:
 
-      Beende dann den nutzlosen Alarm. Nach dem Löschen des Jobs `node` bliebe er noch fünf Minuten. Schränke deshalb die Regel in `rules.yml` ein:
+      - Alarme müssen beide Alertmanager erreichen.
+      - Prometheus darf das Target, auf dem nichts installiert ist, nicht mehr scrapen. Entferne nur das Target und behalte seinen Job. Löschst du den ganzen Job, feuert sein Alarm noch fünf Minuten.
 
-      ```yaml
-      expr: up{job="app"} == 0
-      ```
-
-      Drücke **Neu laden**. Dann mach dasselbe bei **prometheus-2**.
+      Die Datei steht unter *Konfiguration*. Drücke **Neu laden**, wenn du sie geändert hast.
+  - en: A useless alert is best repaired at its cause, not hidden by the rule.
+    de: Einen nutzlosen Alarm behebst du an der Ursache, statt ihn in der Regel zu verstecken.
   - en: Both send alerts to both Alertmanagers
     de: Beide senden Alarme an beide Alertmanager
   - en: Both Prometheus servers have the web ports of both Alertmanagers.
@@ -205,46 +223,56 @@ texts:
     de: Nur ein Prometheus hat die richtige Adresse. Repariere auch die Datei des anderen.
   - en: No Prometheus sends alerts to alertmanager-2 yet.
     de: Noch kein Prometheus sendet Alarme an alertmanager-2.
+  - en: The dead target and its alert are gone
+    de: Das tote Target und sein Alarm sind weg
+  - en: No alert is firing. Without the dead target, no rule has to ignore it.
+    de: Kein Alarm feuert. Ohne das tote Target muss keine Regel es ausblenden.
+  - en: Without the rule, nobody notices when the app is down. Put the rule back, and remove the target instead.
+    de: Ohne die Regel merkt niemand, wenn die App ausfällt. Stell sie wieder her und entferne stattdessen das Target.
   - en: No Prometheus has the address alertmanager-2:9093 yet.
     de: Noch kein Prometheus hat die Adresse alertmanager-2:9093.
-  - en: No alert while everything works
-    de: Kein Alarm, solange alles funktioniert
-  - en: Everything works, and no alert says otherwise.
-    de: Alles funktioniert, und kein Alarm behauptet etwas anderes.
-  - en: Without the rule, nobody notices when the app is down. Keep the rule, and limit it to the job app.
-    de: Ohne die Regel merkt niemand, wenn die App ausfällt. Behalte sie, und beschränke sie auf den Job app.
   - en: app is stopped, so its alert is right. Start it.
     de: app ist gestoppt, also ist ihr Alarm berechtigt. Starte sie.
-  - en: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
-    de: Das Target ist weg, aber sein Alarm bleibt noch. Prometheus findet den letzten Messwert von „up“ noch fünf Minuten lang, und der ist 0. Warte, oder schränke auch die Regel ein.
-  - en: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
-    de: Ein Prometheus hat noch einen Alarm für Port 9100. Schränke bei beiden die Regel ein oder lösche den Job, und drücke bei beiden „Neu laden“.
-  - en: A Prometheus still has an alert, or has not read its rules yet.
-    de: Ein Prometheus hat noch einen Alarm oder hat seine Regeln noch nicht gelesen.
-  - en: '*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`.'
-    de: Oben in *Konfiguration* ist eine Liste der Dateien. Die Adresse steht in `prometheus.yml`, die Regel in `rules.yml`.
+  - en: A Prometheus still has the target app:9100. Remove it on both. The rule is right, so leave it as it is.
+    de: Ein Prometheus hat noch das Target app:9100. Entferne es bei beiden. Die Regel ist richtig, lass sie also unverändert.
+  - en: The whole job is gone, so Prometheus still finds its last sample of “up” for five minutes. Wait, or press “Try this step again” and remove only the target.
+    de: Der ganze Job ist weg, also findet Prometheus seinen letzten Messwert von „up“ noch fünf Minuten lang. Warte, oder klick auf „Schritt wiederholen“ und entferne nur das Target.
+  - en: The target is gone. Its alert ends when Prometheus marks its series as stale, after a few scrape intervals.
+    de: Das Target ist weg. Sein Alarm endet, wenn Prometheus seine Zeitreihen nach einigen Scrape-Intervallen als veraltet markiert.
+  - en: A Prometheus still has an alert, or has not loaded its changed files yet.
+    de: Ein Prometheus hat noch einen Alarm oder hat seine geänderten Dateien noch nicht geladen.
   - en: Repair the flags
     de: Die Flags reparieren
-  - en: 'Open *Configuration* and change two flags: - **prometheus-2**: `--storage.tsdb.path=/data-2` - **alertmanager-2**: add `--cluster.peer=alertmanager-1:9094` Press **Restart** on both, because flags are read only at the start.'
+  - en: |-
+      The other two mistakes are in the flags. Repair them:
+
+      - Each Prometheus needs its own data directory.
+      - The two Alertmanagers must form one cluster.
+
+      The flags of a node are under *Configuration*. Press **Restart** after you change them.
     de: |-
-      Öffne *Konfiguration* und ändere zwei Flags:
+      Die anderen zwei Fehler stehen in den Flags. Repariere sie:
 
-      - **prometheus-2**: `--storage.tsdb.path=/data-2`
-      - **alertmanager-2**: neu dazu `--cluster.peer=alertmanager-1:9094`
+      - Jedes Prometheus braucht sein eigenes Datenverzeichnis.
+      - Die zwei Alertmanager müssen ein Cluster bilden.
 
-      Drücke bei beiden **Neu starten**, denn Flags werden nur beim Start gelesen.
-  - en: Each Prometheus has its own folder
-    de: Jedes Prometheus hat seinen eigenen Ordner
-  - en: One keeps the old data. The other one starts with an empty folder and collects new data.
-    de: Eines behält die alten Daten. Das andere beginnt mit einem leeren Ordner und sammelt neue.
+      Die Flags eines Knotens stehen unter *Konfiguration*. Drücke **Neu starten**, wenn du sie geändert hast.
+  - en: Prometheus servers must share no data directory. Alertmanagers must know each other.
+    de: Prometheus-Server dürfen kein Datenverzeichnis teilen. Alertmanager müssen einander kennen.
+  - en: Each Prometheus has its own directory
+    de: Jedes Prometheus hat sein eigenes Verzeichnis
+  - en: A Prometheus with a new directory starts without the old data.
+    de: Ein Prometheus mit einem neuen Verzeichnis beginnt ohne die alten Daten.
   - en: The flags are right, but a Prometheus is still running with the old one. Press “Restart”.
     de: Die Flags sind richtig, aber ein Prometheus läuft noch mit dem alten. Drücke „Neu starten“.
-  - en: Both still write to the same folder.
-    de: Beide schreiben noch in denselben Ordner.
+  - en: That is still the directory of prometheus-1.
+    de: Das ist noch das Verzeichnis von prometheus-1.
+  - en: Both still write to the same directory.
+    de: Beide schreiben noch in dasselbe Verzeichnis.
   - en: The cluster has 2 members
     de: Das Cluster hat 2 Mitglieder
-  - en: They are one cluster. In production, give alertmanager-1 the address of alertmanager-2 as well.
-    de: Sie sind ein Cluster. Gib im echten Betrieb auch alertmanager-1 die Adresse von alertmanager-2.
+  - en: They are one cluster. In production, each Alertmanager should have the addresses of all its peers.
+    de: Sie sind ein Cluster. Im echten Betrieb sollte jeder Alertmanager die Adressen aller seiner Peers haben.
   - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
     de: Port 9093 ist für die Webseite und für Alarme. Untereinander sprechen Alertmanager auf Port 9094.
   - en: The flag is right. Restart this Alertmanager, and wait until it is ready.
@@ -255,30 +283,41 @@ texts:
     de: Den Test wiederholen
   - en: Stop **alertmanager-1**, then stop **app**, as you did at the beginning.
     de: Stoppe **alertmanager-1** und dann **app**, wie am Anfang.
+  - en: The test that revealed the problem also proves the repair.
+    de: Der Test, der das Problem gezeigt hat, beweist auch die Reparatur.
+  - en: One notification from alertmanager-2
+    de: Eine Benachrichtigung von alertmanager-2
   - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
     de: alertmanager-2 sendete eine Benachrichtigung, {{elapsed}} nach dem Stopp. Jetzt übersteht das Paar den Verlust eines Alertmanagers.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
     de: alertmanager-2 hat {{count}} Benachrichtigungen gesendet. Klick auf „Schritt wiederholen“.
-  - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
+  - en: |-
+      Valid files can still make a broken pair, so test yours with a real failure.
+
+      `promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid.
+
+      `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.
     de: |-
+      Auch gültige Dateien können ein kaputtes Paar ergeben. Teste deines deshalb mit einem echten Ausfall.
+
       `promtool check config` und `amtool check-config` lesen immer nur eine Datei. Sie finden keinen der vier Fehler, denn jede Datei ist gültig.
 
       `halab check` liest alle Dateien zusammen und findet drei davon. Dass niemand einen node_exporter installiert hat, kann kein Programm wissen.
   - en: The new flag is in use. Wait until both Alertmanagers are ready.
     de: Das neue Flag wird benutzt. Warte, bis beide Alertmanager bereit sind.
-  - en: "Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake."
-    de: "Vier dieser neun Zeilen sind falsch. Zwei Dinge musst du wissen: Beide Prometheus-Server laufen auf derselben Maschine, und niemand hat auf Port 9100 einen node_exporter installiert. Der Link unter jeder Zeile zeigt, wo sie steht. Wähle die vier falschen Zeilen. Wenn du eine Zeile ohne Fehler wählst, verlierst du Punkte."
   - en: Your rules report failures in a copy of the cluster
     de: Deine Regeln melden Ausfälle in einer Kopie des Clusters
   - en: Each Prometheus still reports a failed app.
     de: Jeder Prometheus meldet weiterhin eine ausgefallene App.
-  - en: That is still the folder of prometheus-1.
-    de: Das ist noch der Ordner von prometheus-1.
+  - en: Under `alerting`, change `alertmanager-1:9094` to `alertmanager-2:9093`. Delete the line `- app:9100`, and press **Reload**. Do this on both Prometheus servers.
+    de: Ändere unter `alerting` `alertmanager-1:9094` in `alertmanager-2:9093`. Lösche die Zeile `- app:9100` und drücke **Neu laden**. Mach das bei beiden Prometheus-Servern.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever server was killed.
     de: Jeder Alarm kam einmal an, egal welcher Server abgeschossen wurde.
+  - en: On **prometheus-2**, set `--storage.tsdb.path=/data-2`. On **alertmanager-2**, add `--cluster.peer=alertmanager-1:9094`. Press **Restart** on both.
+    de: Setze bei **prometheus-2** `--storage.tsdb.path=/data-2`. Füge bei **alertmanager-2** `--cluster.peer=alertmanager-1:9094` hinzu. Drücke bei beiden **Neu starten**.
   - en: All programs are running again. The mistakes are still there.
     de: Alle Programme laufen wieder. Die Fehler sind noch da.

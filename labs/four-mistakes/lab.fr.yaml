@@ -29,8 +29,10 @@ texts:
     fr: Tester la paire
   - en: Stop **alertmanager-1**. Then stop **app**, and watch the webhook.
     fr: Arrêtez **alertmanager-1**. Arrêtez ensuite **app** et regardez le webhook.
-  - en: What the webhook receives
-    fr: Ce que reçoit le webhook
+  - en: Two running Alertmanagers do not prove that a pair survives a failure.
+    fr: Deux Alertmanagers en marche ne prouvent pas qu'une paire survit à une panne.
+  - en: How often the webhook is notified about the app
+    fr: Combien de fois le webhook est notifié pour l'app
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
     fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte. La notification sur le téléphone est plus ancienne.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
@@ -49,6 +51,8 @@ texts:
     fr: Tout redémarrer
   - en: Start **app** and **alertmanager-1**. Then you look for the mistakes.
     fr: Démarrez **app** et **alertmanager-1**. Vous chercherez ensuite les erreurs.
+  - en: Every node can be up and ready while the pair is still broken.
+    fr: Tous les nœuds peuvent être prêts alors que la paire reste défectueuse.
   - en: Everything is running
     fr: Tout tourne
   - en: app is still stopped. Start it.
@@ -57,18 +61,34 @@ texts:
     fr: Tous les programmes ne sont pas encore prêts.
   - en: Find the four mistakes
     fr: Trouver les quatre erreurs
-  - en: Four wrong lines
-    fr: Quatre lignes fausses
-  - en: Which lines are wrong?
-    fr: Quelles lignes sont fausses ?
-  - en: '- alertmanager-1:9093'
-    fr: '- alertmanager-1:9093'
-  - en: '- alertmanager-1:9094'
-    fr: '- alertmanager-1:9094'
-  - en: '- rules.yml'
-    fr: '- rules.yml'
-  - en: "- app:9100"
-    fr: "- app:9100"
+  - en: |-
+      Four of the nine settings below are mistakes. The files do not show these two facts:
+
+      - Both Prometheus servers run on one machine and share its disk.
+      - **app** answers on port 8080. Nobody has installed a node_exporter on its port 9100.
+
+      The link below a setting opens it in the configuration. Look first, then choose the four mistakes. Each wrong choice costs points.
+    fr: |-
+      Quatre des neuf réglages ci-dessous sont des erreurs. Les fichiers ne montrent pas ces deux faits :
+
+      - Les deux serveurs Prometheus tournent sur une même machine et partagent son disque.
+      - **app** répond sur le port 8080. Personne n'a installé de node_exporter sur son port 9100.
+
+      Le lien sous un réglage l'ouvre dans la configuration. Regardez d'abord, puis choisissez les quatre erreurs. Chaque mauvais choix coûte des points.
+  - en: A setting can be valid and still be wrong for your cluster.
+    fr: Un réglage peut être valide et pourtant faux pour votre cluster.
+  - en: The four mistakes
+    fr: Les quatre erreurs
+  - en: Which settings are mistakes?
+    fr: Quels réglages sont des erreurs ?
+  - en: Alerts go to alertmanager-1:9093
+    fr: Les alertes vont à alertmanager-1:9093
+  - en: Alerts go to alertmanager-1:9094
+    fr: Les alertes vont à alertmanager-1:9094
+  - en: Both Prometheus servers load rules.yml
+    fr: Les deux serveurs Prometheus chargent rules.yml
+  - en: Prometheus scrapes app:9100
+    fr: Prometheus collecte app:9100
   - en: '--storage.tsdb.path=/data'
     fr: '--storage.tsdb.path=/data'
   - en: 'group_by: [alertname, instance]'
@@ -77,8 +97,8 @@ texts:
     fr: 'repeat_interval: 4h'
   - en: 'url: http://webhook:8080/'
     fr: 'url: http://webhook:8080/'
-  - en: no --cluster.peer
-    fr: pas de --cluster.peer
+  - en: No Alertmanager has --cluster.peer
+    fr: Aucun Alertmanager n'a --cluster.peer
   - en: This is the web port of alertmanager-1. Alerts belong there.
     fr: C'est le port web d'alertmanager-1. Les alertes vont là.
   - en: Both Prometheus servers should have the same rules. Alertmanager makes one notification of their two alerts.
@@ -89,8 +109,8 @@ texts:
     fr: Cela règle seulement la fréquence des rappels d'Alertmanager.
   - en: Both Alertmanagers should notify the same webhook. In a cluster, only one of them does.
     fr: Les deux Alertmanagers doivent notifier le même webhook. Dans un cluster, un seul le fait.
-  - en: All four lines are valid, so Prometheus and Alertmanager did not complain.
-    fr: Les quatre lignes sont valides, donc Prometheus et Alertmanager ne se sont pas plaints.
+  - en: All four settings are valid, so Prometheus and Alertmanager accepted them.
+    fr: Les quatre réglages sont valides, donc Prometheus et Alertmanager les ont acceptés.
   - en: Compare the port numbers. Which port is for alerts, and which one for gossip between Alertmanagers?
     fr: Comparez les numéros de port. Lequel sert aux alertes, et lequel au gossip entre Alertmanagers ?
   - en: Both Prometheus servers have the same flags. Which flag must be different on one machine? And how does **alertmanager-2** find its peer?
@@ -100,11 +120,13 @@ texts:
   - en: |-
       You can see each mistake before something fails. Click the nodes, open their pages, and answer.
 
-      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+      Prometheus normally locks its data directory, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
     fr: |-
       Vous pouvez voir chaque erreur avant qu'une panne n'arrive. Cliquez sur les nœuds, ouvrez leurs pages et répondez.
 
-      Normalement, Prometheus verrouille son dossier de données, pour qu'un second ne puisse pas l'utiliser. Ces deux-là se comportent comme le paquet de Debian 12, qui ne pose pas de verrou.
+      Normalement, Prometheus verrouille son répertoire de données, pour qu'un second ne puisse pas l'utiliser. Ces deux-là se comportent comme le paquet de Debian 12, qui ne pose pas de verrou.
+  - en: Each of these mistakes is visible before an outage, if you look.
+    fr: Chacune de ces erreurs se voit avant une panne, si vous regardez.
   - en: The wrong port
     fr: Le mauvais port
   - en: Prometheus sends alerts to the gossip port. Where do you see it?
@@ -121,18 +143,18 @@ texts:
     fr: Pour promtool, c'est une adresse comme une autre. Il ne vérifie pas qui y répond.
   - en: Yes. An alert is firing right now, and alertmanager-2 does not have it.
     fr: Oui. Une alerte est firing en ce moment, et alertmanager-2 ne l'a pas.
-  - en: The shared folder
-    fr: Le dossier partagé
-  - en: Two Prometheus servers write to the same folder. Where do you see it?
-    fr: Deux serveurs Prometheus écrivent dans le même dossier. Où le voyez-vous ?
-  - en: Both have the same folder in their flags
-    fr: Les deux ont le même dossier dans leurs options
+  - en: The shared directory
+    fr: Le répertoire partagé
+  - en: Two Prometheus servers write to the same directory. Where do you see it?
+    fr: Deux serveurs Prometheus écrivent dans le même répertoire. Où le voyez-vous ?
+  - en: Both have the same directory in their flags
+    fr: Les deux ont le même répertoire dans leurs options
   - en: The second one does not start
     fr: Le deuxième ne démarre pas
   - en: One of them has no targets
     fr: L'un d'eux n'a pas de cibles
-  - en: That would happen with a lock on the folder. These two take none, and both are running.
-    fr: Cela arriverait avec un verrou sur le dossier. Ces deux-là n'en posent pas, et les deux tournent.
+  - en: That would happen with a lock on the directory. These two take none, and both are running.
+    fr: Cela arriverait avec un verrou sur le répertoire. Ces deux-là n'en posent pas, et les deux tournent.
   - en: Both scrape their targets. They damage each other's data on the disk.
     fr: Les deux collectent leurs cibles. Sur le disque, ils abîment les données l'un de l'autre.
   - en: Yes. You see the damage only after a restart, when each one reads what the other has written.
@@ -172,25 +194,21 @@ texts:
   - en: Repair the files
     fr: Réparer les fichiers
   - en: |-
-      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
+      Two mistakes are in `prometheus.yml`. Repair them on **prometheus-1** and on **prometheus-2**:
 
-      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
+      - Alerts must reach both Alertmanagers.
+      - Prometheus must stop scraping the target where nothing is installed. Remove only the target, and keep its job. If you delete the whole job, its alert fires for five more minutes.
 
-      ```yaml
-      expr: up{job="app"} == 0
-      ```
-
-      Press **Reload**. Then do the same on **prometheus-2**.
+      The file is under *Configuration*. Press **Reload** after you change it.
     fr: |-
-      Ouvrez *Configuration* de **prometheus-1**. Changez la deuxième adresse sous `alerting` en `alertmanager-2:9093`.
+      Deux erreurs sont dans `prometheus.yml`. Réparez-les sur **prometheus-1** et sur **prometheus-2** :
 
-      Mettez ensuite fin à l'alerte inutile. Après la suppression du job `node`, elle resterait cinq minutes. Limitez donc la règle dans `rules.yml` :
+      - Les alertes doivent atteindre les deux Alertmanagers.
+      - Prometheus ne doit plus collecter la cible où rien n'est installé. Retirez seulement la cible et gardez son job. Si vous supprimez tout le job, son alerte reste firing encore cinq minutes.
 
-      ```yaml
-      expr: up{job="app"} == 0
-      ```
-
-      Appuyez sur **Recharger**. Faites ensuite de même sur **prometheus-2**.
+      Le fichier est sous *Configuration*. Appuyez sur **Recharger** après l'avoir modifié.
+  - en: A useless alert is best repaired at its cause, not hidden by the rule.
+    fr: Une alerte inutile se répare à sa cause, au lieu d'être masquée dans la règle.
   - en: Both send alerts to both Alertmanagers
     fr: Les deux envoient aux deux Alertmanagers
   - en: Both Prometheus servers have the web ports of both Alertmanagers.
@@ -205,46 +223,56 @@ texts:
     fr: Un seul Prometheus a la bonne adresse. Réparez aussi le fichier de l'autre.
   - en: No Prometheus sends alerts to alertmanager-2 yet.
     fr: Aucun Prometheus n'envoie encore d'alertes à alertmanager-2.
+  - en: The dead target and its alert are gone
+    fr: La cible morte et son alerte ont disparu
+  - en: No alert is firing. Without the dead target, no rule has to ignore it.
+    fr: Aucune alerte n'est firing. Sans la cible morte, aucune règle n'a besoin de l'ignorer.
+  - en: Without the rule, nobody notices when the app is down. Put the rule back, and remove the target instead.
+    fr: Sans la règle, personne ne remarque une panne de l'app. Remettez-la et retirez plutôt la cible.
   - en: No Prometheus has the address alertmanager-2:9093 yet.
     fr: Aucun Prometheus n'a encore l'adresse alertmanager-2:9093.
-  - en: No alert while everything works
-    fr: Pas d'alerte quand tout fonctionne
-  - en: Everything works, and no alert says otherwise.
-    fr: Tout fonctionne, et aucune alerte ne dit le contraire.
-  - en: Without the rule, nobody notices when the app is down. Keep the rule, and limit it to the job app.
-    fr: Sans la règle, personne ne remarque une panne de l'app. Gardez-la et limitez-la au job app.
   - en: app is stopped, so its alert is right. Start it.
     fr: app est arrêtée, son alerte est donc justifiée. Démarrez-la.
-  - en: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
-    fr: La cible a disparu, mais son alerte persiste. Prometheus trouve encore le dernier échantillon de « up » pendant cinq minutes, et il vaut 0. Attendez, ou limitez aussi la règle.
-  - en: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
-    fr: Un Prometheus a encore une alerte pour le port 9100. Limitez la règle ou supprimez le job sur les deux, et appuyez sur « Recharger » pour les deux.
-  - en: A Prometheus still has an alert, or has not read its rules yet.
-    fr: Un Prometheus a encore une alerte, ou n'a pas encore lu ses règles.
-  - en: '*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`.'
-    fr: En haut de *Configuration* se trouve la liste des fichiers. L'adresse est dans `prometheus.yml`, la règle dans `rules.yml`.
+  - en: A Prometheus still has the target app:9100. Remove it on both. The rule is right, so leave it as it is.
+    fr: Un Prometheus a encore la cible app:9100. Retirez-la sur les deux. La règle est juste, laissez-la telle quelle.
+  - en: The whole job is gone, so Prometheus still finds its last sample of “up” for five minutes. Wait, or press “Try this step again” and remove only the target.
+    fr: Tout le job a disparu, donc Prometheus trouve encore son dernier échantillon de « up » pendant cinq minutes. Attendez, ou cliquez sur « Recommencer cette étape » et retirez seulement la cible.
+  - en: The target is gone. Its alert ends when Prometheus marks its series as stale, after a few scrape intervals.
+    fr: La cible a disparu. Son alerte se termine quand Prometheus marque ses séries comme périmées, après quelques intervalles de collecte.
+  - en: A Prometheus still has an alert, or has not loaded its changed files yet.
+    fr: Un Prometheus a encore une alerte, ou n'a pas encore chargé ses fichiers modifiés.
   - en: Repair the flags
     fr: Réparer les options
-  - en: 'Open *Configuration* and change two flags: - **prometheus-2**: `--storage.tsdb.path=/data-2` - **alertmanager-2**: add `--cluster.peer=alertmanager-1:9094` Press **Restart** on both, because flags are read only at the start.'
+  - en: |-
+      The other two mistakes are in the flags. Repair them:
+
+      - Each Prometheus needs its own data directory.
+      - The two Alertmanagers must form one cluster.
+
+      The flags of a node are under *Configuration*. Press **Restart** after you change them.
     fr: |-
-      Ouvrez *Configuration* et changez deux options :
+      Les deux autres erreurs sont dans les options. Réparez-les :
 
-      - **prometheus-2** : `--storage.tsdb.path=/data-2`
-      - **alertmanager-2** : ajoutez `--cluster.peer=alertmanager-1:9094`
+      - Chaque Prometheus a besoin de son propre répertoire de données.
+      - Les deux Alertmanagers doivent former un cluster.
 
-      Appuyez sur **Redémarrer** pour les deux, car les options ne sont lues qu'au démarrage.
-  - en: Each Prometheus has its own folder
-    fr: Chaque Prometheus a son propre dossier
-  - en: One keeps the old data. The other one starts with an empty folder and collects new data.
-    fr: L'un garde les anciennes données. L'autre commence avec un dossier vide et en collecte de nouvelles.
+      Les options d'un nœud sont sous *Configuration*. Appuyez sur **Redémarrer** après les avoir modifiées.
+  - en: Prometheus servers must share no data directory. Alertmanagers must know each other.
+    fr: Les serveurs Prometheus ne partagent pas de répertoire. Les Alertmanagers doivent se connaître.
+  - en: Each Prometheus has its own directory
+    fr: Chaque Prometheus a son propre répertoire
+  - en: A Prometheus with a new directory starts without the old data.
+    fr: Un Prometheus avec un nouveau répertoire démarre sans les anciennes données.
   - en: The flags are right, but a Prometheus is still running with the old one. Press “Restart”.
     fr: Les options sont bonnes, mais un Prometheus tourne encore avec l'ancienne. Appuyez sur « Redémarrer ».
-  - en: Both still write to the same folder.
-    fr: Les deux écrivent encore dans le même dossier.
+  - en: That is still the directory of prometheus-1.
+    fr: C'est encore le répertoire de prometheus-1.
+  - en: Both still write to the same directory.
+    fr: Les deux écrivent encore dans le même répertoire.
   - en: The cluster has 2 members
     fr: Le cluster a 2 membres
-  - en: They are one cluster. In production, give alertmanager-1 the address of alertmanager-2 as well.
-    fr: Ils forment un cluster. En production, donnez aussi à alertmanager-1 l'adresse d'alertmanager-2.
+  - en: They are one cluster. In production, each Alertmanager should have the addresses of all its peers.
+    fr: Ils forment un cluster. En production, chaque Alertmanager devrait avoir les adresses de tous ses pairs.
   - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
     fr: Le port 9093 sert à la page web et aux alertes. Entre eux, les Alertmanagers utilisent le port 9094.
   - en: The flag is right. Restart this Alertmanager, and wait until it is ready.
@@ -255,30 +283,41 @@ texts:
     fr: Refaire le test
   - en: Stop **alertmanager-1**, then stop **app**, as you did at the beginning.
     fr: Arrêtez **alertmanager-1**, puis **app**, comme au début.
+  - en: The test that revealed the problem also proves the repair.
+    fr: Le test qui a révélé le problème prouve aussi la réparation.
+  - en: One notification from alertmanager-2
+    fr: Une notification d'alertmanager-2
   - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
     fr: alertmanager-2 a envoyé une notification, {{elapsed}} après l'arrêt. La paire survit maintenant à la perte d'un Alertmanager.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     fr: alertmanager-1 tourne et peut donc notifier le premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
     fr: alertmanager-2 a envoyé {{count}} notifications. Cliquez sur « Recommencer cette étape ».
-  - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
+  - en: |-
+      Valid files can still make a broken pair, so test yours with a real failure.
+
+      `promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid.
+
+      `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.
     fr: |-
+      Des fichiers valides peuvent donner une paire défectueuse : testez la vôtre avec une vraie panne.
+
       `promtool check config` et `amtool check-config` lisent un fichier à la fois. Ils ne trouvent aucune des quatre erreurs, car chaque fichier est valide.
 
       `halab check` lit tous les fichiers ensemble et en trouve trois. Qu'aucun node_exporter ne soit installé, aucun programme ne peut le savoir.
   - en: The new flag is in use. Wait until both Alertmanagers are ready.
     fr: La nouvelle option est utilisée. Attendez que les deux Alertmanagers soient prêts.
-  - en: "Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100. The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake."
-    fr: "Quatre de ces neuf lignes sont fausses. Il faut savoir deux choses : les deux serveurs Prometheus tournent sur la même machine, et personne n'a installé de node_exporter sur le port 9100. Le lien sous chaque ligne montre où elle se trouve. Choisissez les quatre lignes fausses. Vous perdez des points si vous choisissez une ligne sans erreur."
   - en: Your rules report failures in a copy of the cluster
     fr: Vos règles signalent les pannes dans une copie du cluster
   - en: Each Prometheus still reports a failed app.
     fr: Chaque Prometheus signale toujours une app en panne.
-  - en: That is still the folder of prometheus-1.
-    fr: C'est encore le dossier de prometheus-1.
+  - en: Under `alerting`, change `alertmanager-1:9094` to `alertmanager-2:9093`. Delete the line `- app:9100`, and press **Reload**. Do this on both Prometheus servers.
+    fr: Sous `alerting`, changez `alertmanager-1:9094` en `alertmanager-2:9093`. Supprimez la ligne `- app:9100` et appuyez sur **Recharger**. Faites-le sur les deux serveurs Prometheus.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever server was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit le serveur tué.
+  - en: On **prometheus-2**, set `--storage.tsdb.path=/data-2`. On **alertmanager-2**, add `--cluster.peer=alertmanager-1:9094`. Press **Restart** on both.
+    fr: Sur **prometheus-2**, mettez `--storage.tsdb.path=/data-2`. Sur **alertmanager-2**, ajoutez `--cluster.peer=alertmanager-1:9094`. Appuyez sur **Redémarrer** pour les deux.
   - en: All programs are running again. The mistakes are still there.
     fr: Tous les programmes tournent de nouveau. Les erreurs sont toujours là.

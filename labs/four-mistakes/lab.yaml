@@ -92,6 +92,7 @@ steps:
   - id: test
     title: Test the pair
     text: Stop **alertmanager-1**. Then stop **app**, and watch the webhook.
+    takeaway: Two running Alertmanagers do not prove that a pair survives a failure.
     kind: do
     production: systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopped, at: app}
@@ -103,7 +104,7 @@ steps:
       - run_until: {check: g1}
     checks:
       - id: c1
-        title: What the webhook receives
+        title: How often the webhook is notified about the app
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 0, max: 0, window: {workshop: [0s, 100s], classroom: [0s, 14s]}}
@@ -129,10 +130,14 @@ steps:
   - id: back
     title: Start everything again
     text: Start **app** and **alertmanager-1**. Then you look for the mistakes.
+    takeaway: Every node can be up and ready while the pair is still broken.
     kind: do
     anchor: {kind: node.started, at: alertmanager-1}
     solve:
       - start: {node: app}
+      # Let the alert end first. If alertmanager-1 sent it, the last step could begin before its "resolved" is due,
+      # and the new outage would be deduplicated against this one.
+      - wait: {workshop: 35s, classroom: 0s}
       - start: {node: alertmanager-1}
       - run_until: {check: c2}
     checks:
@@ -152,9 +157,14 @@ steps:
 
   - id: lines
     title: Find the four mistakes
-    text: >-
-      Four of these nine lines are wrong. You need to know two things: both Prometheus servers run on the same machine, and nobody has installed a node_exporter at port 9100.
-      The link below each line shows where it is. Choose the four wrong lines. You lose points if you choose a line without a mistake.
+    text: |-
+      Four of the nine settings below are mistakes. The files do not show these two facts:
+
+      - Both Prometheus servers run on one machine and share its disk.
+      - **app** answers on port 8080. Nobody has installed a node_exporter on its port 9100.
+
+      The link below a setting opens it in the configuration. Look first, then choose the four mistakes. Each wrong choice costs points.
+    takeaway: A setting can be valid and still be wrong for your cluster.
     kind: diagnose
     solve:
       - answer: {id: lines, value: gossip-port}
@@ -163,21 +173,21 @@ steps:
       - answer: {id: lines, value: no-peer}
     checks:
       - id: c3
-        title: Four wrong lines
+        title: The four mistakes
         points: 28
         answer:
           id: lines
-          ask: Which lines are wrong?
+          ask: Which settings are mistakes?
           choices:
-            web-port: "- alertmanager-1:9093"
-            gossip-port: "- alertmanager-1:9094"
-            rule-files: "- rules.yml"
-            rule: "- app:9100"
+            web-port: Alerts go to alertmanager-1:9093
+            gossip-port: Alerts go to alertmanager-1:9094
+            rule-files: Both Prometheus servers load rules.yml
+            rule: Prometheus scrapes app:9100
             folder: "--storage.tsdb.path=/data"
             group-by: "group_by: [alertname, instance]"
             repeat: "repeat_interval: 4h"
             url: "url: http://webhook:8080/"
-            no-peer: "no --cluster.peer"
+            no-peer: No Alertmanager has --cluster.peer
           all_of: [gossip-port, rule, folder, no-peer]
           places:
             web-port: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets.0}
@@ -200,12 +210,13 @@ steps:
             "- alertmanager-1:9094": gossip-port
             "- rules.yml": rule-files
             "expr: up == 0": rule
+            "- app:9100": rule
             "--storage.tsdb.path=/data": folder
             "group_by: [alertname, instance]": group-by
             "repeat_interval: 4h": repeat
             "url: http://webhook:8080/": url
             "no --cluster.peer": no-peer
-        pass: All four lines are valid, so Prometheus and Alertmanager did not complain.
+        pass: All four settings are valid, so Prometheus and Alertmanager accepted them.
     hints:
       - {after: 60s, say: "Compare the port numbers. Which port is for alerts, and which one for gossip between Alertmanagers?"}
       - {after: 120s, say: "Both Prometheus servers have the same flags. Which flag must be different on one machine? And how does **alertmanager-2** find its peer?"}
@@ -215,7 +226,8 @@ steps:
     text: |-
       You can see each mistake before something fails. Click the nodes, open their pages, and answer.
 
-      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+      Prometheus normally locks its data directory, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+    takeaway: Each of these mistakes is visible before an outage, if you look.
     kind: observe
     solve:
       - answer: {id: port, value: no-alert}
@@ -243,18 +255,18 @@ steps:
             promtool refuses the file: promtool
         pass: Yes. An alert is firing right now, and alertmanager-2 does not have it.
       - id: s2
-        title: The shared folder
+        title: The shared directory
         points: 3
         answer:
           id: folder
-          ask: Two Prometheus servers write to the same folder. Where do you see it?
+          ask: Two Prometheus servers write to the same directory. Where do you see it?
           choices:
-            same-folder: Both have the same folder in their flags
+            same-folder: Both have the same directory in their flags
             no-start: The second one does not start
             no-targets: One of them has no targets
           is: same-folder
           wrong:
-            no-start: That would happen with a lock on the folder. These two take none, and both are running.
+            no-start: That would happen with a lock on the directory. These two take none, and both are running.
             no-targets: Both scrape their targets. They damage each other's data on the disk.
           was:
             both flags name one folder: same-folder
@@ -303,23 +315,19 @@ steps:
   - id: files
     title: Repair the files
     text: |-
-      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
+      Two mistakes are in `prometheus.yml`. Repair them on **prometheus-1** and on **prometheus-2**:
 
-      Then end the useless alert. Deleting the job `node` would take five minutes to end it, so limit the rule in `rules.yml`:
+      - Alerts must reach both Alertmanagers.
+      - Prometheus must stop scraping the target where nothing is installed. Remove only the target, and keep its job. If you delete the whole job, its alert fires for five more minutes.
 
-      ```yaml
-      expr: up{job="app"} == 0
-      ```
-
-      Press **Reload**. Then do the same on **prometheus-2**.
+      The file is under *Configuration*. Press **Reload** after you change it.
+    takeaway: A useless alert is best repaired at its cause, not hidden by the rule.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
     solve:
       - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-mended.yml}
       - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-mended.yml}
-      - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: rules-mended.yml}
-      - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, source: rules-mended.yml}
       - reload: {node: prometheus-1}
       - reload: {node: prometheus-2}
       - run_until: {check: c4}
@@ -347,50 +355,52 @@ steps:
             say: No Prometheus has the address alertmanager-2:9093 yet.
           - say: No Prometheus sends alerts to alertmanager-2 yet.
       - id: c5
-        title: No alert while everything works
+        title: The dead target and its alert are gone
         points: 8
         all:
+          - &loaded {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: scrape_configs, in_use: true}}
+          - not: &deadTarget {config: {at: any, file: /etc/prometheus/prometheus.yml, path: scrape_configs, equals: "app:9100"}}
           - prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(ALERTS) or count(up) * 0', op: "==", value: 0}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, has: alert, in_use: true}
         eventually: {within: 15m}
-        pass: Everything works, and no alert says otherwise.
+        pass: No alert is firing. Without the dead target, no rule has to ignore it.
         fail:
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml} # a file that cannot be read has no rule either
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, has: alert}}
-            say: Without the rule, nobody notices when the app is down. Keep the rule, and limit it to the job app.
+            say: Without the rule, nobody notices when the app is down. Put the rule back, and remove the target instead.
           - when: {any: [{node: {name: app, state: stopped}}, {node: {name: app, state: killed}}]}
             say: app is stopped, so its alert is right. Start it.
+          - when: *deadTarget
+            say: A Prometheus still has the target app:9100. Remove it on both. The rule is right, so leave it as it is.
           - when:
               all:
-                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: scrape_configs, in_use: true}
-                - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: scrape_configs, equals: "app:9100"}}
-                - prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}
-            say: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
-          - when:
-              all:
-                - event: {kind: config.changed}
-                - prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}
-            say: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
-          - say: A Prometheus still has an alert, or has not read its rules yet.
+                - *loaded
+                - &lingers {prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}}
+                - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: scrape_configs, equals: node}}
+            say: The whole job is gone, so Prometheus still finds its last sample of “up” for five minutes. Wait, or press “Try this step again” and remove only the target.
+          - when: {all: [*loaded, *lingers]}
+            say: The target is gone. Its alert ends when Prometheus marks its series as stale, after a few scrape intervals.
+          - say: A Prometheus still has an alert, or has not loaded its changed files yet.
       - id: reports
         title: Your rules report failures in a copy of the cluster
         points: 0
         drill: {trials: [{kill: [app, prometheus-1]}, {kill: [app, prometheus-2]}], promises: [noticed]}
         pass: Each Prometheus still reports a failed app.
     hints:
-      - {after: 60s, say: "*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`."}
+      - {after: 60s, say: "Under `alerting`, change `alertmanager-1:9094` to `alertmanager-2:9093`. Delete the line `- app:9100`, and press **Reload**. Do this on both Prometheus servers."}
 
   - id: flags
     title: Repair the flags
     text: |-
-      Open *Configuration* and change two flags:
+      The other two mistakes are in the flags. Repair them:
 
-      - **prometheus-2**: `--storage.tsdb.path=/data-2`
-      - **alertmanager-2**: add `--cluster.peer=alertmanager-1:9094`
+      - Each Prometheus needs its own data directory.
+      - The two Alertmanagers must form one cluster.
 
-      Press **Restart** on both, because flags are read only at the start.
+      The flags of a node are under *Configuration*. Press **Restart** after you change them.
+    takeaway: Prometheus servers must share no data directory. Alertmanagers must know each other.
     kind: repair
     production: systemctl edit prometheus && systemctl restart prometheus
     anchor: {kind: flags.changed}
@@ -403,23 +413,23 @@ steps:
       - run_until: {check: c7}
     checks:
       - id: c6
-        title: Each Prometheus has its own folder
+        title: Each Prometheus has its own directory
         points: 6
         config: {at: [prometheus-1, prometheus-2], flag: storage.tsdb.path, differs: true, in_use: true}
         eventually: {within: 15m}
-        pass: One keeps the old data. The other one starts with an empty folder and collects new data.
+        pass: A Prometheus with a new directory starts without the old data.
         fail:
           - when: {config: {at: [prometheus-1, prometheus-2], flag: storage.tsdb.path, differs: true}}
             say: The flags are right, but a Prometheus is still running with the old one. Press “Restart”.
           - when: {event: {kind: flags.changed, at: prometheus-2}}
-            say: That is still the folder of prometheus-1.
-          - say: Both still write to the same folder.
+            say: That is still the directory of prometheus-1.
+          - say: Both still write to the same directory.
       - id: c7
         title: The cluster has 2 members
         points: 9
         am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2, status: ready}
         eventually: {within: 15m}
-        pass: They are one cluster. In production, give alertmanager-1 the address of alertmanager-2 as well.
+        pass: They are one cluster. In production, each Alertmanager should have the addresses of all its peers.
         fail:
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
@@ -433,10 +443,13 @@ steps:
         points: 0
         drill: {failures: [kill], promises: [notified, in-time, once]}
         pass: Each alert arrived once, whichever server was killed.
+    hints:
+      - {after: 60s, say: "On **prometheus-2**, set `--storage.tsdb.path=/data-2`. On **alertmanager-2**, add `--cluster.peer=alertmanager-1:9094`. Press **Restart** on both."}
 
   - id: proof
     title: Repeat the test
     text: Stop **alertmanager-1**, then stop **app**, as you did at the beginning.
+    takeaway: The test that revealed the problem also proves the repair.
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
@@ -446,7 +459,7 @@ steps:
       - run_until: {check: c8}
     checks:
       - id: c8
-        title: What the webhook receives
+        title: One notification from alertmanager-2
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [40s, 70s], classroom: [4s, 7s]}}
@@ -459,6 +472,9 @@ steps:
 
 finish:
   text: >-
+    Valid files can still make a broken pair, so test yours with a real failure.
+
+
     `promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid.
 
 

@@ -21,4 +21,3 @@ scrape_configs:
 - job_name: node
   static_configs:
   - targets:
-    - app:9100

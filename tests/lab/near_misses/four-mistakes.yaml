@@ -43,15 +43,45 @@
 - step: files
   name: the job is deleted, and its alert lingers
   do: &withoutTheJob
-    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs, value: "[]"}
-    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs, value: "[]"}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: scrape_configs, value: "[{job_name: app, static_configs: [{targets: ['app:8080']}]}]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: scrape_configs, value: "[{job_name: app, static_configs: [{targets: ['app:8080']}]}]"}
     - reload: {node: prometheus-1}
     - reload: {node: prometheus-2}
   for: 3s
   not: [c5]
-  says: its alert lingers
+  says: The whole job is gone
 - step: files
   name: the job is deleted, and five minutes pass
   do: *withoutTheJob
   for: 320s
   ticks: [c5]
+- step: files
+  name: the target stays, and the rule ignores it
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'up{job="app"} == 0'}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'up{job="app"} == 0'}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 10s
+  not: [c5]
+  says: still has the target app:9100
+- step: files
+  name: only the target is removed, and its alert ends soon
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs.0.targets, value: "[]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs.0.targets, value: "[]"}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 15s
+  ticks: [c5]
+- step: files
+  name: the files are repaired, but one rule can no longer fire
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-mended.yml}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-mended.yml}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: up < 0}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 40s
+  ticks: [c4, c5]
+  not: [reports]
