@@ -15,6 +15,8 @@ texts:
     de: Das Problem beobachten
   - en: 'When one app fails, the webhook receives more than one notification. All programs are running, but something is wrong. Press *Play the outage*: it stops **app** for {{outage}} and starts it again. Watch which Alertmanager notifies, and when. Do not repair anything yet.'
     de: 'Wenn eine App ausfällt, bekommt der Webhook mehr als eine Benachrichtigung. Alle Programme laufen, aber etwas stimmt nicht. Drücke *Ausfall abspielen*: Das stoppt **app** für {{outage}} und startet sie wieder. Achte darauf, welcher Alertmanager wann benachrichtigt. Repariere noch nichts.'
+  - en: A second notification is only a symptom. Many causes can produce it.
+    de: Eine zweite Benachrichtigung ist nur ein Symptom. Viele Ursachen können dazu führen.
   - en: Play the outage
     de: Ausfall abspielen
   - en: More than one notification
@@ -46,6 +48,8 @@ texts:
       - die *Entscheidungen*, das *Cluster* und die *Konfiguration* beider Alertmanager
 
       Du darfst den Ausfall noch einmal abspielen.
+  - en: Each cause leaves its own traces, so you need not guess.
+    de: Jede Ursache hinterlässt eigene Spuren. Du musst also nicht raten.
   - en: The cause
     de: Die Ursache
   - en: Why does the webhook receive more than one notification?
@@ -94,8 +98,10 @@ texts:
     de: Wer hat sie gesendet? Wenn beide vom selben Alertmanager kommen, liegt es nicht am Gossip.
   - en: Prove it
     de: Beweise es
-  - en: Your colleagues will ask how you know. Choose evidence that you can show them in this run.
-    de: Deine Kollegen werden fragen, woher du das weißt. Wähle einen Beleg, den du ihnen in diesem Lauf zeigen kannst.
+  - en: Your colleagues will ask how you know. A symptom is not enough, because several causes can share it. Choose the evidence that you can show in this run, and that fits only your cause.
+    de: Deine Kollegen werden fragen, woher du das weißt. Ein Symptom genügt nicht, denn mehrere Ursachen können es haben. Wähle den Beleg, den du in diesem Lauf zeigen kannst und der nur zu deiner Ursache passt.
+  - en: A symptom fits several causes. Good evidence fits only one.
+    de: Ein Symptom passt zu mehreren Ursachen. Ein guter Beleg passt nur zu einer.
   - en: The evidence
     de: Der Beleg
   - en: What do you show them?
@@ -108,14 +114,14 @@ texts:
     de: Jeder Alertmanager sieht 1 Mitglied, und --cluster.peer hat Port 9093
   - en: alertmanager_config_hash has two different values
     de: alertmanager_config_hash hat zwei verschiedene Werte
-  - en: The second request started before the first was answered
-    de: Die zweite Anfrage begann, bevor die erste beantwortet war
-  - en: The two notifications differ in one label
-    de: Die zwei Benachrichtigungen unterscheiden sich in einem Label
-  - en: One Alertmanager has the alert in two groups
-    de: Ein Alertmanager hat den Alarm in zwei Gruppen
-  - en: Two notifications for the same group at the same moment
-    de: Zwei Benachrichtigungen für dieselbe Gruppe im selben Moment
+  - en: The webhook takes longer to answer than --cluster.peer-timeout
+    de: Der Webhook antwortet langsamer als --cluster.peer-timeout
+  - en: The alerts in the two notifications differ in one label
+    de: Die Alarme in den zwei Benachrichtigungen unterscheiden sich in einem Label
+  - en: One Alertmanager has the same alert, with equal labels, in two groups
+    de: Ein Alertmanager hat denselben Alarm, mit gleichen Labels, in zwei Gruppen
+  - en: One Alertmanager notified twice for one group at the same moment
+    de: Ein Alertmanager hat für eine Gruppe zweimal im selben Moment benachrichtigt
   - en: The second notification says that repeat_interval has passed
     de: Die zweite Benachrichtigung sagt, dass repeat_interval vorbei ist
   - en: Count the members again, and read the flags. This would prove a cut link.
@@ -132,8 +138,8 @@ texts:
     de: Vergleiche die Labels noch einmal. Das würde beweisen, dass die Prometheus-Server verschiedene Labels anhängen.
   - en: Look at the groups again. This would prove that the alert matches two routes.
     de: Sieh dir die Gruppen noch einmal an. Das würde beweisen, dass der Alarm auf zwei Routen passt.
-  - en: Compare the times and the groups again. This would prove that the receiver has two entries.
-    de: Vergleiche Zeiten und Gruppen noch einmal. Das würde beweisen, dass der Empfänger zwei Einträge hat.
+  - en: Check that one Alertmanager sent both, for the same group key. This would prove that the receiver has two entries.
+    de: Prüfe, ob ein Alertmanager beide gesendet hat, für denselben Group Key. Das würde beweisen, dass der Empfänger zwei Einträge hat.
   - en: Read the reason of the second notification. This would prove that repeat_interval is too short.
     de: Lies den Grund der zweiten Benachrichtigung noch einmal. Das würde beweisen, dass repeat_interval zu kurz ist.
   - en: Yes. This run shows it, and anybody can check it.
@@ -146,6 +152,8 @@ texts:
     de: |-
       1. Repariere die Ursache, die auf mehreren Knoten liegen kann. Eine Datei braucht **Neu laden**, ein Flag **Neu starten** und eine getrennte Verbindung **Verbinden**.
       2. Wenn beide Alertmanager bereit sind, klick auf *Ausfall abspielen*. Diesmal fällt **shop** aus.
+  - en: A repair must reach every node that has the mistake.
+    de: Eine Reparatur muss jeden Knoten erreichen, der den Fehler hat.
   - en: Exactly one notification
     de: Genau eine Benachrichtigung
   - en: '{{from}} sent it {{elapsed}} after the stop of the shop.'
@@ -176,6 +184,8 @@ texts:
       - **ClusterTooSmall**: Ein Alertmanager sieht zu wenige Mitglieder
       - **ConfigsDiffer**: Die Alertmanager haben verschiedene Konfigurationen
       - **TooFewAddresses**: Ein Prometheus kennt zu wenige Alertmanager
+  - en: Alerts about the pair find only some causes of a duplicate.
+    de: Alarme über das Paar finden nur manche Ursachen eines Duplikats.
   - en: The right alert
     de: Der richtige Alarm
   - en: Which of them would have reported this cause?
@@ -223,3 +233,13 @@ texts:
     de: Beide haben denselben Peer-Timeout.
   - en: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
     de: Ihre Peer-Timeouts sind verschieden. Jeder der beiden kann der sein, der wartet, also gib beiden denselben Wert.
+  - en: Each Alertmanager can find the other
+    de: Jeder Alertmanager kann den anderen finden
+  - en: Each one has the gossip address of the other.
+    de: Jeder hat die Gossip-Adresse des anderen.
+  - en: An Alertmanager still has port 9093 in --cluster.peer. Use port 9094 on both.
+    de: Ein Alertmanager hat noch Port 9093 in --cluster.peer. Nimm bei beiden Port 9094.
+  - en: Each Alertmanager needs the address of the other in --cluster.peer, with port 9094.
+    de: Jeder Alertmanager braucht in --cluster.peer die Adresse des anderen, mit Port 9094.
+  - en: An Alertmanager has not started with its new flags yet. Press “Restart”.
+    de: Ein Alertmanager ist noch nicht mit seinen neuen Flags gestartet. Drücke „Neu starten“.

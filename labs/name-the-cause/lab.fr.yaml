@@ -15,6 +15,8 @@ texts:
     fr: Observer le problème
   - en: 'When one app fails, the webhook receives more than one notification. All programs are running, but something is wrong. Press *Play the outage*: it stops **app** for {{outage}} and starts it again. Watch which Alertmanager notifies, and when. Do not repair anything yet.'
     fr: 'Quand une app tombe en panne, le webhook reçoit plus d''une notification. Tous les programmes tournent, mais quelque chose ne va pas. Appuyez sur *Rejouer la panne* : **app** s''arrête pendant {{outage}}, puis redémarre. Regardez quel Alertmanager notifie, et quand. Ne réparez encore rien.'
+  - en: A second notification is only a symptom. Many causes can produce it.
+    fr: Une deuxième notification n'est qu'un symptôme. Bien des causes peuvent la produire.
   - en: Play the outage
     fr: Rejouer la panne
   - en: More than one notification
@@ -46,6 +48,8 @@ texts:
       - les *Décisions*, le *Cluster* et la *Configuration* des deux Alertmanagers
 
       Vous pouvez rejouer la panne.
+  - en: Each cause leaves its own traces, so you need not guess.
+    fr: "Chaque cause laisse ses propres traces : inutile de deviner."
   - en: The cause
     fr: La cause
   - en: Why does the webhook receive more than one notification?
@@ -94,8 +98,10 @@ texts:
     fr: Qui les a envoyées ? Si les deux viennent du même Alertmanager, le gossip n'est pas en cause.
   - en: Prove it
     fr: Le prouver
-  - en: Your colleagues will ask how you know. Choose evidence that you can show them in this run.
-    fr: Vos collègues demanderont comment vous le savez. Choisissez une preuve que vous pouvez leur montrer dans cette exécution.
+  - en: Your colleagues will ask how you know. A symptom is not enough, because several causes can share it. Choose the evidence that you can show in this run, and that fits only your cause.
+    fr: Vos collègues demanderont comment vous le savez. Un symptôme ne suffit pas, car plusieurs causes peuvent l'avoir. Choisissez la preuve que vous pouvez montrer dans cette exécution et qui ne correspond qu'à votre cause.
+  - en: A symptom fits several causes. Good evidence fits only one.
+    fr: Un symptôme correspond à plusieurs causes. Une bonne preuve, à une seule.
   - en: The evidence
     fr: La preuve
   - en: What do you show them?
@@ -108,14 +114,14 @@ texts:
     fr: Chaque Alertmanager voit 1 membre, et --cluster.peer a le port 9093
   - en: alertmanager_config_hash has two different values
     fr: alertmanager_config_hash a deux valeurs différentes
-  - en: The second request started before the first was answered
-    fr: La deuxième requête a commencé avant la réponse à la première
-  - en: The two notifications differ in one label
-    fr: Les deux notifications diffèrent par un label
-  - en: One Alertmanager has the alert in two groups
-    fr: Un Alertmanager a l'alerte dans deux groupes
-  - en: Two notifications for the same group at the same moment
-    fr: Deux notifications pour le même groupe au même moment
+  - en: The webhook takes longer to answer than --cluster.peer-timeout
+    fr: Le webhook met plus de temps à répondre que --cluster.peer-timeout
+  - en: The alerts in the two notifications differ in one label
+    fr: Les alertes des deux notifications diffèrent par un label
+  - en: One Alertmanager has the same alert, with equal labels, in two groups
+    fr: Un Alertmanager a la même alerte, avec les mêmes labels, dans deux groupes
+  - en: One Alertmanager notified twice for one group at the same moment
+    fr: Un Alertmanager a notifié deux fois pour un même groupe au même moment
   - en: The second notification says that repeat_interval has passed
     fr: La deuxième notification dit que repeat_interval est écoulé
   - en: Count the members again, and read the flags. This would prove a cut link.
@@ -132,8 +138,8 @@ texts:
     fr: Comparez encore les labels. Cela prouverait que les serveurs Prometheus ajoutent des labels différents.
   - en: Look at the groups again. This would prove that the alert matches two routes.
     fr: Regardez encore les groupes. Cela prouverait que l'alerte correspond à deux routes.
-  - en: Compare the times and the groups again. This would prove that the receiver has two entries.
-    fr: Comparez encore les heures et les groupes. Cela prouverait que le destinataire a deux entrées.
+  - en: Check that one Alertmanager sent both, for the same group key. This would prove that the receiver has two entries.
+    fr: Vérifiez qu'un seul Alertmanager a envoyé les deux, pour la même clé de groupe. Cela prouverait que le destinataire a deux entrées.
   - en: Read the reason of the second notification. This would prove that repeat_interval is too short.
     fr: Relisez la raison de la deuxième notification. Cela prouverait que repeat_interval est trop court.
   - en: Yes. This run shows it, and anybody can check it.
@@ -146,6 +152,8 @@ texts:
     fr: |-
       1. Réparez la cause, qui peut toucher plusieurs nœuds. Un fichier demande **Recharger**, une option **Redémarrer** et une liaison coupée **Rétablir**.
       2. Quand les deux Alertmanagers sont prêts, cliquez sur *Rejouer la panne*. Cette fois, c'est **shop** qui tombe en panne.
+  - en: A repair must reach every node that has the mistake.
+    fr: Une réparation doit atteindre chaque nœud qui a l'erreur.
   - en: Exactly one notification
     fr: Exactement une notification
   - en: '{{from}} sent it {{elapsed}} after the stop of the shop.'
@@ -176,6 +184,8 @@ texts:
       - **ClusterTooSmall** : un Alertmanager voit trop peu de membres
       - **ConfigsDiffer** : les Alertmanagers ont des configurations différentes
       - **TooFewAddresses** : un Prometheus connaît trop peu d'Alertmanagers
+  - en: Alerts about the pair find only some causes of a duplicate.
+    fr: Les alertes sur la paire ne trouvent que certaines causes d'un doublon.
   - en: The right alert
     fr: La bonne alerte
   - en: Which of them would have reported this cause?
@@ -223,3 +233,13 @@ texts:
     fr: Les deux ont le même peer timeout.
   - en: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
     fr: Leurs peer timeouts diffèrent. Chacun peut être celui qui attend, donnez donc la même valeur aux deux.
+  - en: Each Alertmanager can find the other
+    fr: Chaque Alertmanager peut trouver l'autre
+  - en: Each one has the gossip address of the other.
+    fr: Chacun a l'adresse de gossip de l'autre.
+  - en: An Alertmanager still has port 9093 in --cluster.peer. Use port 9094 on both.
+    fr: Un Alertmanager a encore le port 9093 dans --cluster.peer. Utilisez le port 9094 sur les deux.
+  - en: Each Alertmanager needs the address of the other in --cluster.peer, with port 9094.
+    fr: Chaque Alertmanager a besoin de l'adresse de l'autre dans --cluster.peer, avec le port 9094.
+  - en: An Alertmanager has not started with its new flags yet. Press “Restart”.
+    fr: Un Alertmanager n'a pas encore démarré avec ses nouvelles options. Appuyez sur « Redémarrer ».

@@ -37,13 +37,6 @@ variables:
   proof:
     pick: cause
     pool: [alone-right-flags, alone-no-flags, alone-port-9093, two-hashes, overlap, label-differs, two-groups, same-moment, repeat-reason]
-  # What this run also shows, and so is true evidence, too.
-  also:
-    pick: cause
-    pool: [same-moment, same-moment, same-moment, label-differs, overlap, overlap, same-moment, overlap, repeat-reason]
-  too:
-    pick: cause
-    pool: [overlap, overlap, overlap, two-hashes, overlap, two-groups, overlap, same-moment, repeat-reason]
   rule:
     pick: cause
     pool: [ClusterTooSmall, ClusterTooSmall, ClusterTooSmall, ConfigsDiffer, none, none, none, none, none]
@@ -132,6 +125,7 @@ steps:
     text: >-
       When one app fails, the webhook receives more than one notification. All programs are running, but something is wrong. Press *Play the outage*: it stops **app** for {{outage}}
       and starts it again. Watch which Alertmanager notifies, and when. Do not repair anything yet.
+    takeaway: A second notification is only a symptom. Many causes can produce it.
     kind: do
     anchor: {kind: node.stopped, at: app}
     play:
@@ -183,6 +177,7 @@ steps:
       - the *Decisions*, the *Cluster* and the *Configuration* of both Alertmanagers
 
       You may play the outage again.
+    takeaway: Each cause leaves its own traces, so you need not guess.
     kind: diagnose
     play:
       title: Play the outage
@@ -237,7 +232,8 @@ steps:
 
   - id: proof
     title: Prove it
-    text: Your colleagues will ask how you know. Choose evidence that you can show them in this run.
+    text: Your colleagues will ask how you know. A symptom is not enough, because several causes can share it. Choose the evidence that you can show in this run, and that fits only your cause.
+    takeaway: A symptom fits several causes. Good evidence fits only one.
     kind: diagnose
     solve:
       - answer: {id: proof, value: "{{proof}}"}
@@ -248,17 +244,17 @@ steps:
         answer:
           id: proof
           ask: What do you show them?
-          choices:
+          choices: # each is true of exactly one cause
             alone-right-flags: Each Alertmanager sees 1 member, although the flags are right
             alone-no-flags: Each Alertmanager sees 1 member, and --cluster.peer is missing
             alone-port-9093: Each Alertmanager sees 1 member, and --cluster.peer has port 9093
             two-hashes: alertmanager_config_hash has two different values
-            overlap: The second request started before the first was answered
-            label-differs: The two notifications differ in one label
-            two-groups: One Alertmanager has the alert in two groups
-            same-moment: Two notifications for the same group at the same moment
+            overlap: The webhook takes longer to answer than --cluster.peer-timeout
+            label-differs: The alerts in the two notifications differ in one label
+            two-groups: One Alertmanager has the same alert, with equal labels, in two groups
+            same-moment: One Alertmanager notified twice for one group at the same moment
             repeat-reason: The second notification says that repeat_interval has passed
-          is: ["{{proof}}", "{{also}}", "{{too}}"]
+          is: "{{proof}}"
           wrong:
             alone-right-flags: Count the members again, and read the flags. This would prove a cut link.
             alone-no-flags: Read the flags again. This would prove that the two never were a cluster.
@@ -267,7 +263,7 @@ steps:
             overlap: Look at the times of requests and answers. This would prove that the webhook needs longer than peer-timeout.
             label-differs: Compare the labels again. This would prove that the Prometheus servers add different labels.
             two-groups: Look at the groups again. This would prove that the alert matches two routes.
-            same-moment: Compare the times and the groups again. This would prove that the receiver has two entries.
+            same-moment: Check that one Alertmanager sent both, for the same group key. This would prove that the receiver has two entries.
             repeat-reason: Read the reason of the second notification. This would prove that repeat_interval is too short.
           was:
             one member each, although the flags name the right peers: alone-right-flags
@@ -279,6 +275,10 @@ steps:
             one alert in two groups of the same Alertmanager: two-groups
             one group that is told twice at the same moment: same-moment
             a second message that says why it was sent again: repeat-reason
+            The second request started before the first was answered: overlap
+            The two notifications differ in one label: label-differs
+            One Alertmanager has the alert in two groups: two-groups
+            Two notifications for the same group at the same moment: same-moment
         pass: Yes. This run shows it, and anybody can check it.
 
   - id: mend
@@ -286,6 +286,7 @@ steps:
     text: |-
       1. Repair the cause, which may be on several nodes. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
+    takeaway: A repair must reach every node that has the mistake.
     kind: repair
     anchor: {kind: node.stopped, at: shop}
     play:
@@ -394,6 +395,27 @@ steps:
         fail:
           - when: {config: *timeouts}
             say: Their peer timeouts differ. Either one can be the one that waits, so give both the same value.
+      - id: peers
+        title: Each Alertmanager can find the other
+        points: 0
+        # One right address is enough to form the cluster, so the outage alone does not reveal half a repair.
+        all:
+          - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}
+          - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094", in_use: true}
+          - not: &webPort {config: {at: any, flag: cluster.peer, has: ":9093"}}
+        guard: true
+        pass: Each one has the gossip address of the other.
+        fail:
+          - when: *webPort
+            say: An Alertmanager still has port 9093 in --cluster.peer. Use port 9094 on both.
+          - when:
+              not:
+                all:
+                  - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}
+                  - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}
+            say: Each Alertmanager needs the address of the other in --cluster.peer, with port 9094.
+          - when: {not: {config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer, in_use: true}}}
+            say: An Alertmanager has not started with its new flags yet. Press “Restart”.
       - id: survives
         title: A copy of your cluster survives failures
         points: 0
@@ -411,6 +433,7 @@ steps:
       - **ClusterTooSmall**: an Alertmanager sees too few members
       - **ConfigsDiffer**: the Alertmanagers have different configurations
       - **TooFewAddresses**: a Prometheus knows too few Alertmanagers
+    takeaway: Alerts about the pair find only some causes of a duplicate.
     kind: explain
     solve:
       - answer: {id: rule, value: "{{rule}}"}

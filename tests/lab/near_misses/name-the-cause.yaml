@@ -55,3 +55,22 @@
   do: [{args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 4s}}}, {restart: alertmanager-2}, {wait: 5s}, {play: {}}]
   not: [alike]
   says: Their peer timeouts differ
+- step: proof
+  name: the evidence is a symptom that other causes share
+  do: [{answer: {id: proof, value: same-moment}}]
+  for: 2s
+  not: [c4]
+- step: mend
+  name: one Alertmanager has the web port of its peer
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9093"}}
+    - restart: alertmanager-2
+    - wait: 2s
+    - restart: alertmanager-1
+    - wait: 8s
+    - play: {}
+  ticks: [c5, c6]
+  not: [peers, survives]
+  says: still has port 9093
