@@ -35,6 +35,8 @@ texts:
     de: Was heute passiert
   - en: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
     de: Drücke *Ausfall abspielen*. Das stoppt **app** und startet sie wieder. Beobachte den Webhook.
+  - en: Two separate copies are not a pair. They notify you twice.
+    de: Zwei getrennte Kopien sind kein Paar. Sie benachrichtigen dich zweimal.
   - en: Play an outage
     de: Ausfall abspielen
   - en: How often “firing” arrives
@@ -63,6 +65,8 @@ texts:
       - Ein anderer Alarm meldet das ausgefallene Programm.
 
       Öffne *Konfiguration* der vier Knoten. Während du tippst, zeigt der Linter, was noch fehlt. Drücke **Neu laden**, wenn du eine Datei geändert hast, und **Neu starten** nach einem Flag. Es gibt mehr als eine gute Lösung.
+  - en: A pair receives the same alerts, shares its notification log and monitors itself.
+    de: Ein Paar bekommt dieselben Alarme, teilt sein Benachrichtigungsprotokoll und überwacht sich selbst.
   - en: The linter finds nothing
     de: Der Linter findet nichts
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost.
@@ -115,6 +119,8 @@ texts:
     de: Was bleibt übrig?
   - en: Now any one of the four programs may fail. But some things still exist only once.
     de: Jetzt darf jedes einzelne der vier Programme ausfallen. Manches gibt es aber noch nur einmal.
+  - en: Even a perfect pair depends on its receiver and the network to it.
+    de: Auch ein perfektes Paar hängt von seinem Empfänger und dem Netz dorthin ab.
   - en: The single point of failure
     de: Die letzte Schwachstelle
   - en: Which failure still means that nobody is notified?
@@ -134,10 +140,14 @@ texts:
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     de: Ja. Diesen Ausfall kann dein Paar nicht über denselben Webhook melden. Ein Heartbeat zeigt ihn nur, wenn er auch diesen Weg nimmt. Sonst brauchst du einen zweiten Empfänger.
   - en: |-
+      A pair survives a failure when every alert reaches both Alertmanagers with the same labels, and these form one cluster.
+
       The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
 
       Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     de: |-
+      Ein Paar übersteht einen Ausfall, wenn jeder Alarm mit denselben Labels beide Alertmanager erreicht und diese ein Cluster bilden.
+
       Der Knopf *Für echte Server exportieren* schreibt dein Paar als Dateien für Compose, systemd oder Kubernetes. Lies, was er ergänzt oder ändert, und die Begründungen daneben.
 
       Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
@@ -155,3 +165,5 @@ texts:
     de: Jeder Alarm kam einmal an, und ein weiterer Alarm meldete jeden Ausfall.
   - en: "The trial has five rounds. In each one, **app** fails and comes back while something else is missing.\n\n- In four rounds one program is missing. Exactly one notification must arrive.\n- In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.\n\nPress *Start the trial*, and just watch. At normal speed, it takes {{trial}}."
     de: "Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.\n\n- In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.\n- In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.\n\nDrücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}."
+  - en: You know that a pair works only after you have tested each failure.
+    de: Dass ein Paar funktioniert, weißt du erst, wenn du jeden Ausfall getestet hast.

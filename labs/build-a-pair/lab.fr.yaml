@@ -35,6 +35,8 @@ texts:
     fr: Voir ce qui se passe aujourd'hui
   - en: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
     fr: Appuyez sur *Jouer une panne*. Cela arrête **app** et la redémarre. Observez le webhook.
+  - en: Two separate copies are not a pair. They notify you twice.
+    fr: Deux copies séparées ne font pas une paire. Elles vous notifient deux fois.
   - en: Play an outage
     fr: Jouer une panne
   - en: How often “firing” arrives
@@ -63,6 +65,8 @@ texts:
       - Une autre alerte signale le programme en panne.
 
       Ouvrez *Configuration* des quatre nœuds. Pendant que vous écrivez, le linter montre ce qui manque encore. Appuyez sur **Recharger** après un changement de fichier, et sur **Redémarrer** après un changement d'option. Il y a plus d'une bonne solution.
+  - en: A pair receives the same alerts, shares its notification log and monitors itself.
+    fr: Une paire reçoit les mêmes alertes, partage son journal des notifications et se surveille.
   - en: The linter finds nothing
     fr: Le linter ne trouve rien
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost.
@@ -115,6 +119,8 @@ texts:
     fr: Que reste-t-il ?
   - en: Now any one of the four programs may fail. But some things still exist only once.
     fr: N'importe lequel des quatre programmes peut maintenant tomber en panne. Mais certaines choses n'existent encore qu'une fois.
+  - en: Even a perfect pair depends on its receiver and the network to it.
+    fr: Même une paire parfaite dépend de son destinataire et du réseau qui y mène.
   - en: The single point of failure
     fr: Le point unique de panne
   - en: Which failure still means that nobody is notified?
@@ -134,10 +140,14 @@ texts:
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     fr: Oui. Votre paire ne peut pas signaler cette panne par le même webhook. Un signal de vie ne la révèle que s'il prend aussi ce chemin. Sinon, il vous faut un second destinataire.
   - en: |-
+      A pair survives a failure when every alert reaches both Alertmanagers with the same labels, and these form one cluster.
+
       The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
 
       Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     fr: |-
+      Une paire survit à une panne quand chaque alerte atteint les deux Alertmanagers avec les mêmes labels, et que ceux-ci forment un cluster.
+
       Le bouton *Exporter pour de vrais serveurs* écrit votre paire sous forme de fichiers pour Compose, systemd ou Kubernetes. Lisez ce qu'il ajoute ou modifie, et les raisons à côté.
 
       Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
@@ -155,3 +165,5 @@ texts:
     fr: Chaque alerte est arrivée une fois, et une autre alerte a signalé chaque panne.
   - en: "The trial has five rounds. In each one, **app** fails and comes back while something else is missing.\n\n- In four rounds one program is missing. Exactly one notification must arrive.\n- In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.\n\nPress *Start the trial*, and just watch. At normal speed, it takes {{trial}}."
     fr: "L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.\n\n- Dans quatre tours, un programme manque. Une seule notification doit arriver.\n- Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.\n\nAppuyez sur *Lancer l'essai* et regardez seulement. À vitesse normale, il dure {{trial}}."
+  - en: You know that a pair works only after you have tested each failure.
+    fr: On ne sait qu'une paire fonctionne qu'après avoir testé chaque panne.

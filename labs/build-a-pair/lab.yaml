@@ -105,6 +105,7 @@ steps:
   - id: today
     title: See what happens today
     text: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
+    takeaway: Two separate copies are not a pair. They notify you twice.
     kind: do
     anchor: {kind: node.stopped, at: app}
     play:
@@ -152,6 +153,7 @@ steps:
       - Another alert reports the program that is down.
 
       Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution.
+    takeaway: A pair receives the same alerts, shares its notification log and monitors itself.
     kind: repair
     production: halab check /etc/prometheus
     solve:
@@ -209,6 +211,7 @@ steps:
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
 
       Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
+    takeaway: You know that a pair works only after you have tested each failure.
     kind: do
     production: systemctl stop prometheus-alertmanager; sleep 600; systemctl start prometheus-alertmanager
     rounds:
@@ -274,6 +277,7 @@ steps:
   - id: single
     title: What is left?
     text: Now any one of the four programs may fail. But some things still exist only once.
+    takeaway: Even a perfect pair depends on its receiver and the network to it.
     kind: explain
     solve:
       - answer: {id: single, value: webhook}
@@ -303,6 +307,8 @@ steps:
 
 finish:
   text: |-
+    A pair survives a failure when every alert reaches both Alertmanagers with the same labels, and these form one cluster.
+
     The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
 
     Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.

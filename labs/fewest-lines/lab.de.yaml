@@ -33,6 +33,22 @@ texts:
     de: Sehen die Alertmanager einander? Sind die zwei Alarme für sie derselbe? Kann jede Maschine ohne die andere benachrichtigen?
   - en: Gossip uses port 9094. Each Prometheus needs both Alertmanagers. And both alerts need the same labels.
     de: Gossip nutzt Port 9094. Jedes Prometheus braucht beide Alertmanager. Und beide Alarme brauchen dieselben Labels.
+  - en: |-
+      A few wrong lines can break a pair, and two faults can have the same symptom.
+
+      The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.
+
+      **For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.
+
+      This drill did not try cut links, restarts or two failures at once. `halab drill` can.
+    de: |-
+      Wenige falsche Zeilen können ein Paar kaputt machen, und zwei Fehler können dasselbe Symptom haben.
+
+      Das Paar hatte drei Fehler: Gossip ging an den Web-Port, jeder Prometheus kannte nur einen Alertmanager, und ihre Alarme hatten verschiedene Labels.
+
+      **Für den Betrieb** gib beiden Alertmanagern den richtigen Peer, damit jeder den anderen nach einem Neustart findet.
+
+      Dieser Ausfalltest hat keine getrennten Verbindungen, Neustarts oder zwei Ausfälle zugleich probiert. `halab drill` kann das.
   - en: "Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:\n\n- without any failure\n- when any one of the four servers is killed\n- when one of the two machines is switched off\n\nThe two Prometheus servers must keep different values of the external label `replica`.\n\n*Run the drill* tries these seven cases on a copy of the cluster, while alerts are firing. Reload or restart what you change."
     de: "Repariere dieses Paar, und ändere so wenige Zeilen seiner Dateien und Flags wie möglich. **AppDown** muss den Webhook genau einmal erreichen, ohne falsches „resolved“:\n\n- ohne jeden Ausfall\n- wenn einer der vier Server abgeschossen wird\n- wenn eine der zwei Maschinen ausgeschaltet wird\n\nDie zwei Prometheus-Server müssen verschiedene Werte für das externe Label `replica` behalten.\n\n*Ausfalltest starten* spielt diese sieben Fälle an einer Kopie des Clusters durch, während Alarme feuern. Lade oder starte neu, was du änderst."
   - en: "**You relabelled the alerts.** Both servers now send equal labels, for new rules too. This is the repair for production."
@@ -45,5 +61,3 @@ texts:
     de: Der Ausfalltest nutzt, was die Server geladen haben. Text, der nur im Editor steht, zählt nicht.
   - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
     de: Eine geänderte Datei muss neu geladen werden, ein geändertes Flag braucht einen Neustart. Wiederhole dann den Ausfalltest.
-  - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."
-    de: "Das Paar hatte drei Fehler: Gossip ging an den Web-Port, jeder Prometheus kannte nur einen Alertmanager, und ihre Alarme hatten verschiedene Labels.\n\n**Für den Betrieb** gib beiden Alertmanagern den richtigen Peer, damit jeder den anderen nach einem Neustart findet.\n\nDieser Ausfalltest hat keine getrennten Verbindungen, Neustarts oder zwei Ausfälle zugleich probiert. `halab drill` kann das."

@@ -33,6 +33,22 @@ texts:
     fr: Les Alertmanager se voient-ils ? Les deux alertes sont-elles la même pour eux ? Chaque machine peut-elle notifier sans l'autre ?
   - en: Gossip uses port 9094. Each Prometheus needs both Alertmanagers. And both alerts need the same labels.
     fr: Le gossip utilise le port 9094. Chaque Prometheus a besoin des deux Alertmanager. Et les deux alertes ont besoin des mêmes labels.
+  - en: |-
+      A few wrong lines can break a pair, and two faults can have the same symptom.
+
+      The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.
+
+      **For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.
+
+      This drill did not try cut links, restarts or two failures at once. `halab drill` can.
+    fr: |-
+      Quelques lignes fausses peuvent casser une paire, et deux défauts peuvent avoir le même symptôme.
+
+      La paire avait trois défauts : le gossip allait au port web, chaque Prometheus connaissait un seul Alertmanager, et leurs alertes avaient des labels différents.
+
+      **En production**, donnez le bon pair aux deux Alertmanagers, pour que chacun retrouve l'autre après un redémarrage.
+
+      Ce test n'a essayé ni liaisons coupées, ni redémarrages, ni deux pannes à la fois. `halab drill` le peut.
   - en: "Repair this pair, and change as few lines of its files and flags as you can. **AppDown** must reach the webhook exactly once, with no false “resolved”:\n\n- without any failure\n- when any one of the four servers is killed\n- when one of the two machines is switched off\n\nThe two Prometheus servers must keep different values of the external label `replica`.\n\n*Run the drill* tries these seven cases on a copy of the cluster, while alerts are firing. Reload or restart what you change."
     fr: "Réparez cette paire en modifiant le moins possible de lignes de ses fichiers et options. **AppDown** doit atteindre le webhook exactement une fois, sans faux « resolved » :\n\n- sans aucune panne\n- quand l'un des quatre serveurs est tué\n- quand l'une des deux machines est éteinte\n\nLes deux serveurs Prometheus doivent garder des valeurs différentes du label externe `replica`.\n\n*Lancer le test de pannes* essaie ces sept cas sur une copie du cluster, avec des alertes actives. Rechargez ou redémarrez ce que vous modifiez."
   - en: "**You relabelled the alerts.** Both servers now send equal labels, for new rules too. This is the repair for production."
@@ -45,5 +61,3 @@ texts:
     fr: Le test de pannes utilise ce que les serveurs ont chargé. Un texte resté dans l'éditeur ne compte pas.
   - en: A changed file needs a reload, and a changed flag needs a restart. Then run the drill again.
     fr: Un fichier modifié demande un rechargement, une option modifiée un redémarrage. Relancez ensuite le test de pannes.
-  - en: "The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.\n\n**For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.\n\nThis drill did not try cut links, restarts or two failures at once. `halab drill` can."
-    fr: "La paire avait trois défauts : le gossip allait au port web, chaque Prometheus connaissait un seul Alertmanager, et leurs alertes avaient des labels différents.\n\n**En production**, donnez le bon pair aux deux Alertmanagers, pour que chacun retrouve l'autre après un redémarrage.\n\nCe test n'a essayé ni liaisons coupées, ni redémarrages, ni deux pannes à la fois. `halab drill` le peut."

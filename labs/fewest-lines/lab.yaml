@@ -139,6 +139,8 @@ steps:
 
 finish:
   text: |-
+    A few wrong lines can break a pair, and two faults can have the same symptom.
+
     The pair had three faults: gossip went to the web port, each Prometheus knew one Alertmanager, and their alerts had different labels.
 
     **For production**, give both Alertmanagers the right peer, so that each finds the other after a restart.
