@@ -155,8 +155,6 @@ texts:
     de: Ohne eine ausreichend lange Wartezeit zählt das nicht. Setze zuerst das Flag, dann starte alertmanager-1 neu.
   - en: What does the flag cost?
     de: Was kostet das Flag?
-  - en: After each start, the flag keeps an Alertmanager quiet for `{{delay}}`. Suppose that a third app fails in that time.
-    de: Mit diesem Flag bleibt ein Alertmanager nach jedem Start `{{delay}}` lang still. Nimm an, dass in dieser Zeit eine dritte App ausfällt.
   - en: An alert during the delay
     de: Ein Alarm während der Wartezeit
   - en: Who sends the notification?
@@ -187,11 +185,29 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever Alertmanager was killed.
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
-  - en: 'Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
-    de: 'Starte den nächsten erst nach der Startverzögerung von **alertmanager-2** neu, die du gerade abgewartet hast. Prüfe, ob beide 2 von 2 Peers sehen. Dann mach dasselbe mit **alertmanager-1**: Füge `--dispatch.start-delay={{delay}}` hinzu und drücke **Neu starten**.'
   - en: Both Alertmanagers now run with the flag.
     de: Beide Alertmanager laufen jetzt mit dem Flag.
   - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
     de: "Wähle die Startverzögerung länger als das Resend-Delay plus das längste Regelintervall. Beide sind standardmäßig 1 Minute, nimm also `135s`.\n\nStarte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.\n\nAlertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten."
   - en: This check begins again when the Alertmanager has restarted with the new flag.
     de: Diese Prüfung beginnt neu, sobald der Alertmanager mit dem neuen Flag gestartet ist.
+  - en: alertmanager-2 is down and cannot notify. Restart alertmanager-1 only while alertmanager-2 is running and its start delay is over.
+    de: alertmanager-2 läuft nicht und kann nicht benachrichtigen. Starte alertmanager-1 erst neu, wenn alertmanager-2 läuft und seine Startverzögerung vorbei ist.
+  - en: alertmanager-2 is in its start delay and cannot notify. Wait until that delay is over, then restart alertmanager-1.
+    de: alertmanager-2 ist in seiner Startverzögerung und kann nicht benachrichtigen. Warte sie ab und starte dann alertmanager-1 neu.
+  - en: alertmanager-1 runs with the flag, but its last restart does not count for this step. Restart it once more.
+    de: alertmanager-1 läuft mit dem Flag, aber sein letzter Neustart zählt für diesen Schritt nicht. Starte ihn noch einmal neu.
+  - en: |-
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
+      3. Press *Restart*.
+    de: |-
+      Starte **alertmanager-1** erst neu, wenn die Startverzögerung von **alertmanager-2** vorbei ist und beide 2 von 2 Peers sehen.
+
+      1. Öffne *Konfiguration* von **alertmanager-1**.
+      2. Füge das Flag `--dispatch.start-delay` mit dem Wert `{{delay}}` hinzu.
+      3. Drücke *Neu starten*.
+  - en: During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
+    de: Während seiner Startverzögerung sendet ein Alertmanager keine Benachrichtigungen. Nimm an, du startest einen der zwei neu, und in dieser Zeit fällt eine dritte App aus.

@@ -155,8 +155,6 @@ texts:
     fr: Sans une attente assez longue, cela ne compte pas. Mettez d'abord l'option, puis redémarrez alertmanager-1.
   - en: What does the flag cost?
     fr: Que coûte cette option ?
-  - en: After each start, the flag keeps an Alertmanager quiet for `{{delay}}`. Suppose that a third app fails in that time.
-    fr: Après chaque démarrage, l'option fait taire un Alertmanager pendant `{{delay}}`. Supposez qu'une troisième app tombe en panne à ce moment-là.
   - en: An alert during the delay
     fr: Une alerte pendant l'attente
   - en: Who sends the notification?
@@ -187,11 +185,29 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever Alertmanager was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
-  - en: 'Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**: add `--dispatch.start-delay={{delay}}` and press **Restart**.'
-    fr: 'Ne redémarrez le suivant qu''après le délai de démarrage d''**alertmanager-2**, que vous venez d''attendre. Vérifiez que les deux voient 2 pairs sur 2. Faites ensuite de même avec **alertmanager-1** : ajoutez `--dispatch.start-delay={{delay}}` et appuyez sur **Redémarrer**.'
   - en: Both Alertmanagers now run with the flag.
     fr: Les deux Alertmanagers tournent maintenant avec l'option.
   - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
     fr: "Le délai de démarrage doit dépasser le délai de renvoi plus le plus long intervalle de règle. Chacun vaut 1 minute par défaut, prenez donc `135s`.\n\nRedémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.\n\nAlertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes."
   - en: This check begins again when the Alertmanager has restarted with the new flag.
     fr: Cette vérification reprend quand l'Alertmanager a redémarré avec la nouvelle option.
+  - en: alertmanager-2 is down and cannot notify. Restart alertmanager-1 only while alertmanager-2 is running and its start delay is over.
+    fr: alertmanager-2 ne tourne pas et ne peut pas notifier. Ne redémarrez alertmanager-1 que si alertmanager-2 tourne et que son délai de démarrage est écoulé.
+  - en: alertmanager-2 is in its start delay and cannot notify. Wait until that delay is over, then restart alertmanager-1.
+    fr: alertmanager-2 est dans son délai de démarrage et ne peut pas notifier. Attendez la fin de ce délai, puis redémarrez alertmanager-1.
+  - en: alertmanager-1 runs with the flag, but its last restart does not count for this step. Restart it once more.
+    fr: alertmanager-1 tourne avec l'option, mais son dernier redémarrage ne compte pas pour cette étape. Redémarrez-le encore une fois.
+  - en: |-
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
+      3. Press *Restart*.
+    fr: |-
+      Ne redémarrez **alertmanager-1** que lorsque le délai de démarrage d'**alertmanager-2** est écoulé et que les deux voient 2 pairs sur 2.
+
+      1. Ouvrez *Configuration* d'**alertmanager-1**.
+      2. Ajoutez l'option `--dispatch.start-delay` avec la valeur `{{delay}}`.
+      3. Appuyez sur *Redémarrer*.
+  - en: During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
+    fr: Pendant son délai de démarrage, un Alertmanager n'envoie aucune notification. Supposez que vous redémarriez l'un des deux, et qu'une troisième app tombe en panne pendant ce délai.

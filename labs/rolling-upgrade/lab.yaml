@@ -304,9 +304,12 @@ steps:
 
   - id: upgrade-2
     title: Restart alertmanager-1 safely
-    text: >-
-      Restart the next one only after the start delay of **alertmanager-2**, which you have just waited for. Check that both see 2 of 2 peers. Then do the same with **alertmanager-1**:
-      add `--dispatch.start-delay={{delay}}` and press **Restart**.
+    text: |-
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
+      3. Press *Restart*.
     kind: repair
     production: >-
       curl -fsS http://alertmanager-2:9093/metrics | grep -x 'alertmanager_cluster_members 2' && amtool --alertmanager.url=http://alertmanager-2:9093 cluster show | grep ready && systemctl restart prometheus-alertmanager
@@ -323,6 +326,8 @@ steps:
         eventually: {within: 15m}
         pass: Both Alertmanagers now run with the flag.
         fail:
+          - when: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}, in_use: true}}
+            say: alertmanager-1 runs with the flag, but its last restart does not count for this step. Restart it once more.
           - when: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
             say: The flag is set, but alertmanager-1 is still running without it. Press “Restart”.
           - when: {config: {at: alertmanager-1, flag: dispatch.start-delay}}
@@ -337,6 +342,11 @@ steps:
           - notification: {receiver: webhook}
           - not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
           - node: {name: alertmanager-1, state: away}
+          - all: # nobody can notify: 0.33 has no series alertmanager_alerts until its start delay is over
+              - metric: {at: alertmanager-1, name: alertmanager_alerts, absent: true}
+              - any:
+                  - metric: &delayed {at: alertmanager-2, name: alertmanager_alerts, absent: true}
+                  - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 150s, classroom: 20s}}
         guard: true
         pass: You restarted both Alertmanagers while two apps were down, and nobody received a false notification.
@@ -345,6 +355,10 @@ steps:
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-1, state: paused}}]} # not while it restarts
             say: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
+          - when: {node: {name: alertmanager-2, state: away}}
+            say: alertmanager-2 is down and cannot notify. Restart alertmanager-1 only while alertmanager-2 is running and its start delay is over.
+          - when: {metric: *delayed}
+            say: alertmanager-2 is in its start delay and cannot notify. Wait until that delay is over, then restart alertmanager-1.
           - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
           - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, in_use: true}}}
@@ -360,7 +374,8 @@ steps:
 
   - id: cost
     title: What does the flag cost?
-    text: After each start, the flag keeps an Alertmanager quiet for `{{delay}}`. Suppose that a third app fails in that time.
+    text: >-
+      During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
     kind: explain
     solve:
       - answer: {id: cost, value: peer}

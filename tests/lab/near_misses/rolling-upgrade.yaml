@@ -52,3 +52,33 @@
   do: [{args.set: {node: alertmanager-2, args: {dispatch.start-delay: 12s}}}, {restart: alertmanager-2}, {wait: 1s}, {stop: alertmanager-2}]
   for: 25s
   not: [c7]
+
+- step: upgrade-2
+  name: alertmanager-2 is still in a longer start delay
+  do:
+    - args.set: {node: alertmanager-2, args: {dispatch.start-delay: 135s}}
+    - restart: alertmanager-2
+    - wait: 25s
+    - args.set: {node: alertmanager-1, args: {dispatch.start-delay: 135s}}
+    - restart: alertmanager-1
+  not: [c9]
+  says: alertmanager-2 is in its start delay
+
+- step: upgrade-2
+  name: alertmanager-2 is stopped
+  do: [{stop: alertmanager-2}, {wait: 2s}, {args.set: {node: alertmanager-1, args: {dispatch.start-delay: 12s}}}, {restart: alertmanager-1}]
+  not: [c9]
+  says: alertmanager-2 is down
+
+- step: upgrade-2
+  name: the restart is repeated after the longer start delay
+  do:
+    - args.set: {node: alertmanager-2, args: {dispatch.start-delay: 40s}}
+    - restart: alertmanager-2
+    - wait: 20s
+    - args.set: {node: alertmanager-1, args: {dispatch.start-delay: 12s}}
+    - restart: alertmanager-1
+    - wait: 25s
+    - restart: alertmanager-1
+  for: 25s
+  ticks: [c8, c9]
