@@ -95,12 +95,6 @@ texts:
     de: Beide Alertmanager stürzen ab
   - en: '**Kill** both Alertmanagers, as a power failure would. Both must be down before you start one of them again. Leave their disks as they are.'
     de: Beende beide Alertmanager mit **Abschießen**, wie es ein Stromausfall täte. Beide müssen aus sein, bevor du einen wieder startest. Lass ihre Platten, wie sie sind.
-  - en: Both are killed
-    de: Beide sind abgeschossen
-  - en: Their memory is lost. Their disks are undamaged.
-    de: Was im Speicher war, ist verloren. Die Platten sind unbeschädigt.
-  - en: You stopped an Alertmanager, so it saved its silences first. Try this step again, and kill both.
-    de: Du hast einen Alertmanager gestoppt, also hat er vorher seine Silences gespeichert. Drücke „Schritt wiederholen“, und schieß beide ab.
   - en: One Alertmanager is still running. Kill it as well.
     de: Ein Alertmanager läuft noch. Schieß auch ihn ab.
   - en: Both Alertmanagers are still running.
@@ -113,8 +107,6 @@ texts:
     de: Die Silences beider Alertmanager
   - en: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
     de: Keiner hat die Silence. Beide haben gleichzeitig ihren Speicher verloren, also konnte keiner sie von seinem Peer bekommen.
-  - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
-    de: Ein Alertmanager hat die Silence, und für diesen Test müssen beide abstürzen. Schieß beide ab, lösch beide Platten und starte beide wieder.
   - en: Start both Alertmanagers.
     de: Starte beide Alertmanager.
   - en: Somebody was notified about a machine that has been off for weeks. The crash had lost the notification log, too.
@@ -145,8 +137,6 @@ texts:
     de: Der Alarm ist noch nicht auf beiden Alertmanagern stummgeschaltet.
   - en: The two disks
     de: Die beiden Platten
-  - en: Both disks were undamaged after the crash, and the silence was still lost.
-    de: Beide Platten waren nach dem Absturz unbeschädigt, und die Silence war trotzdem weg.
   - en: The missing silence
     de: Die fehlende Silence
   - en: Why was the silence on neither disk?
@@ -176,3 +166,13 @@ texts:
     de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
   - en: Now start the other Alertmanager, too.
     de: Starte jetzt auch den anderen Alertmanager.
+  - en: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
+    de: Du hast einen Alertmanager gestoppt oder neu gestartet, also hat er einen Snapshot seiner Silences geschrieben. Klick auf „Schritt wiederholen“ und schieß beide nur ab.
+  - en: Both crash without a proper stop
+    de: Beide stürzen ohne sauberen Stopp ab
+  - en: Both lost what they had in memory. A kill does not damage a disk.
+    de: Beide haben verloren, was sie im Speicher hatten. Das Abschießen beschädigt keine Platte.
+  - en: An Alertmanager has the silence, so this run does not show what a crash of both does. Press “Try this step again”.
+    de: Ein Alertmanager hat die Silence, also zeigt dieser Lauf nicht, was ein Absturz beider bewirkt. Klick auf „Schritt wiederholen“.
+  - en: The crash damaged neither disk, and the silence was still lost.
+    de: Der Absturz hat keine der Platten beschädigt, und die Silence war trotzdem weg.

@@ -95,12 +95,6 @@ texts:
     fr: Faire planter les deux Alertmanagers
   - en: '**Kill** both Alertmanagers, as a power failure would. Both must be down before you start one of them again. Leave their disks as they are.'
     fr: Appuyez sur **Tuer** pour les deux Alertmanagers, comme le ferait une panne de courant. Les deux doivent être éteints avant que vous en redémarriez un. Ne touchez pas à leurs disques.
-  - en: Both are killed
-    fr: Les deux sont tués
-  - en: Their memory is lost. Their disks are undamaged.
-    fr: Leur mémoire est perdue. Leurs disques sont intacts.
-  - en: You stopped an Alertmanager, so it saved its silences first. Try this step again, and kill both.
-    fr: Vous avez arrêté un Alertmanager, il a donc d'abord enregistré ses silences. Cliquez sur « Recommencer cette étape » et tuez les deux.
   - en: One Alertmanager is still running. Kill it as well.
     fr: Un Alertmanager tourne encore. Tuez-le aussi.
   - en: Both Alertmanagers are still running.
@@ -113,8 +107,6 @@ texts:
     fr: Les silences des deux Alertmanagers
   - en: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
     fr: Aucun n'a le silence. Les deux ont perdu leur mémoire en même temps, aucun n'a donc pu l'obtenir de son pair.
-  - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
-    fr: Un Alertmanager a le silence, et ce test demande que les deux plantent. Tuez les deux, effacez les deux disques et redémarrez les deux.
   - en: Start both Alertmanagers.
     fr: Démarrez les deux Alertmanagers.
   - en: Somebody was notified about a machine that has been off for weeks. The crash had lost the notification log, too.
@@ -145,8 +137,6 @@ texts:
     fr: L'alerte n'est pas encore en silence sur les deux Alertmanagers.
   - en: The two disks
     fr: Les deux disques
-  - en: Both disks were undamaged after the crash, and the silence was still lost.
-    fr: Les deux disques étaient intacts après le plantage, et le silence était pourtant perdu.
   - en: The missing silence
     fr: Le silence manquant
   - en: Why was the silence on neither disk?
@@ -176,3 +166,13 @@ texts:
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
   - en: Now start the other Alertmanager, too.
     fr: Démarrez maintenant l'autre Alertmanager.
+  - en: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
+    fr: Vous avez arrêté ou redémarré un Alertmanager, il a donc écrit un instantané de ses silences. Cliquez sur « Recommencer cette étape » et tuez seulement les deux.
+  - en: Both crash without a proper stop
+    fr: Les deux plantent sans arrêt propre
+  - en: Both lost what they had in memory. A kill does not damage a disk.
+    fr: Les deux ont perdu ce qu'ils avaient en mémoire. Tuer un processus n'abîme pas son disque.
+  - en: An Alertmanager has the silence, so this run does not show what a crash of both does. Press “Try this step again”.
+    fr: Un Alertmanager a le silence, cet essai ne montre donc pas l'effet d'un plantage des deux. Cliquez sur « Recommencer cette étape ».
+  - en: The crash damaged neither disk, and the silence was still lost.
+    fr: Le plantage n'a abîmé aucun des disques, et le silence était pourtant perdu.

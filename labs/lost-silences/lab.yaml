@@ -226,17 +226,25 @@ steps:
       - run_until: {check: c10}
     checks:
       - id: c10
-        title: Both are killed
+        title: Both crash without a proper stop
         points: 2
-        node: {name: [alertmanager-1, alertmanager-2], state: killed}
+        all:
+          - node: {name: [alertmanager-1, alertmanager-2], state: killed}
+          - not:
+              any: &snapshotted # a proper stop writes a snapshot, which keeps the silence through the crash
+                - newest: {kind: node.stopped, match: {node_kind: alertmanager}, not_followed_by: node.wiped}
+                - all:
+                    - newest: {kind: node.stopped, at: alertmanager-1, not_followed_by: silence.created}
+                    - not: {newest: {kind: node.wiped, at: alertmanager-1}}
         eventually: {within: 15m}
-        pass: Their memory is lost. Their disks are undamaged.
+        pass: Both lost what they had in memory. A kill does not damage a disk.
         fail:
           - when:
               any:
+                - any: *snapshotted
                 - all: [{node: {name: alertmanager-1, state: stopped}}, {not: {node: {name: alertmanager-1, state: killed}}}]
                 - all: [{node: {name: alertmanager-2, state: stopped}}, {not: {node: {name: alertmanager-2, state: killed}}}]
-            say: You stopped an Alertmanager, so it saved its silences first. Try this step again, and kill both.
+            say: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
           - when: {any: [{node: {name: alertmanager-1, state: killed}}, {node: {name: alertmanager-2, state: killed}}]}
             say: One Alertmanager is still running. Kill it as well.
           - say: Both Alertmanagers are still running.
@@ -260,7 +268,7 @@ steps:
         pass: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
         fail:
           - when: {am.silence: {at: any, covers: *oldAlert, state: active}}
-            say: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
+            say: An Alertmanager has the silence, so this run does not show what a crash of both does. Press “Try this step again”.
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away, exactly: 1}}
             say: Now start the other Alertmanager, too.
           - say: Start both Alertmanagers.
@@ -316,7 +324,8 @@ steps:
 
   - id: why
     title: The two disks
-    text: Both disks were undamaged after the crash, and the silence was still lost.
+    text: >-
+      The crash damaged neither disk, and the silence was still lost.
     kind: explain
     solve:
       - answer: {id: why, value: not-saved}

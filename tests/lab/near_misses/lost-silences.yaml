@@ -66,3 +66,23 @@
   for: 3s
   not: [c1]
   says: does not match the alert about app-old
+
+- step: crash
+  name: alertmanager-1 writes a snapshot before both are killed
+  do: [{stop: alertmanager-1}, {wait: 2s}, {start: alertmanager-1}, {wait: 3s}, {kill: alertmanager-1}, {kill: alertmanager-2}]
+  for: 5s
+  not: [c10]
+  says: You stopped or restarted an Alertmanager
+
+- step: crash
+  name: alertmanager-2 writes a snapshot before both are killed
+  do: [{restart: alertmanager-2}, {wait: 3s}, {kill: alertmanager-1}, {kill: alertmanager-2}]
+  for: 5s
+  not: [c10]
+  says: You stopped or restarted an Alertmanager
+
+- step: crash
+  name: another node is restarted before both are killed
+  do: [{restart: prometheus-1}, {wait: 3s}, {kill: alertmanager-2}, {kill: alertmanager-1}]
+  for: 5s
+  ticks: [c10]
