@@ -11,16 +11,8 @@ texts:
     de: beide Alertmanager sehen einander und sind bereit
   - en: both Prometheus servers scrape both apps
     de: beide Prometheus-Server scrapen beide Apps
-  - en: alertmanager-2 received AppDown. Prometheus sends it again in {{slow}}.
-    de: alertmanager-2 hat AppDown erhalten. Prometheus sendet den Alarm in {{slow}} wieder.
-  - en: alertmanager-1 has its silences and its notification log again. It has no alerts until Prometheus sends them.
-    de: alertmanager-1 hat seine Silences und sein Benachrichtigungsprotokoll wieder. Alarme hat er erst, wenn Prometheus sie sendet.
-  - en: alertmanager-2 has its silences and its notification log again. It has no alerts until Prometheus sends them.
-    de: alertmanager-2 hat seine Silences und sein Benachrichtigungsprotokoll wieder. Alarme hat er erst, wenn Prometheus sie sendet.
   - en: Break the first app
     de: Die erste App fällt aus
-  - en: 'Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated every {{slow}}, **PageSlow** (warning) every {{quick}}. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*.'
-    de: 'Stoppe **app-1**. Zwei Regeln überwachen sie: **AppDown** (kritisch) wird alle {{slow}} ausgewertet, **PageSlow** (Warnung) alle {{quick}}. Solange AppDown feuert, halten die Alertmanager PageSlow für dieselbe App zurück. Das heißt *Inhibition*.'
   - en: The webhook is notified of AppDown
     de: Der Webhook wird über AppDown benachrichtigt
   - en: '{{from}} sent the notification {{elapsed}} after the stop.'
@@ -53,18 +45,12 @@ texts:
     de: Notiert. Probieren wir es aus.
   - en: See how often AppDown arrives
     de: Wie oft kommt AppDown?
-  - en: 'Prometheus sends its firing alerts again and again: PageSlow every {{quick}}, AppDown only every {{slow}}. Change nothing, and wait until AppDown arrives at **alertmanager-2**.'
-    de: 'Prometheus sendet seine feuernden Alarme immer wieder: PageSlow alle {{quick}}, AppDown nur alle {{slow}}. Ändere nichts und warte, bis AppDown bei **alertmanager-2** ankommt.'
   - en: AppDown arrives at alertmanager-2
     de: AppDown kommt bei alertmanager-2 an
-  - en: The next AppDown follows in {{slow}}. Until then, only PageSlow arrives.
-    de: Das nächste AppDown folgt in {{slow}}. Bis dahin kommt nur PageSlow.
   - en: AppDown did not arrive. Press “Try this step again”.
     de: AppDown ist nicht angekommen. Klick auf „Schritt wiederholen“.
   - en: Restart alertmanager-2
     de: alertmanager-2 neu starten
-  - en: 'Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.'
-    de: 'Warte: Das Lab hält an, sobald das nächste AppDown bei **alertmanager-2** angekommen ist. Starte **alertmanager-2** dann neu und drücke *Weiter*. Was bekommt der Webhook?'
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
@@ -91,8 +77,6 @@ texts:
     de: Der andere Alertmanager
   - en: Why did alertmanager-1 not prevent the notification?
     de: Warum hat alertmanager-1 die Benachrichtigung nicht verhindert?
-  - en: Each Alertmanager decides by the alerts that it has itself
-    de: Jeder Alertmanager entscheidet nach den Alarmen, die er selbst hat
   - en: Gossip was too slow after the restart
     de: Gossip war nach dem Neustart zu langsam
   - en: alertmanager-1 had forgotten AppDown
@@ -177,8 +161,6 @@ texts:
     de: alertmanager-2 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     de: alertmanager-1 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. The step passes if no notification arrives for {{quiet}}.
-    de: Ein neu gestarteter Alertmanager darf erst benachrichtigen, wenn er alle Alarme wieder erhalten hat. Öffne *Konfiguration* von **alertmanager-2** und klick auf *+ Flag*. Der Name ist `--dispatch.start-delay`, der Wert `{{delay}}`. Das genügt, denn Prometheus sendet AppDown hier alle {{slow}}. Drücke **Neu starten**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     de: AppDown kam während der Startverzögerung zurück, also hält alertmanager-2 PageSlow zurück.
   - en: A copy of your cluster survives failures
@@ -187,8 +169,6 @@ texts:
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
   - en: Both Alertmanagers now run with the flag.
     de: Beide Alertmanager laufen jetzt mit dem Flag.
-  - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
-    de: "Wähle die Startverzögerung länger als das Resend-Delay plus das längste Regelintervall. Beide sind standardmäßig 1 Minute, nimm also `135s`.\n\nStarte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.\n\nAlertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten."
   - en: This check begins again when the Alertmanager has restarted with the new flag.
     de: Diese Prüfung beginnt neu, sobald der Alertmanager mit dem neuen Flag gestartet ist.
   - en: alertmanager-2 is down and cannot notify. Restart alertmanager-1 only while alertmanager-2 is running and its start delay is over.
@@ -211,3 +191,79 @@ texts:
       3. Drücke *Neu starten*.
   - en: During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
     de: Während seiner Startverzögerung sendet ein Alertmanager keine Benachrichtigungen. Nimm an, du startest einen der zwei neu, und in dieser Zeit fällt eine dritte App aus.
+  - en: alertmanager-1 started with its silences and its notification log, but without any alerts.
+    de: alertmanager-1 ist mit seinen Silences und seinem Benachrichtigungsprotokoll gestartet, aber ohne Alarme.
+  - en: alertmanager-2 started with its silences and its notification log, but without any alerts.
+    de: alertmanager-2 ist mit seinen Silences und seinem Benachrichtigungsprotokoll gestartet, aber ohne Alarme.
+  - en: "Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated only every {{slow}}, **PageSlow** (warning) more often. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*."
+    de: "Stoppe **app-1**. Zwei Regeln überwachen sie: **AppDown** (kritisch) wird nur alle {{slow}} ausgewertet, **PageSlow** (Warnung) öfter. Solange AppDown feuert, halten die Alertmanager PageSlow für dieselbe App zurück. Das heißt *Inhibition*."
+  - en: "Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. In the chart, AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**."
+    de: "Prometheus sendet einen feuernden Alarm erneut, nachdem es die Regel ausgewertet hat: AppDown nur alle {{slow}}, PageSlow öfter. Im Diagramm ist AppDown die Sägezahnlinie. Ändere nichts und warte, bis AppDown bei **alertmanager-2** ankommt."
+  - en: Seconds since the last evaluation
+    de: Sekunden seit der letzten Auswertung
+  - en: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
+    de: AppDown kommt alle {{slow}}. Dazwischen kommt nur PageSlow.
+  - en: |-
+      Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.
+
+      1. Wait until the next AppDown arrives. The lab pauses there by itself.
+      2. Click **alertmanager-2**, then *Restart*.
+      3. Press *Continue*, and watch the webhook.
+    de: |-
+      Starte **alertmanager-2** im ungünstigsten Moment neu: gleich nachdem AppDown angekommen ist.
+
+      1. Warte, bis das nächste AppDown ankommt. Das Lab hält dort von selbst an.
+      2. Klick auf **alertmanager-2**, dann auf *Neu starten*.
+      3. Drücke *Weiter* und beobachte den Webhook.
+  - en: Alertmanagers do not share their alerts
+    de: Alertmanager teilen ihre Alarme nicht
+  - en: |-
+      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Click *+ Flag*.
+      3. Enter the name `--dispatch.start-delay` and the value `{{delay}}`.
+      4. Press *Restart*.
+
+      The step passes if no notification arrives for {{quiet}}.
+    de: |-
+      Nach einem Neustart muss **alertmanager-2** still bleiben, bis AppDown wieder angekommen ist. Das dauert bis zu {{slow}}, gib ihm also eine längere Startverzögerung.
+
+      1. Öffne *Konfiguration* von **alertmanager-2**.
+      2. Klick auf *+ Flag*.
+      3. Gib den Namen `--dispatch.start-delay` und den Wert `{{delay}}` ein.
+      4. Drücke *Neu starten*.
+
+      In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: Inhibition holds back the symptom while its cause is firing.
+    de: Inhibition hält das Symptom zurück, solange seine Ursache feuert.
+  - en: Prometheus resends an alert only when it evaluates the rule.
+    de: Prometheus sendet einen Alarm nur dann erneut, wenn es die Regel auswertet.
+  - en: A restart can let an inhibited alert through.
+    de: Ein Neustart kann einen unterdrückten Alarm durchlassen.
+  - en: Gossip shares silences and the notification log, but never alerts.
+    de: Gossip verteilt Silences und das Benachrichtigungsprotokoll, aber nie Alarme.
+  - en: Each app's AppDown inhibits the PageSlow of that same app.
+    de: Das AppDown jeder App unterdrückt das PageSlow derselben App.
+  - en: A start delay gives Prometheus time to resend every alert.
+    de: Eine Startverzögerung gibt Prometheus Zeit, jeden Alarm erneut zu senden.
+  - en: In a rolling restart, let each start delay end before the next restart.
+    de: Warte jede Startverzögerung ab, bevor du den nächsten Alertmanager neu startest.
+  - en: During a start delay, only the other Alertmanager can notify.
+    de: Während einer Startverzögerung kann nur der andere Alertmanager benachrichtigen.
+  - en: |-
+      A restarted Alertmanager has no alerts, so an inhibited one can get through.
+
+      Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.
+
+      Restart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.
+
+      Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes.
+    de: |-
+      Ein neu gestarteter Alertmanager hat keine Alarme, also kann ein unterdrückter Alarm durchkommen.
+
+      Wähle die Startverzögerung länger als das Resend-Delay plus das längste Regelintervall. Beide sind standardmäßig 1 Minute, nimm also `135s`.
+
+      Starte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.
+
+      Alertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten.

@@ -11,16 +11,8 @@ texts:
     fr: les deux Alertmanagers se voient et sont prêts
   - en: both Prometheus servers scrape both apps
     fr: les deux serveurs Prometheus collectent les métriques des deux apps
-  - en: alertmanager-2 received AppDown. Prometheus sends it again in {{slow}}.
-    fr: alertmanager-2 a reçu AppDown. Prometheus le renvoie dans {{slow}}.
-  - en: alertmanager-1 has its silences and its notification log again. It has no alerts until Prometheus sends them.
-    fr: alertmanager-1 a retrouvé ses silences et son journal des notifications. Il n'a aucune alerte tant que Prometheus n'en envoie pas.
-  - en: alertmanager-2 has its silences and its notification log again. It has no alerts until Prometheus sends them.
-    fr: alertmanager-2 a retrouvé ses silences et son journal des notifications. Il n'a aucune alerte tant que Prometheus n'en envoie pas.
   - en: Break the first app
     fr: La première app tombe en panne
-  - en: 'Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated every {{slow}}, **PageSlow** (warning) every {{quick}}. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*.'
-    fr: 'Arrêtez **app-1**. Deux règles la surveillent : **AppDown** (critique) est évaluée toutes les {{slow}}, **PageSlow** (avertissement) toutes les {{quick}}. Tant qu''AppDown est firing, les Alertmanagers retiennent PageSlow pour la même app. Cela s''appelle l''*inhibition*.'
   - en: The webhook is notified of AppDown
     fr: Le webhook est notifié d'AppDown
   - en: '{{from}} sent the notification {{elapsed}} after the stop.'
@@ -53,18 +45,12 @@ texts:
     fr: C'est noté. Essayons.
   - en: See how often AppDown arrives
     fr: À quel rythme arrive AppDown ?
-  - en: 'Prometheus sends its firing alerts again and again: PageSlow every {{quick}}, AppDown only every {{slow}}. Change nothing, and wait until AppDown arrives at **alertmanager-2**.'
-    fr: 'Prometheus renvoie sans cesse ses alertes firing : PageSlow toutes les {{quick}}, AppDown seulement toutes les {{slow}}. Ne changez rien et attendez qu''AppDown arrive chez **alertmanager-2**.'
   - en: AppDown arrives at alertmanager-2
     fr: AppDown arrive chez alertmanager-2
-  - en: The next AppDown follows in {{slow}}. Until then, only PageSlow arrives.
-    fr: Le prochain AppDown suit dans {{slow}}. D'ici là, seule PageSlow arrive.
   - en: AppDown did not arrive. Press “Try this step again”.
     fr: AppDown n'est pas arrivée. Cliquez sur « Recommencer cette étape ».
   - en: Restart alertmanager-2
     fr: Redémarrer alertmanager-2
-  - en: 'Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.'
-    fr: 'Attendez : le lab se met en pause quand la prochaine AppDown arrive chez **alertmanager-2**. Redémarrez alors **alertmanager-2** et appuyez sur *Continuer*. Que reçoit le webhook ?'
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
@@ -91,8 +77,6 @@ texts:
     fr: L'autre Alertmanager
   - en: Why did alertmanager-1 not prevent the notification?
     fr: Pourquoi alertmanager-1 n'a-t-il pas empêché la notification ?
-  - en: Each Alertmanager decides by the alerts that it has itself
-    fr: Chaque Alertmanager décide d'après les alertes qu'il a lui-même
   - en: Gossip was too slow after the restart
     fr: Le gossip était trop lent après le redémarrage
   - en: alertmanager-1 had forgotten AppDown
@@ -177,8 +161,6 @@ texts:
     fr: alertmanager-2 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
   - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
     fr: alertmanager-1 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
-  - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**. The step passes if no notification arrives for {{quiet}}.
-    fr: Un Alertmanager redémarré ne doit pas notifier avant d'avoir reçu de nouveau toutes les alertes. Ouvrez *Configuration* d'**alertmanager-2** et cliquez sur *+ Option*. Le nom est `--dispatch.start-delay`, la valeur `{{delay}}`. Cela suffit, car Prometheus envoie ici AppDown toutes les {{slow}}. Appuyez sur **Redémarrer**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: AppDown came back during the start delay, so alertmanager-2 holds back PageSlow.
     fr: AppDown est revenue pendant le délai de démarrage, donc alertmanager-2 retient PageSlow.
   - en: A copy of your cluster survives failures
@@ -187,8 +169,6 @@ texts:
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
   - en: Both Alertmanagers now run with the flag.
     fr: Les deux Alertmanagers tournent maintenant avec l'option.
-  - en: "Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.\n\nRestart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.\n\nAlertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes."
-    fr: "Le délai de démarrage doit dépasser le délai de renvoi plus le plus long intervalle de règle. Chacun vaut 1 minute par défaut, prenez donc `135s`.\n\nRedémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.\n\nAlertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes."
   - en: This check begins again when the Alertmanager has restarted with the new flag.
     fr: Cette vérification reprend quand l'Alertmanager a redémarré avec la nouvelle option.
   - en: alertmanager-2 is down and cannot notify. Restart alertmanager-1 only while alertmanager-2 is running and its start delay is over.
@@ -211,3 +191,79 @@ texts:
       3. Appuyez sur *Redémarrer*.
   - en: During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
     fr: Pendant son délai de démarrage, un Alertmanager n'envoie aucune notification. Supposez que vous redémarriez l'un des deux, et qu'une troisième app tombe en panne pendant ce délai.
+  - en: alertmanager-1 started with its silences and its notification log, but without any alerts.
+    fr: alertmanager-1 a démarré avec ses silences et son journal des notifications, mais sans aucune alerte.
+  - en: alertmanager-2 started with its silences and its notification log, but without any alerts.
+    fr: alertmanager-2 a démarré avec ses silences et son journal des notifications, mais sans aucune alerte.
+  - en: "Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated only every {{slow}}, **PageSlow** (warning) more often. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*."
+    fr: "Arrêtez **app-1**. Deux règles la surveillent : **AppDown** (critique) n'est évaluée que toutes les {{slow}}, **PageSlow** (avertissement) plus souvent. Tant qu'AppDown est firing, les Alertmanagers retiennent PageSlow pour la même app. Cela s'appelle l'*inhibition*."
+  - en: "Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. In the chart, AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**."
+    fr: "Prometheus renvoie une alerte firing après avoir évalué sa règle : AppDown seulement toutes les {{slow}}, PageSlow plus souvent. Sur le graphique, AppDown est la ligne en dents de scie. Ne changez rien et attendez qu'AppDown arrive chez **alertmanager-2**."
+  - en: Seconds since the last evaluation
+    fr: Secondes depuis la dernière évaluation
+  - en: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
+    fr: AppDown arrive toutes les {{slow}}. Entre-temps, seule PageSlow arrive.
+  - en: |-
+      Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.
+
+      1. Wait until the next AppDown arrives. The lab pauses there by itself.
+      2. Click **alertmanager-2**, then *Restart*.
+      3. Press *Continue*, and watch the webhook.
+    fr: |-
+      Redémarrez **alertmanager-2** au pire moment : juste après l'arrivée d'AppDown.
+
+      1. Attendez que la prochaine AppDown arrive. Le lab se met alors en pause tout seul.
+      2. Cliquez sur **alertmanager-2**, puis sur *Redémarrer*.
+      3. Appuyez sur *Continuer* et observez le webhook.
+  - en: Alertmanagers do not share their alerts
+    fr: Les Alertmanagers ne partagent pas leurs alertes
+  - en: |-
+      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Click *+ Flag*.
+      3. Enter the name `--dispatch.start-delay` and the value `{{delay}}`.
+      4. Press *Restart*.
+
+      The step passes if no notification arrives for {{quiet}}.
+    fr: |-
+      Après un redémarrage, **alertmanager-2** doit se taire jusqu'au retour d'AppDown. Cela prend jusqu'à {{slow}}, donnez-lui donc un délai de démarrage plus long.
+
+      1. Ouvrez *Configuration* d'**alertmanager-2**.
+      2. Cliquez sur *+ Option*.
+      3. Saisissez le nom `--dispatch.start-delay` et la valeur `{{delay}}`.
+      4. Appuyez sur *Redémarrer*.
+
+      Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: Inhibition holds back the symptom while its cause is firing.
+    fr: L'inhibition retient le symptôme tant que sa cause est firing.
+  - en: Prometheus resends an alert only when it evaluates the rule.
+    fr: Prometheus ne renvoie une alerte que lorsqu'il évalue sa règle.
+  - en: A restart can let an inhibited alert through.
+    fr: Un redémarrage peut laisser passer une alerte inhibée.
+  - en: Gossip shares silences and the notification log, but never alerts.
+    fr: Le gossip partage les silences et le journal des notifications, jamais les alertes.
+  - en: Each app's AppDown inhibits the PageSlow of that same app.
+    fr: L'AppDown de chaque app inhibe la PageSlow de cette même app.
+  - en: A start delay gives Prometheus time to resend every alert.
+    fr: Un délai de démarrage laisse à Prometheus le temps de renvoyer chaque alerte.
+  - en: In a rolling restart, let each start delay end before the next restart.
+    fr: Laissez finir chaque délai de démarrage avant le redémarrage suivant.
+  - en: During a start delay, only the other Alertmanager can notify.
+    fr: Pendant un délai de démarrage, seul l'autre Alertmanager peut notifier.
+  - en: |-
+      A restarted Alertmanager has no alerts, so an inhibited one can get through.
+
+      Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.
+
+      Restart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.
+
+      Alertmanager before 0.30 does not have `--dispatch.start-delay`. Restart it right *before* Prometheus sends the slow alert again. With the defaults, that happens every 2 minutes.
+    fr: |-
+      Un Alertmanager redémarré n'a pas d'alertes, une alerte inhibée peut donc passer.
+
+      Le délai de démarrage doit dépasser le délai de renvoi plus le plus long intervalle de règle. Chacun vaut 1 minute par défaut, prenez donc `135s`.
+
+      Redémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.
+
+      Alertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes.

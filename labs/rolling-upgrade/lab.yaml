@@ -13,10 +13,10 @@ picture: [phone]
 
 timings:
   workshop:
-    values: {slow: 60 s, quick: 15 s, settling: 10 s, delay: 75s, quiet: 150 s}
+    values: {slow: 60 s, settling: 10 s, delay: 75s, quiet: 150 s}
     args: {prometheus: {rules.alert.resend-delay: 15s}}
   classroom:
-    values: {slow: 10 s, quick: 2 s, settling: 2.5 s, delay: 12s, quiet: 20 s}
+    values: {slow: 10 s, settling: 2.5 s, delay: 12s, quiet: 20 s}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s, global.evaluation_interval: 1s}
       /etc/prometheus/rules.yml: {"groups.0.interval": 10s, "groups.1.rules.0.for": 13s}
@@ -68,24 +68,21 @@ ready:
     eventually: {within: 40s}
 
 narration:
-  - on: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown}}
-    once: false
-    say: "alertmanager-2 received AppDown. Prometheus sends it again in {{slow}}."
   - on: {kind: node.started, at: alertmanager-1}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-1}}, {event: {kind: node.wiped, at: alertmanager-1}}]}}
     once: false
-    say: alertmanager-1 has its silences and its notification log again. It has no alerts until Prometheus sends them.
+    say: alertmanager-1 started with its silences and its notification log, but without any alerts.
   - on: {kind: node.started, at: alertmanager-2}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-2}}, {event: {kind: node.wiped, at: alertmanager-2}}]}}
     once: false
-    say: alertmanager-2 has its silences and its notification log again. It has no alerts until Prometheus sends them.
+    say: alertmanager-2 started with its silences and its notification log, but without any alerts.
 
 steps:
   - id: cause
     title: Break the first app
     text: >-
-      Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated every {{slow}}, **PageSlow** (warning) every {{quick}}.
-      While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*.
+      Stop **app-1**. Two rules watch it: **AppDown** (critical) is evaluated only every {{slow}}, **PageSlow** (warning) more often. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*.
+    takeaway: Inhibition holds back the symptom while its cause is firing.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -140,9 +137,12 @@ steps:
   - id: arrow
     title: See how often AppDown arrives
     text: >-
-      Prometheus sends its firing alerts again and again: PageSlow every {{quick}}, AppDown only every {{slow}}.
-      Change nothing, and wait until AppDown arrives at **alertmanager-2**.
+      Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. In the chart, AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**.
+    takeaway: Prometheus resends an alert only when it evaluates the rule.
     kind: observe
+    evidence: charts   # the story shows an alert only when it is new
+    charts:
+      - {title: Seconds since the last evaluation, at: prometheus-1, expr: 'max by (alertname) (time() - timestamp(ALERTS))'}
     solve:
       - run_until: {check: c3}
     checks:
@@ -151,16 +151,21 @@ steps:
         points: 5
         event: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown, instance: "app-1:8080"}}
         eventually: {within: {workshop: 75s, classroom: 15s}}
-        pass: "The next AppDown follows in {{slow}}. Until then, only PageSlow arrives."
+        pass: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
         fail:
           - say: AppDown did not arrive. Press “Try this step again”.
 
   - id: restart
     title: Restart alertmanager-2
-    text: >-
-      Wait: the lab pauses when the next AppDown arrives at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*.
-      Watch what the webhook receives.
+    text: |-
+      Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.
+
+      1. Wait until the next AppDown arrives. The lab pauses there by itself.
+      2. Click **alertmanager-2**, then *Restart*.
+      3. Press *Continue*, and watch the webhook.
+    takeaway: A restart can let an inhibited alert through.
     kind: do
+    evidence: {alert: PageSlow}
     production: systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-2}
     solve:
@@ -196,6 +201,7 @@ steps:
     title: The other Alertmanager
     text: >-
       **alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.
+    takeaway: Gossip shares silences and the notification log, but never alerts.
     kind: explain
     solve:
       - answer: {id: peer, value: own-alerts}
@@ -207,7 +213,7 @@ steps:
           id: peer
           ask: Why did alertmanager-1 not prevent the notification?
           choices:
-            own-alerts: Each Alertmanager decides by the alerts that it has itself
+            own-alerts: Alertmanagers do not share their alerts
             slow-gossip: Gossip was too slow after the restart
             forgotten: alertmanager-1 had forgotten AppDown
           is: own-alerts
@@ -216,6 +222,7 @@ steps:
             forgotten: alertmanager-1 still has AppDown. You see it on the page “Alerts”.
           was:
             each member decides by the alerts that it has itself: own-alerts
+            Each Alertmanager decides by the alerts that it has itself: own-alerts
             gossip was too slow after the restart: slow-gossip
             the healthy member had forgotten AppDown: forgotten
         pass: Yes. alertmanager-1 sent nothing, so the notification log had no entry for PageSlow. alertmanager-2 found no entry and notified.
@@ -225,6 +232,7 @@ steps:
     text: >-
       PageSlow for app-1 is in the notification log now, so it is not sent again soon. Use the other app for the next try: stop **app-2**,
       and wait until both Alertmanagers hold back its PageSlow.
+    takeaway: Each app's AppDown inhibits the PageSlow of that same app.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-2}
@@ -244,10 +252,16 @@ steps:
 
   - id: upgrade-1
     title: Restart alertmanager-2 safely
-    text: >-
-      A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*.
-      The name is `--dispatch.start-delay`, the value `{{delay}}`. That is enough, because Prometheus sends AppDown every {{slow}} here. Press **Restart**.
+    text: |-
+      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Click *+ Flag*.
+      3. Enter the name `--dispatch.start-delay` and the value `{{delay}}`.
+      4. Press *Restart*.
+
       The step passes if no notification arrives for {{quiet}}.
+    takeaway: A start delay gives Prometheus time to resend every alert.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-2}
@@ -310,6 +324,7 @@ steps:
       1. Open *Configuration* of **alertmanager-1**.
       2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
       3. Press *Restart*.
+    takeaway: In a rolling restart, let each start delay end before the next restart.
     kind: repair
     production: >-
       curl -fsS http://alertmanager-2:9093/metrics | grep -x 'alertmanager_cluster_members 2' && amtool --alertmanager.url=http://alertmanager-2:9093 cluster show | grep ready && systemctl restart prometheus-alertmanager
@@ -376,6 +391,7 @@ steps:
     title: What does the flag cost?
     text: >-
       During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
+    takeaway: During a start delay, only the other Alertmanager can notify.
     kind: explain
     solve:
       - answer: {id: cost, value: peer}
@@ -402,6 +418,8 @@ steps:
 
 finish:
   text: |-
+    A restarted Alertmanager has no alerts, so an inhibited one can get through.
+
     Make the start delay longer than the resend delay plus the longest rule interval. Both are 1 minute by default, so use `135s`.
 
     Restart one Alertmanager. Wait until both see 2 members and the delay is over, then restart the next one. Different versions may run side by side meanwhile.
