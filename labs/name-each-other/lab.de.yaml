@@ -121,8 +121,6 @@ texts:
     de: 'Egal, welcher zuerst startet: Der andere fragt ihn.'
   - en: One Alertmanager has its own address as a peer. It needs the address of the other one.
     de: Ein Alertmanager hat seine eigene Adresse als Peer. Er braucht die Adresse des anderen.
-  - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
-    de: Port 9093 ist für die Webseite und für Alarme. Untereinander sprechen Alertmanager auf Port 9094.
   - en: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
     de: Die Flags sind richtig, aber noch nicht in Gebrauch. Wenn die Alertmanager laufen, schieß beide ab. Dann starte beide.
   - en: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
@@ -175,18 +173,53 @@ texts:
     de: Prometheus sendet jedem Alertmanager Alarme. Von den anderen erzählt es ihm nichts.
   - en: Yes. A running Alertmanager keeps trying to reach lost peers. After a power failure, none is running.
     de: Ja. Ein laufender Alertmanager versucht weiter, verlorene Peers zu erreichen. Nach einem Stromausfall läuft keiner.
-  - en: Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start. In Kubernetes, one DNS name that resolves to all of them does the same. To test your configuration, stop all Alertmanagers at once. A restart one after the other hides the mistake.
-    de: |-
-      Gib jedem Alertmanager die Adressen aller anderen. Dann finden sie zusammen, egal in welcher Reihenfolge sie starten.
-
-      In Kubernetes leistet das ein DNS-Name, der zu allen führt. Teste deine Konfiguration, indem du alle Alertmanager gleichzeitig stoppst. Ein Neustart nacheinander verdeckt den Fehler.
   - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
     de: Du hast einen Alertmanager mit seinen alten Flags gestartet. Trage die Adressen ein, schieß dann beide ab und starte sie wieder.
-  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**, so keep its address. Do the same for **alertmanager-3**. Then start both.
-    de: Öffne *Konfiguration* von **alertmanager-2**. Gib ihm unter *Flags* ein `--cluster.peer` für jeden der anderen zwei, mit Port 9094. Eine neue Maschine ersetzt vielleicht **alertmanager-1**, also behalte seine Adresse. Mach dasselbe bei **alertmanager-3**. Dann starte beide.
   - en: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
     de: Behalte die Adresse alertmanager-1:9094 auf beiden, und ergänze die neue in einer eigenen Zeile.
   - en: A copy of your cluster survives failures
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever Alertmanager was killed.
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: |-
+      Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Under *Flags*, add the missing peer.
+      3. Do the same for **alertmanager-3**.
+      4. Start both.
+    de: |-
+      Jeder Alertmanager braucht ein `--cluster.peer` für jeden der anderen zwei, mit Port 9094. Behalte die Adresse von **alertmanager-1**, denn vielleicht ersetzt ihn eine neue Maschine.
+
+      1. Öffne *Konfiguration* von **alertmanager-2**.
+      2. Ergänze unter *Flags* den fehlenden Peer.
+      3. Mach dasselbe bei **alertmanager-3**.
+      4. Starte beide.
+  - en: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.
+    de: Unter dem Hostnamen eines Alertmanagers dient Port 9093 der Weboberfläche und der API. Gossip läuft über Port 9094.
+  - en: Once a cluster has formed, it keeps working without its first member.
+    de: Ein Cluster, das sich gebildet hat, läuft auch ohne sein erstes Mitglied weiter.
+  - en: After a single restart, the two are one cluster again.
+    de: Nach einem einzelnen Neustart sind die zwei wieder ein Cluster.
+  - en: Unlike a rolling restart, a power failure leaves no Alertmanager running.
+    de: Anders als bei Neustarts nacheinander läuft bei einem Stromausfall kein Alertmanager weiter.
+  - en: With no configured peer running, each Alertmanager forms its own cluster.
+    de: Läuft kein konfigurierter Peer, bildet jeder Alertmanager sein eigenes Cluster.
+  - en: Alertmanagers that have not found each other send duplicate notifications.
+    de: Alertmanager, die einander nicht gefunden haben, benachrichtigen doppelt.
+  - en: To test a peer list, begin with all Alertmanagers down.
+    de: Für den Test einer Peer-Liste müssen zuerst alle Alertmanager aus sein.
+  - en: With all peers listed, the Alertmanagers find each other in any start order.
+    de: Sind alle Peers eingetragen, finden sich die Alertmanager in jeder Startreihenfolge.
+  - en: As one cluster, the two deduplicate their notifications again.
+    de: Als ein Cluster deduplizieren die zwei ihre Benachrichtigungen wieder.
+  - en: A rolling restart hides a bad peer list, because running peers reconnect.
+    de: Neustarts nacheinander verbergen eine falsche Peer-Liste, weil laufende Peers sich neu verbinden.
+  - en: |-
+      Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start. In Kubernetes, one DNS name that resolves to all of them does the same.
+
+      A rolling restart hides a bad peer list, so test yours in staging. Stop all Alertmanagers, start all but the first, and check that they form one cluster. Never do this in production: while all are down, nobody is notified.
+    de: |-
+      Gib jedem Alertmanager die Adressen aller anderen. Dann finden sie zusammen, egal in welcher Reihenfolge sie starten. In Kubernetes leistet das ein DNS-Name, der zu allen führt.
+
+      Neustarts nacheinander verbergen eine falsche Peer-Liste, teste deine also im Staging. Stoppe alle Alertmanager, starte alle außer dem ersten und prüfe, ob sie ein Cluster bilden. Tu das nie in Produktion: Solange alle aus sind, wird niemand benachrichtigt.

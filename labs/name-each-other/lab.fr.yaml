@@ -121,8 +121,6 @@ texts:
     fr: Quel que soit le premier à démarrer, l'autre lui demande.
   - en: One Alertmanager has its own address as a peer. It needs the address of the other one.
     fr: Un Alertmanager a sa propre adresse comme pair. Il lui faut l'adresse de l'autre.
-  - en: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
-    fr: Le port 9093 sert à la page web et aux alertes. Entre eux, les Alertmanagers utilisent le port 9094.
   - en: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
     fr: Les options sont bonnes, mais pas encore utilisées. Si les Alertmanagers tournent, tuez les deux. Puis démarrez les deux.
   - en: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
@@ -175,18 +173,53 @@ texts:
     fr: Prometheus envoie des alertes à chaque Alertmanager. Il ne leur parle pas des autres.
   - en: Yes. A running Alertmanager keeps trying to reach lost peers. After a power failure, none is running.
     fr: Oui. Un Alertmanager qui tourne essaie toujours de joindre ses pairs perdus. Après une panne de courant, aucun ne tourne.
-  - en: Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start. In Kubernetes, one DNS name that resolves to all of them does the same. To test your configuration, stop all Alertmanagers at once. A restart one after the other hides the mistake.
-    fr: |-
-      Donnez à chaque Alertmanager les adresses de tous les autres. Ils se trouvent alors dans n'importe quel ordre de démarrage.
-
-      Dans Kubernetes, un nom DNS qui mène à tous fait la même chose. Pour tester votre configuration, arrêtez tous les Alertmanagers en même temps. Des redémarrages l'un après l'autre cachent l'erreur.
   - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
     fr: Vous avez démarré un Alertmanager avec ses anciennes options. Ajoutez les adresses, puis tuez les deux et redémarrez-les.
-  - en: Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**, so keep its address. Do the same for **alertmanager-3**. Then start both.
-    fr: Ouvrez *Configuration* d'**alertmanager-2**. Sous *Options*, donnez-lui un `--cluster.peer` pour chacun des deux autres, avec le port 9094. Une nouvelle machine remplacera peut-être **alertmanager-1**, gardez donc son adresse. Faites de même pour **alertmanager-3**. Puis démarrez les deux.
   - en: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
     fr: Gardez l'adresse alertmanager-1:9094 sur les deux, et ajoutez la nouvelle sur une ligne à part.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever Alertmanager was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: |-
+      Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Under *Flags*, add the missing peer.
+      3. Do the same for **alertmanager-3**.
+      4. Start both.
+    fr: |-
+      Chaque Alertmanager a besoin d'un `--cluster.peer` pour chacun des deux autres, avec le port 9094. Gardez l'adresse d'**alertmanager-1**, car une nouvelle machine le remplacera peut-être.
+
+      1. Ouvrez *Configuration* d'**alertmanager-2**.
+      2. Sous *Options*, ajoutez le pair manquant.
+      3. Faites de même pour **alertmanager-3**.
+      4. Démarrez les deux.
+  - en: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.
+    fr: Sous le nom d'hôte d'un Alertmanager, le port 9093 sert à l'interface web et à l'API. Le gossip passe par le port 9094.
+  - en: Once a cluster has formed, it keeps working without its first member.
+    fr: Une fois formé, un cluster continue de fonctionner sans son premier membre.
+  - en: After a single restart, the two are one cluster again.
+    fr: Après un seul redémarrage, les deux forment de nouveau un cluster.
+  - en: Unlike a rolling restart, a power failure leaves no Alertmanager running.
+    fr: Contrairement aux redémarrages successifs, une panne de courant éteint tous les Alertmanagers.
+  - en: With no configured peer running, each Alertmanager forms its own cluster.
+    fr: Sans pair configuré en marche, chaque Alertmanager forme son propre cluster.
+  - en: Alertmanagers that have not found each other send duplicate notifications.
+    fr: Des Alertmanagers qui ne se sont pas trouvés envoient des notifications en double.
+  - en: To test a peer list, begin with all Alertmanagers down.
+    fr: Pour tester une liste de pairs, commencez avec tous les Alertmanagers éteints.
+  - en: With all peers listed, the Alertmanagers find each other in any start order.
+    fr: Si tous les pairs sont listés, les Alertmanagers se trouvent quel que soit l'ordre de démarrage.
+  - en: As one cluster, the two deduplicate their notifications again.
+    fr: Réunis en un cluster, les deux dédupliquent de nouveau leurs notifications.
+  - en: A rolling restart hides a bad peer list, because running peers reconnect.
+    fr: Des redémarrages successifs cachent une mauvaise liste de pairs, car les pairs en marche se reconnectent.
+  - en: |-
+      Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start. In Kubernetes, one DNS name that resolves to all of them does the same.
+
+      A rolling restart hides a bad peer list, so test yours in staging. Stop all Alertmanagers, start all but the first, and check that they form one cluster. Never do this in production: while all are down, nobody is notified.
+    fr: |-
+      Donnez à chaque Alertmanager les adresses de tous les autres. Ils se trouvent alors dans n'importe quel ordre de démarrage. Dans Kubernetes, un nom DNS qui mène à tous fait la même chose.
+
+      Des redémarrages successifs cachent une mauvaise liste de pairs, testez donc la vôtre en préproduction. Arrêtez tous les Alertmanagers, démarrez-les tous sauf le premier et vérifiez qu'ils forment un cluster. Ne le faites jamais en production : tant que tous sont éteints, personne n'est notifié.

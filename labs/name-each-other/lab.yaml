@@ -81,6 +81,7 @@ steps:
     text: >-
       When **alertmanager-2** and **alertmanager-3** start, they know one address to ask: **alertmanager-1**. Its machine is removed today.
       Stop **alertmanager-1**, and leave it stopped until the end of the exercise.
+    takeaway: Once a cluster has formed, it keeps working without its first member.
     kind: do
     production: systemctl disable --now prometheus-alertmanager
     anchor: {kind: node.stopped, at: alertmanager-1}
@@ -103,6 +104,7 @@ steps:
     title: Restart one Alertmanager
     text: >-
       Is it a problem that nobody answers at the only known address? Test it: restart **alertmanager-3**.
+    takeaway: After a single restart, the two are one cluster again.
     kind: do
     production: systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-3}
@@ -151,6 +153,7 @@ steps:
   - id: dark
     title: Switch off the power
     text: Kill **alertmanager-2** and **alertmanager-3**. Both must be down before you start one of them again.
+    takeaway: Unlike a rolling restart, a power failure leaves no Alertmanager running.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopped, node_kind: alertmanager}
@@ -173,6 +176,7 @@ steps:
   - id: light
     title: Switch the power on again
     text: Start **alertmanager-2** and **alertmanager-3**. Leave **alertmanager-1** stopped, because its machine is gone.
+    takeaway: With no configured peer running, each Alertmanager forms its own cluster.
     kind: do
     anchor: {kind: node.started, at: alertmanager-3}
     solve:
@@ -207,6 +211,7 @@ steps:
   - id: twice
     title: Break an app
     text: Both Alertmanagers look healthy. Stop **app-1**, and count the notifications that the webhook receives.
+    takeaway: Alertmanagers that have not found each other send duplicate notifications.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -235,6 +240,7 @@ steps:
     text: >-
       Kill **alertmanager-2** and **alertmanager-3** again. You repair their flags in the next step.
       Both must be down first, because restarting one after the other hides the mistake.
+    takeaway: To test a peer list, begin with all Alertmanagers down.
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -257,9 +263,14 @@ steps:
 
   - id: repair
     title: Give each one all addresses
-    text: >-
-      Open *Configuration* of **alertmanager-2**. Under *Flags*, give it one `--cluster.peer` for each of the other two, with port 9094. A new machine may replace **alertmanager-1**,
-      so keep its address. Do the same for **alertmanager-3**. Then start both.
+    text: |-
+      Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Under *Flags*, add the missing peer.
+      3. Do the same for **alertmanager-3**.
+      4. Start both.
+    takeaway: With all peers listed, the Alertmanagers find each other in any start order.
     kind: repair
     production: >-
       prometheus-alertmanager --cluster.peer=alertmanager-1:9094 --cluster.peer=alertmanager-3:9094
@@ -288,7 +299,7 @@ steps:
                 - all: [{config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-3:"}}, {not: {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:"}}}]
             say: One Alertmanager has its own address as a peer. It needs the address of the other one.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: ":9093"}}]}
-            say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
+            say: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.
           - when: {not: {config: *kept}}
             say: Keep the address alertmanager-1:9094 on both, and add the new one in a row of its own.
           - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
@@ -319,6 +330,7 @@ steps:
   - id: once
     title: Break the other app
     text: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
+    takeaway: As one cluster, the two deduplicate their notifications again.
     kind: do
     anchor: {kind: node.stopped, at: app-2}
     solve:
@@ -351,6 +363,7 @@ steps:
     title: Back to the first test
     text: >-
       At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
+    takeaway: A rolling restart hides a bad peer list, because running peers reconnect.
     kind: explain
     solve:
       - answer: {id: why, value: peer-called}
@@ -376,9 +389,9 @@ steps:
         pass: Yes. A running Alertmanager keeps trying to reach lost peers. After a power failure, none is running.
 
 finish:
-  text: >-
-    Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start.
+  text: |-
+    Give each Alertmanager the addresses of all the others. Then they find each other in whatever order they start. In Kubernetes, one DNS name that resolves to all of them does the same.
 
+    A rolling restart hides a bad peer list, so test yours in staging. Stop all Alertmanagers, start all but the first, and check that they form one cluster. Never do this in production: while all are down, nobody is notified.
 
-    In Kubernetes, one DNS name that resolves to all of them does the same. To test your configuration, stop all Alertmanagers at once. A restart one after the other hides the mistake.
 grading: {pass: 70}
