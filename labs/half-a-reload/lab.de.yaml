@@ -21,24 +21,6 @@ texts:
     de: alertmanager-1 hat die neue Datei abgelehnt und behält seine bisherige Konfiguration.
   - en: Change only one of the two
     de: Nur einen der zwei ändern
-  - en: |-
-      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
-
-      ```yaml
-      route:
-        group_by: [alertname, job]
-      ```
-
-      Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
-    de: |-
-      Alarme sollen auch nach dem Job gruppiert werden. Öffne *Konfiguration* von **alertmanager-2** und ändere die zweite Zeile:
-
-      ```yaml
-      route:
-        group_by: [alertname, job]
-      ```
-
-      Drücke **Neu laden**. Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.
   - en: The two configurations differ
     de: Die zwei Konfigurationen sind verschieden
   - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
@@ -73,8 +55,6 @@ texts:
     de: Notiert. Probieren wir es aus.
   - en: Break the app
     de: Die App fällt aus
-  - en: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
-    de: Stoppe **app** und beobachte den Webhook. Öffne dann *Entscheidungen* beider Alertmanager und vergleiche die Namen ihrer Gruppen.
   - en: What the webhook receives
     de: Was der Webhook bekommt
   - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
@@ -89,20 +69,10 @@ texts:
     de: Beide Alertmanager haben schon die neue Datei. Drücke „Schritt wiederholen“, und lass alertmanager-1, wie er ist.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     de: "Benachrichtigungen über die App: {{count}} statt 2. Klick auf „Schritt wiederholen“."
-  - en: The names of the groups
-    de: Die Namen der Gruppen
-  - en: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
-    de: Das Benachrichtigungsprotokoll hat einen Eintrag für jeden Gruppennamen. alertmanager-2 suchte nach einer Gruppe mit job="app" und fand keinen solchen Eintrag.
-  - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
-    de: Beide Alertmanager haben denselben Gruppennamen, weil alertmanager-2 nicht nach job gruppiert.
   - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
     de: Die beiden Alertmanager haben nicht beide benachrichtigt, jeder für eine eigene Gruppe. Klick auf „Schritt wiederholen“.
-  - en: Click one Alertmanager, then the other. The name of a group is the list of labels in braces.
-    de: Klicke erst den einen Alertmanager an, dann den anderen. Der Name einer Gruppe ist die Liste der Labels in Klammern.
   - en: Finish the change
     de: Die Änderung abschließen
-  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. The step passes if no notification arrives for {{quiet}}.
-    de: Gib beiden Alertmanagern dieselbe Datei. Öffne *Konfiguration* von **alertmanager-1**, ändere sie ebenso und drücke **Neu laden**. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: Both use the same configuration
     de: Beide benutzen dieselbe Konfiguration
   - en: prometheus-1 sees one value of alertmanager_config_hash. That is your proof.
@@ -119,12 +89,8 @@ texts:
     de: Die Konfigurationen sind noch verschieden. Ändere alertmanager-1 und lade neu.
   - en: No notification arrives
     de: Es kommt keine Benachrichtigung
-  - en: alertmanager-1 has a group with the new name now. In the notification log it found the entry of alertmanager-2.
-    de: alertmanager-1 hat jetzt eine Gruppe mit dem neuen Namen. Im Benachrichtigungsprotokoll fand er den Eintrag von alertmanager-2.
   - en: Make a mistake in the file
     de: Ein Fehler in der Datei
-  - en: 'In the file of **alertmanager-1**, change the line `receiver: webhook` to `receiver: pager`. There is no receiver with this name. Press **Reload**.'
-    de: 'Ändere in der Datei von **alertmanager-1** die Zeile `receiver: webhook` in `receiver: pager`. Einen Empfänger mit diesem Namen gibt es nicht. Drücke **Neu laden**.'
   - en: The reload is refused
     de: Das Neuladen wird abgelehnt
   - en: The metric alertmanager_config_last_reload_successful is 0. Alert on it in production.
@@ -139,12 +105,6 @@ texts:
     de: Die App läuft wieder, also gibt es keinen Alarm. Stoppe app, warte auf den Alarm und drücke wieder „Neu laden“.
   - en: alertmanager-1 has no alert. Press “Try this step again”.
     de: alertmanager-1 hat keinen Alarm. Klick auf „Schritt wiederholen“.
-  - en: What happens at the next restart?
-    de: Was passiert beim nächsten Neustart?
-  - en: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
-    de: "**alertmanager-1** läuft gut, aber auf seiner Platte liegt die kaputte Datei. Heute Nacht startet seine Maschine für ein Update neu."
-  - en: After the restart
-    de: Nach dem Neustart
   - en: What will alertmanager-1 do after the restart?
     de: Was tut alertmanager-1 nach dem Neustart?
   - en: It will not start
@@ -159,22 +119,12 @@ texts:
     de: Per Gossip teilen Alertmanager Silences und gesendete Benachrichtigungen, aber nicht ihre Konfiguration.
   - en: Yes. A refused reload becomes an outage at the next restart.
     de: Ja. Aus einem abgelehnten Neuladen wird beim nächsten Neustart ein Ausfall.
-  - en: A harmless difference
-    de: Ein harmloser Unterschied
-  - en: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
-    de: Angenommen, nur ein Alertmanager bekommt eine Änderung. Nach welcher Änderung benutzen beide noch dieselben Einträge im Benachrichtigungsprotokoll?
   - en: A longer group_wait
     de: Ein längeres group_wait
   - en: A new name for the receiver
     de: Ein neuer Name für den Empfänger
   - en: One more label in group_by
     de: Ein weiteres Label in group_by
-  - en: The notification log has entries by group and receiver. For the new receiver name, there is no entry.
-    de: Das Benachrichtigungsprotokoll hat Einträge nach Gruppe und Empfänger. Für den neuen Namen gibt es keinen.
-  - en: You have just seen this one. The group gets a new name, and the log has no entry for it.
-    de: Das hast du gerade gesehen. Die Gruppe bekommt einen neuen Namen, und dafür gibt es keinen Eintrag im Protokoll.
-  - en: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
-    de: "Ja. Die Einträge im Protokoll hängen nicht von group_wait ab. Ein Duplikat ist trotzdem möglich: Wartet Position 0 jetzt einen Peer-Timeout länger, senden beide im selben Moment."
   - en: Two Alertmanagers with different routes or receivers look healthy, but can send a notification twice. Check a new file with `amtool check-config`, copy it to all Alertmanagers, and reload all of them. Then compare `alertmanager_config_hash`.
     de: |-
       Zwei Alertmanager mit verschiedenen Routen oder Empfängern sehen gesund aus, können aber doppelt benachrichtigen.
@@ -194,3 +144,111 @@ texts:
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
   - en: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
     de: alertmanager-1 hat die Datei angenommen, sie hat also noch keinen Fehler. Ändere nur den Empfänger unter route.
+  - en: |-
+      Alerts should be grouped by job as well.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Change the second line as shown below.
+      3. Press *Reload*.
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+    de: |-
+      Die Alarme sollen auch nach job gruppiert werden.
+
+      1. Öffne *Konfiguration* von **alertmanager-2**.
+      2. Ändere die zweite Zeile wie unten gezeigt.
+      3. Drücke *Neu laden*.
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.
+  - en: |-
+      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
+
+      1. Stop **app**, and watch the webhook.
+      2. Open *Decisions* of **alertmanager-1**, then of **alertmanager-2**.
+      3. Compare the labels of their groups.
+    de: |-
+      Alertmanager erkennt eine Gruppe an ihrem Gruppenschlüssel: der Route und den Werten der Labels aus `group_by`.
+
+      1. Stoppe **app** und beobachte den Webhook.
+      2. Öffne *Entscheidungen* von **alertmanager-1**, dann von **alertmanager-2**.
+      3. Vergleiche die Labels ihrer Gruppen.
+  - en: The group keys
+    de: Die Gruppenschlüssel
+  - en: The notification log has one entry for each group key. Only the key of alertmanager-2 contains job="app", so neither could use the entry of the other.
+    de: Das Benachrichtigungsprotokoll hat einen Eintrag je Gruppenschlüssel. Nur der Schlüssel von alertmanager-2 enthält job="app", also konnte keiner den Eintrag des anderen nutzen.
+  - en: Both Alertmanagers use the same group key, because alertmanager-2 does not group by job.
+    de: Beide Alertmanager haben denselben Gruppenschlüssel, weil alertmanager-2 nicht nach job gruppiert.
+  - en: |-
+      Give both Alertmanagers the same file.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Make the same change to `group_by`.
+      3. Press *Reload*.
+
+      The step passes if no notification arrives for {{quiet}}.
+    de: |-
+      Gib beiden Alertmanagern dieselbe Datei.
+
+      1. Öffne *Konfiguration* von **alertmanager-1**.
+      2. Ändere `group_by` ebenso.
+      3. Drücke *Neu laden*.
+
+      In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: alertmanager-1 uses the new group key now. In the notification log it found the entry of alertmanager-2.
+    de: alertmanager-1 benutzt jetzt den neuen Gruppenschlüssel. Im Benachrichtigungsprotokoll fand er den Eintrag von alertmanager-2.
+  - en: |-
+      Name a receiver that does not exist.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Change `receiver: webhook` to `receiver: pager`.
+      3. Press *Reload*.
+    de: |-
+      Nenne einen Empfänger, den es nicht gibt.
+
+      1. Öffne *Konfiguration* von **alertmanager-1**.
+      2. Ändere `receiver: webhook` in `receiver: pager`.
+      3. Drücke *Neu laden*.
+  - en: Two questions about changes
+    de: Zwei Fragen zu Änderungen
+  - en: |-
+      The first question is about the broken file. Suppose that it stays on the disk of **alertmanager-1**, and the machine restarts tonight.
+
+      The second is about the duplicate. It came because alertmanager-2 did not find its peer's entry in the notification log. Not every change has this effect.
+    de: |-
+      Die erste Frage betrifft die kaputte Datei. Nimm an, sie bleibt auf der Platte von **alertmanager-1**, und die Maschine startet heute Nacht neu.
+
+      Die zweite betrifft das Duplikat. Es kam, weil alertmanager-2 den Eintrag seines Peers im Benachrichtigungsprotokoll nicht fand. Nicht jede Änderung wirkt so.
+  - en: The broken file
+    de: Die kaputte Datei
+  - en: The duplicate
+    de: Das Duplikat
+  - en: You change only one Alertmanager. After which change does it still find its peer's entries?
+    de: Du änderst nur einen Alertmanager. Nach welcher Änderung findet er die Einträge seines Peers noch?
+  - en: The notification log stores entries by group key and receiver. It has none for the new receiver name.
+    de: Das Benachrichtigungsprotokoll speichert Einträge nach Gruppenschlüssel und Empfänger. Für den neuen Namen hat es keinen.
+  - en: You have just seen this one. The group key changes, and the log has no entry for the new key.
+    de: Das hast du gerade gesehen. Der Gruppenschlüssel ändert sich, und für den neuen gibt es keinen Eintrag im Protokoll.
+  - en: Yes. group_wait changes neither the group key nor the receiver. It can still cause a duplicate, if it makes both send at the same moment.
+    de: Ja. group_wait ändert weder den Gruppenschlüssel noch den Empfänger. Ein Duplikat ist trotzdem möglich, wenn dadurch beide im selben Moment senden.
+  - en: A reload changes one Alertmanager, not the whole cluster.
+    de: Ein Neuladen ändert einen Alertmanager, nicht das ganze Cluster.
+  - en: With different group keys, each Alertmanager sends its own notification.
+    de: Bei verschiedenen Gruppenschlüsseln sendet jeder Alertmanager seine eigene Benachrichtigung.
+  - en: A change is finished when all Alertmanagers report the same configuration hash.
+    de: Eine Änderung ist fertig, wenn alle Alertmanager denselben Konfigurations-Hash melden.
+  - en: A refused reload does not stop a running Alertmanager.
+    de: Ein abgelehntes Neuladen stoppt einen laufenden Alertmanager nicht.
+  - en: A broken file prevents the next start. Different group keys cause duplicates.
+    de: Eine kaputte Datei verhindert den nächsten Start. Verschiedene Gruppenschlüssel führen zu Duplikaten.
+  - en: Click one Alertmanager, then the other. The labels in braces are part of the group key.
+    de: Klicke erst den einen Alertmanager an, dann den anderen. Die Labels in Klammern gehören zum Gruppenschlüssel.

@@ -21,24 +21,6 @@ texts:
     fr: alertmanager-1 a refusé le nouveau fichier et garde la configuration qu'il avait.
   - en: Change only one of the two
     fr: Ne changer que l'un des deux
-  - en: |-
-      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
-
-      ```yaml
-      route:
-        group_by: [alertname, job]
-      ```
-
-      Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
-    fr: |-
-      Les alertes doivent aussi être groupées par job. Ouvrez *Configuration* d'**alertmanager-2** et changez la deuxième ligne :
-
-      ```yaml
-      route:
-        group_by: [alertname, job]
-      ```
-
-      Appuyez sur **Recharger**. Imaginez ensuite que quelqu'un vous interrompt : laissez **alertmanager-1** tel quel.
   - en: The two configurations differ
     fr: Les deux configurations diffèrent
   - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
@@ -73,8 +55,6 @@ texts:
     fr: C'est noté. Essayons.
   - en: Break the app
     fr: L'app tombe en panne
-  - en: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
-    fr: Arrêtez **app** et observez le webhook. Ouvrez ensuite *Décisions* des deux Alertmanagers et comparez les noms de leurs groupes.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
   - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
@@ -89,20 +69,10 @@ texts:
     fr: Les deux Alertmanagers ont déjà le nouveau fichier. Cliquez sur « Recommencer cette étape » et laissez alertmanager-1 tel quel.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     fr: "Notifications sur l'app : {{count}} au lieu de 2. Cliquez sur « Recommencer cette étape »."
-  - en: The names of the groups
-    fr: Les noms des groupes
-  - en: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
-    fr: Le journal des notifications a une entrée par nom de groupe. alertmanager-2 a cherché un groupe avec job="app", et n'a pas trouvé cette entrée.
-  - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
-    fr: Les deux Alertmanagers ont le même nom de groupe, car alertmanager-2 ne groupe pas par job.
   - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
     fr: Les deux Alertmanagers n'ont pas notifié chacun pour son propre groupe. Cliquez sur « Recommencer cette étape ».
-  - en: Click one Alertmanager, then the other. The name of a group is the list of labels in braces.
-    fr: Cliquez sur un Alertmanager, puis sur l'autre. Le nom d'un groupe est la liste des labels entre accolades.
   - en: Finish the change
     fr: Terminer le changement
-  - en: Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**. The step passes if no notification arrives for {{quiet}}.
-    fr: Donnez le même fichier aux deux Alertmanagers. Ouvrez *Configuration* d'**alertmanager-1**, faites le même changement et appuyez sur **Recharger**. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: Both use the same configuration
     fr: Les deux utilisent la même configuration
   - en: prometheus-1 sees one value of alertmanager_config_hash. That is your proof.
@@ -119,12 +89,8 @@ texts:
     fr: Les configurations diffèrent encore. Changez alertmanager-1 et rechargez-le.
   - en: No notification arrives
     fr: Aucune notification n'arrive
-  - en: alertmanager-1 has a group with the new name now. In the notification log it found the entry of alertmanager-2.
-    fr: alertmanager-1 a maintenant un groupe avec le nouveau nom. Dans le journal des notifications, il a trouvé l'entrée d'alertmanager-2.
   - en: Make a mistake in the file
     fr: Faire une erreur dans le fichier
-  - en: 'In the file of **alertmanager-1**, change the line `receiver: webhook` to `receiver: pager`. There is no receiver with this name. Press **Reload**.'
-    fr: 'Dans le fichier d''**alertmanager-1**, changez la ligne `receiver: webhook` en `receiver: pager`. Aucun destinataire ne porte ce nom. Appuyez sur **Recharger**.'
   - en: The reload is refused
     fr: Le rechargement est refusé
   - en: The metric alertmanager_config_last_reload_successful is 0. Alert on it in production.
@@ -139,12 +105,6 @@ texts:
     fr: L'app tourne de nouveau, il n'y a donc pas d'alerte. Arrêtez app, attendez l'alerte et appuyez encore sur « Recharger ».
   - en: alertmanager-1 has no alert. Press “Try this step again”.
     fr: alertmanager-1 n'a pas d'alerte. Cliquez sur « Recommencer cette étape ».
-  - en: What happens at the next restart?
-    fr: Que se passe-t-il au prochain redémarrage ?
-  - en: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
-    fr: "**alertmanager-1** tourne bien, mais le fichier cassé est sur son disque. Cette nuit, sa machine redémarre pour une mise à jour."
-  - en: After the restart
-    fr: Après le redémarrage
   - en: What will alertmanager-1 do after the restart?
     fr: Que fera alertmanager-1 après le redémarrage ?
   - en: It will not start
@@ -159,22 +119,12 @@ texts:
     fr: Par gossip, les Alertmanagers partagent les silences et les notifications envoyées, mais pas leur configuration.
   - en: Yes. A refused reload becomes an outage at the next restart.
     fr: Oui. Un rechargement refusé devient une panne au prochain redémarrage.
-  - en: A harmless difference
-    fr: Une différence sans danger
-  - en: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
-    fr: Supposez qu'un seul Alertmanager soit modifié. Après quel changement les deux utilisent-ils encore les mêmes entrées du journal des notifications ?
   - en: A longer group_wait
     fr: Un group_wait plus long
   - en: A new name for the receiver
     fr: Un nouveau nom pour le destinataire
   - en: One more label in group_by
     fr: Un label de plus dans group_by
-  - en: The notification log has entries by group and receiver. For the new receiver name, there is no entry.
-    fr: Le journal des notifications a des entrées par groupe et destinataire. Pour le nouveau nom, il n'y en a pas.
-  - en: You have just seen this one. The group gets a new name, and the log has no entry for it.
-    fr: Vous venez de le voir. Le groupe prend un nouveau nom, et le journal n'a pas d'entrée pour lui.
-  - en: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
-    fr: "Oui. Les entrées du journal ne dépendent pas de group_wait. Un doublon reste possible : si la position 0 attend maintenant un « peer timeout » de plus, les deux envoient au même moment."
   - en: Two Alertmanagers with different routes or receivers look healthy, but can send a notification twice. Check a new file with `amtool check-config`, copy it to all Alertmanagers, and reload all of them. Then compare `alertmanager_config_hash`.
     fr: |-
       Deux Alertmanagers avec des routes ou des destinataires différents semblent en bonne santé, mais peuvent notifier deux fois.
@@ -194,3 +144,111 @@ texts:
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
   - en: alertmanager-1 accepted the file, so it has no mistake yet. Change only the receiver under route.
     fr: alertmanager-1 a accepté le fichier, qui n'a donc pas encore d'erreur. Changez seulement le destinataire sous route.
+  - en: |-
+      Alerts should be grouped by job as well.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Change the second line as shown below.
+      3. Press *Reload*.
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+    fr: |-
+      Les alertes doivent aussi être groupées par job.
+
+      1. Ouvrez *Configuration* d'**alertmanager-2**.
+      2. Changez la deuxième ligne comme ci-dessous.
+      3. Appuyez sur *Recharger*.
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Imaginez ensuite qu'on vous interrompe : laissez **alertmanager-1** tel quel.
+  - en: |-
+      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
+
+      1. Stop **app**, and watch the webhook.
+      2. Open *Decisions* of **alertmanager-1**, then of **alertmanager-2**.
+      3. Compare the labels of their groups.
+    fr: |-
+      Alertmanager identifie un groupe par sa clé de groupe : la route et les valeurs des labels de `group_by`.
+
+      1. Arrêtez **app** et observez le webhook.
+      2. Ouvrez *Décisions* d'**alertmanager-1**, puis d'**alertmanager-2**.
+      3. Comparez les labels de leurs groupes.
+  - en: The group keys
+    fr: Les clés de groupe
+  - en: The notification log has one entry for each group key. Only the key of alertmanager-2 contains job="app", so neither could use the entry of the other.
+    fr: Le journal des notifications a une entrée par clé de groupe. Seule la clé d'alertmanager-2 contient job="app", aucun n'a donc pu utiliser l'entrée de l'autre.
+  - en: Both Alertmanagers use the same group key, because alertmanager-2 does not group by job.
+    fr: Les deux Alertmanagers ont la même clé de groupe, car alertmanager-2 ne groupe pas par job.
+  - en: |-
+      Give both Alertmanagers the same file.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Make the same change to `group_by`.
+      3. Press *Reload*.
+
+      The step passes if no notification arrives for {{quiet}}.
+    fr: |-
+      Donnez le même fichier aux deux Alertmanagers.
+
+      1. Ouvrez *Configuration* d'**alertmanager-1**.
+      2. Faites le même changement dans `group_by`.
+      3. Appuyez sur *Recharger*.
+
+      Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: alertmanager-1 uses the new group key now. In the notification log it found the entry of alertmanager-2.
+    fr: alertmanager-1 utilise maintenant la nouvelle clé de groupe. Dans le journal des notifications, il a trouvé l'entrée d'alertmanager-2.
+  - en: |-
+      Name a receiver that does not exist.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Change `receiver: webhook` to `receiver: pager`.
+      3. Press *Reload*.
+    fr: |-
+      Nommez un destinataire qui n'existe pas.
+
+      1. Ouvrez *Configuration* d'**alertmanager-1**.
+      2. Changez `receiver: webhook` en `receiver: pager`.
+      3. Appuyez sur *Recharger*.
+  - en: Two questions about changes
+    fr: Deux questions sur les changements
+  - en: |-
+      The first question is about the broken file. Suppose that it stays on the disk of **alertmanager-1**, and the machine restarts tonight.
+
+      The second is about the duplicate. It came because alertmanager-2 did not find its peer's entry in the notification log. Not every change has this effect.
+    fr: |-
+      La première question porte sur le fichier cassé. Supposez qu'il reste sur le disque d'**alertmanager-1** et que la machine redémarre cette nuit.
+
+      La seconde porte sur le doublon. Il est arrivé parce qu'alertmanager-2 n'a pas trouvé l'entrée de son pair dans le journal des notifications. Tous les changements n'ont pas cet effet.
+  - en: The broken file
+    fr: Le fichier cassé
+  - en: The duplicate
+    fr: Le doublon
+  - en: You change only one Alertmanager. After which change does it still find its peer's entries?
+    fr: Vous ne modifiez qu'un Alertmanager. Après quel changement trouve-t-il encore les entrées de son pair ?
+  - en: The notification log stores entries by group key and receiver. It has none for the new receiver name.
+    fr: Le journal des notifications range ses entrées par clé de groupe et destinataire. Il n'en a aucune pour le nouveau nom.
+  - en: You have just seen this one. The group key changes, and the log has no entry for the new key.
+    fr: Vous venez de le voir. La clé de groupe change, et le journal n'a pas d'entrée pour la nouvelle clé.
+  - en: Yes. group_wait changes neither the group key nor the receiver. It can still cause a duplicate, if it makes both send at the same moment.
+    fr: Oui. group_wait ne change ni la clé de groupe ni le destinataire. Un doublon reste possible si les deux envoient alors au même moment.
+  - en: A reload changes one Alertmanager, not the whole cluster.
+    fr: Un rechargement change un seul Alertmanager, pas tout le cluster.
+  - en: With different group keys, each Alertmanager sends its own notification.
+    fr: Avec des clés de groupe différentes, chaque Alertmanager envoie sa propre notification.
+  - en: A change is finished when all Alertmanagers report the same configuration hash.
+    fr: Un changement est terminé quand tous les Alertmanagers affichent le même hash de configuration.
+  - en: A refused reload does not stop a running Alertmanager.
+    fr: Un rechargement refusé n'arrête pas un Alertmanager en marche.
+  - en: A broken file prevents the next start. Different group keys cause duplicates.
+    fr: Un fichier cassé empêche le prochain démarrage. Des clés de groupe différentes causent des doublons.
+  - en: Click one Alertmanager, then the other. The labels in braces are part of the group key.
+    fr: Cliquez sur un Alertmanager, puis sur l'autre. Les labels entre accolades font partie de la clé de groupe.

@@ -83,14 +83,19 @@ steps:
   - id: half
     title: Change only one of the two
     text: |-
-      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
+      Alerts should be grouped by job as well.
+
+      1. Open *Configuration* of **alertmanager-2**.
+      2. Change the second line as shown below.
+      3. Press *Reload*.
 
       ```yaml
       route:
         group_by: [alertname, job]
       ```
 
-      Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+      Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+    takeaway: A reload changes one Alertmanager, not the whole cluster.
     kind: do
     production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
@@ -148,7 +153,13 @@ steps:
 
   - id: ring
     title: Break the app
-    text: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
+    text: |-
+      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
+
+      1. Stop **app**, and watch the webhook.
+      2. Open *Decisions* of **alertmanager-1**, then of **alertmanager-2**.
+      3. Compare the labels of their groups.
+    takeaway: With different group keys, each Alertmanager sends its own notification.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app}
@@ -173,28 +184,34 @@ steps:
             say: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
           - say: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
       - id: c3
-        title: The names of the groups
+        title: The group keys
         points: 10
         all:
           - decision: {at: alertmanager-1, group: '{alertname="AppDown"}', outcome: sent}
           - decision: {at: alertmanager-2, group: '{alertname="AppDown", job="app"}', outcome: sent}
         eventually: {within: {workshop: 85s, classroom: 12s}}
         tolerance: 2s
-        pass: The notification log has an entry for each group name. alertmanager-2 looked for a group with job="app", and found no such entry.
+        pass: The notification log has one entry for each group key. Only the key of alertmanager-2 contains job="app", so neither could use the entry of the other.
         fail:
           - when: {event: {kind: node.stopped, at: webhook}}
             say: No Alertmanager could send a notification while the webhook was stopped.
           - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}}
-            say: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
+            say: Both Alertmanagers use the same group key, because alertmanager-2 does not group by job.
           - say: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
     hints:
-      - {after: 45s, say: "Click one Alertmanager, then the other. The name of a group is the list of labels in braces."}
+      - {after: 45s, say: "Click one Alertmanager, then the other. The labels in braces are part of the group key."}
 
   - id: repair
     title: Finish the change
-    text: >-
-      Give both Alertmanagers the same file. Open *Configuration* of **alertmanager-1**, make the same change, and press **Reload**.
+    text: |-
+      Give both Alertmanagers the same file.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Make the same change to `group_by`.
+      3. Press *Reload*.
+
       The step passes if no notification arrives for {{quiet}}.
+    takeaway: A change is finished when all Alertmanagers report the same configuration hash.
     kind: repair
     production: curl -sS --fail-with-body -X POST http://alertmanager-1:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
@@ -232,7 +249,7 @@ steps:
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
         never: {until: {workshop: 2m, classroom: 12s}}
         guard: true
-        pass: alertmanager-1 has a group with the new name now. In the notification log it found the entry of alertmanager-2.
+        pass: alertmanager-1 uses the new group key now. In the notification log it found the entry of alertmanager-2.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
@@ -250,8 +267,13 @@ steps:
 
   - id: broken
     title: Make a mistake in the file
-    text: >-
-      In the file of **alertmanager-1**, change the line `receiver: webhook` to `receiver: pager`. There is no receiver with this name. Press **Reload**.
+    text: |-
+      Name a receiver that does not exist.
+
+      1. Open *Configuration* of **alertmanager-1**.
+      2. Change `receiver: webhook` to `receiver: pager`.
+      3. Press *Reload*.
+    takeaway: A refused reload does not stop a running Alertmanager.
     kind: do
     production: amtool check-config alertmanager.yml
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "false"}}
@@ -285,15 +307,19 @@ steps:
           - say: alertmanager-1 has no alert. Press “Try this step again”.
 
   - id: tonight
-    title: What happens at the next restart?
-    text: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
+    title: Two questions about changes
+    text: |-
+      The first question is about the broken file. Suppose that it stays on the disk of **alertmanager-1**, and the machine restarts tonight.
+
+      The second is about the duplicate. It came because alertmanager-2 did not find its peer's entry in the notification log. Not every change has this effect.
+    takeaway: A broken file prevents the next start. Different group keys cause duplicates.
     kind: explain
     solve:
       - answer: {id: tonight, value: no-start}
       - answer: {id: harmless, value: group-wait}
     checks:
       - id: e1
-        title: After the restart
+        title: The broken file
         points: 5
         answer:
           id: tonight
@@ -312,24 +338,24 @@ steps:
             it asks its peer for the configuration: from-peer
         pass: Yes. A refused reload becomes an outage at the next restart.
       - id: e2
-        title: A harmless difference
+        title: The duplicate
         points: 10
         answer:
           id: harmless
-          ask: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
+          ask: You change only one Alertmanager. After which change does it still find its peer's entries?
           choices:
             group-wait: A longer group_wait
             receiver: A new name for the receiver
             group-by: One more label in group_by
           is: group-wait
           wrong:
-            receiver: The notification log has entries by group and receiver. For the new receiver name, there is no entry.
-            group-by: You have just seen this one. The group gets a new name, and the log has no entry for it.
+            receiver: The notification log stores entries by group key and receiver. It has none for the new receiver name.
+            group-by: You have just seen this one. The group key changes, and the log has no entry for the new key.
           was:
             a longer group_wait: group-wait
             a new name for the receiver: receiver
             one more label to group by: group-by
-        pass: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
+        pass: Yes. group_wait changes neither the group key nor the receiver. It can still cause a duplicate, if it makes both send at the same moment.
 
 finish:
   text: >-
