@@ -19,8 +19,6 @@ texts:
     de: Der Alertmanager ist abgestürzt. Seine Platte ist unbeschädigt.
   - en: Silence an old alert
     de: Einen alten Alarm stummschalten
-  - en: '**app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.'
-    de: '**app-old** wurde vor Wochen abgeschaltet, und seitdem feuert ihr Alarm. Lege auf **alertmanager-1** eine Silence mit dem Matcher `instance="app-old:8080"` an.'
   - en: Both Alertmanagers have the silence
     de: Beide Alertmanager haben die Silence
   - en: The old alert is silenced on both.
@@ -35,8 +33,6 @@ texts:
     de: Kein Alertmanager hat eine aktive Silence für die Instanz app-old:8080.
   - en: Which failure loses the silence?
     de: Bei welchem Ausfall geht die Silence verloren?
-  - en: Each Alertmanager has the silence in memory, and saves it to its disk from time to time. The two also exchange their silences.
-    de: Jeder Alertmanager hat die Silence im Speicher und schreibt sie von Zeit zu Zeit auf seine Platte. Außerdem tauschen die zwei ihre Silences aus.
   - en: Your prediction
     de: Deine Vorhersage
   - en: After which of these is the silence lost?
@@ -51,8 +47,6 @@ texts:
     de: Notiert. Probieren wir es aus.
   - en: Lose a disk
     de: Eine Platte geht verloren
-  - en: Stop **alertmanager-2**. Then right-click it and choose *Wipe disk*.
-    de: Stoppe **alertmanager-2**. Dann klick mit der rechten Maustaste darauf und wähle *Platte löschen*.
   - en: The disk of alertmanager-2 is empty
     de: Die Platte von alertmanager-2 ist leer
   - en: It is like a new machine now.
@@ -81,8 +75,6 @@ texts:
     de: Es kam nichts. Der Verlust einer Platte ändert nichts an deinen Silences.
   - en: Save the silences to a file
     de: Die Silences in eine Datei speichern
-  - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
-    de: Mach eine Kopie, bevor Schlimmeres passiert. Öffne *Silences* eines Alertmanagers, drücke *Speichern…* und wähle eine Datei.
   - en: You have a copy
     de: Du hast eine Kopie
   - en: No crash of an Alertmanager can delete this copy.
@@ -147,19 +139,8 @@ texts:
     de: Der Absturz hat die Datei beschädigt
   - en: Alertmanager never saves silences to disk
     de: Alertmanager speichert Silences nie auf der Platte
-  - en: The file was fine. It was older than the silence.
-    de: Die Datei war in Ordnung. Sie war älter als die Silence.
   - en: Alertmanager does save silences to disk, but not at once.
     de: Alertmanager speichert Silences auf der Platte, aber nicht sofort.
-  - en: Yes. By default, Alertmanager saves every 15 minutes, and when it is stopped properly.
-    de: Ja. Normalerweise speichert Alertmanager alle 15 Minuten und wenn er richtig gestoppt wird.
-  - en: '- One lost disk, one lost Alertmanager, or a proper restart of all: you lose nothing. - All Alertmanagers crash at once: you can lose the silences of the last 15 minutes. - All Alertmanagers are lost together with their disks: you lose every silence. Run your Alertmanagers in different places, and keep a copy of long silences in a file.'
-    de: |-
-      - Eine Platte oder ein Alertmanager geht verloren, oder alle werden richtig neu gestartet: Du verlierst nichts.
-      - Alle Alertmanager stürzen gleichzeitig ab: Du kannst die Silences der letzten 15 Minuten verlieren.
-      - Alle Alertmanager gehen samt ihren Platten verloren: Du verlierst jede Silence.
-
-      Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: The webhook received a notification. Press “Try this step again”.
@@ -176,3 +157,59 @@ texts:
     de: Ein Alertmanager hat die Silence, also zeigt dieser Lauf nicht, was ein Absturz beider bewirkt. Klick auf „Schritt wiederholen“.
   - en: The crash damaged neither disk, and the silence was still lost.
     de: Der Absturz hat keine der Platten beschädigt, und die Silence war trotzdem weg.
+  - en: "**app-old** was switched off weeks ago, and its alert has been firing ever since. Silence this alert on **alertmanager-1**. The same alert about any other app must still get through."
+    de: "**app-old** wurde vor Wochen abgeschaltet, und seitdem feuert ihr Alarm. Schalte diesen Alarm auf **alertmanager-1** stumm. Derselbe Alarm über jede andere App muss weiter durchkommen."
+  - en: Open *Silences* of **alertmanager-1**, and press *New silence…*. Use the matcher `instance="app-old:8080"`.
+    de: Öffne *Silences* von **alertmanager-1** und drücke *Neue Silence…*. Nimm den Matcher `instance="app-old:8080"`.
+  - en: Each Alertmanager has the silence in memory, and writes a snapshot of its silences to disk from time to time. The two also exchange their silences by gossip.
+    de: Jeder Alertmanager hat die Silence im Speicher und schreibt von Zeit zu Zeit einen Snapshot seiner Silences auf die Platte. Außerdem tauschen die zwei ihre Silences per Gossip aus.
+  - en: |-
+      Let **alertmanager-2** lose its disk.
+
+      1. Stop **alertmanager-2**.
+      2. Right-click it, and choose *Wipe disk*.
+    de: |-
+      Lass **alertmanager-2** seine Platte verlieren.
+
+      1. Stoppe **alertmanager-2**.
+      2. Klick mit der rechten Maustaste darauf und wähle *Platte löschen*.
+  - en: Before something worse happens, save the silences to a file of your own. You can do that under *Silences* of either Alertmanager.
+    de: Bevor Schlimmeres passiert, speichere die Silences in einer eigenen Datei. Das geht unter *Silences* jedes Alertmanagers.
+  - en: Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once.
+    de: Hol die Silence aus deiner Datei zurück. Beide Alertmanager müssen sie haben, und jeder genau einmal.
+  - en: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
+    de: Alertmanager ersetzt seinen Snapshot atomar, also lässt ein Absturz den vorigen unversehrt.
+  - en: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
+    de: Ja. Alertmanager schreibt einen Snapshot, wenn er richtig gestoppt wird, und einmal je --data.maintenance-interval. Der Standard ist 15 Minuten, dieses Lab setzt 4 Stunden.
+  - en: A silence created on one Alertmanager reaches the other by gossip.
+    de: Eine Silence von einem Alertmanager erreicht den anderen per Gossip.
+  - en: Without its disk, a stopped Alertmanager has no silences of its own.
+    de: Ohne seine Platte hat ein gestoppter Alertmanager keine eigenen Silences.
+  - en: An Alertmanager with an empty disk gets the silences from a running peer.
+    de: Ein Alertmanager mit leerer Platte bekommt die Silences von einem laufenden Peer.
+  - en: An exported file keeps your silences outside the cluster.
+    de: Eine exportierte Datei bewahrt deine Silences außerhalb des Clusters auf.
+  - en: After a crash of both, the cluster has only what is on its disks.
+    de: Nach einem Absturz beider hat das Cluster nur noch, was auf seinen Platten liegt.
+  - en: Gossip cannot save a silence when all Alertmanagers crash together.
+    de: Gossip kann eine Silence nicht retten, wenn alle Alertmanager zugleich abstürzen.
+  - en: Restore a silence on one Alertmanager only. Gossip brings it to the other.
+    de: Stelle eine Silence nur auf einem Alertmanager wieder her. Gossip bringt sie zum anderen.
+  - en: A new silence reaches the disk only with the next snapshot.
+    de: Eine neue Silence kommt erst mit dem nächsten Snapshot auf die Platte.
+  - en: |-
+      A silence survives as long as a running Alertmanager or a snapshot has it.
+
+      - One lost disk, one lost Alertmanager, or a proper restart of all: you lose nothing.
+      - All Alertmanagers crash at once: you can lose the silences since the last snapshot. `--data.maintenance-interval` sets how often one is written, by default every 15 minutes.
+      - All Alertmanagers are lost together with their disks: you lose every silence.
+
+      Run your Alertmanagers in different places, and keep a copy of long silences in a file.
+    de: |-
+      Eine Silence überlebt, solange ein laufender Alertmanager oder ein Snapshot sie hat.
+
+      - Eine Platte oder ein Alertmanager geht verloren, oder alle werden richtig neu gestartet: Du verlierst nichts.
+      - Alle Alertmanager stürzen gleichzeitig ab: Du kannst die Silences seit dem letzten Snapshot verlieren. `--data.maintenance-interval` legt fest, wie oft einer geschrieben wird, standardmäßig alle 15 Minuten.
+      - Alle Alertmanager gehen samt ihren Platten verloren: Du verlierst jede Silence.
+
+      Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.

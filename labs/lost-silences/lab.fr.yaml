@@ -19,8 +19,6 @@ texts:
     fr: L'Alertmanager a planté. Son disque est intact.
   - en: Silence an old alert
     fr: Mettre une vieille alerte en silence
-  - en: '**app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.'
-    fr: '**app-old** a été éteinte il y a des semaines, et son alerte est firing depuis. Sur **alertmanager-1**, créez un silence avec le matcher `instance="app-old:8080"`.'
   - en: Both Alertmanagers have the silence
     fr: Les deux Alertmanagers ont le silence
   - en: The old alert is silenced on both.
@@ -35,8 +33,6 @@ texts:
     fr: Aucun Alertmanager n'a de silence actif pour l'instance app-old:8080.
   - en: Which failure loses the silence?
     fr: Quelle panne fait perdre le silence ?
-  - en: Each Alertmanager has the silence in memory, and saves it to its disk from time to time. The two also exchange their silences.
-    fr: Chaque Alertmanager a le silence en mémoire et l'enregistre de temps en temps sur son disque. Les deux échangent aussi leurs silences.
   - en: Your prediction
     fr: Votre prédiction
   - en: After which of these is the silence lost?
@@ -51,8 +47,6 @@ texts:
     fr: C'est noté. Essayons.
   - en: Lose a disk
     fr: Perdre un disque
-  - en: Stop **alertmanager-2**. Then right-click it and choose *Wipe disk*.
-    fr: Arrêtez **alertmanager-2**. Faites ensuite un clic droit dessus et choisissez *Effacer le disque*.
   - en: The disk of alertmanager-2 is empty
     fr: Le disque d'alertmanager-2 est vide
   - en: It is like a new machine now.
@@ -81,8 +75,6 @@ texts:
     fr: Rien n'est arrivé. La perte d'un disque n'a aucun effet sur vos silences.
   - en: Save the silences to a file
     fr: Enregistrer les silences dans un fichier
-  - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
-    fr: Faites une copie avant que le pire n'arrive. Ouvrez *Silences* d'un Alertmanager, appuyez sur *Enregistrer…* et choisissez un fichier.
   - en: You have a copy
     fr: Vous avez une copie
   - en: No crash of an Alertmanager can delete this copy.
@@ -147,19 +139,8 @@ texts:
     fr: Le plantage a abîmé le fichier
   - en: Alertmanager never saves silences to disk
     fr: Alertmanager n'enregistre jamais les silences sur disque
-  - en: The file was fine. It was older than the silence.
-    fr: Le fichier était bon. Il était plus ancien que le silence.
   - en: Alertmanager does save silences to disk, but not at once.
     fr: Alertmanager enregistre bien les silences sur disque, mais pas tout de suite.
-  - en: Yes. By default, Alertmanager saves every 15 minutes, and when it is stopped properly.
-    fr: Oui. Par défaut, Alertmanager enregistre toutes les 15 minutes, et quand on l'arrête proprement.
-  - en: '- One lost disk, one lost Alertmanager, or a proper restart of all: you lose nothing. - All Alertmanagers crash at once: you can lose the silences of the last 15 minutes. - All Alertmanagers are lost together with their disks: you lose every silence. Run your Alertmanagers in different places, and keep a copy of long silences in a file.'
-    fr: |-
-      - Un disque perdu, un Alertmanager perdu, ou un redémarrage propre de tous : vous ne perdez rien.
-      - Tous les Alertmanagers plantent en même temps : vous pouvez perdre les silences des 15 dernières minutes.
-      - Tous les Alertmanagers sont perdus avec leurs disques : vous perdez tous les silences.
-
-      Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: The webhook received a notification. Press “Try this step again”.
@@ -176,3 +157,59 @@ texts:
     fr: Un Alertmanager a le silence, cet essai ne montre donc pas l'effet d'un plantage des deux. Cliquez sur « Recommencer cette étape ».
   - en: The crash damaged neither disk, and the silence was still lost.
     fr: Le plantage n'a abîmé aucun des disques, et le silence était pourtant perdu.
+  - en: "**app-old** was switched off weeks ago, and its alert has been firing ever since. Silence this alert on **alertmanager-1**. The same alert about any other app must still get through."
+    fr: "**app-old** a été éteinte il y a des semaines, et son alerte est firing depuis. Mettez cette alerte sous silence sur **alertmanager-1**. La même alerte sur toute autre app doit encore passer."
+  - en: Open *Silences* of **alertmanager-1**, and press *New silence…*. Use the matcher `instance="app-old:8080"`.
+    fr: Ouvrez *Silences* d'**alertmanager-1** et appuyez sur *Nouveau silence…*. Utilisez le matcher `instance="app-old:8080"`.
+  - en: Each Alertmanager has the silence in memory, and writes a snapshot of its silences to disk from time to time. The two also exchange their silences by gossip.
+    fr: Chaque Alertmanager a le silence en mémoire et écrit de temps en temps un instantané de ses silences sur disque. Les deux échangent aussi leurs silences par gossip.
+  - en: |-
+      Let **alertmanager-2** lose its disk.
+
+      1. Stop **alertmanager-2**.
+      2. Right-click it, and choose *Wipe disk*.
+    fr: |-
+      Faites perdre son disque à **alertmanager-2**.
+
+      1. Arrêtez **alertmanager-2**.
+      2. Faites un clic droit dessus et choisissez *Effacer le disque*.
+  - en: Before something worse happens, save the silences to a file of your own. You can do that under *Silences* of either Alertmanager.
+    fr: Avant que le pire n'arrive, enregistrez les silences dans un fichier à vous. Cela se fait sous *Silences* de l'un ou l'autre Alertmanager.
+  - en: Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once.
+    fr: Récupérez le silence depuis votre fichier. Les deux Alertmanagers doivent l'avoir, chacun exactement une fois.
+  - en: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
+    fr: Alertmanager remplace son instantané de façon atomique, un plantage laisse donc le précédent intact.
+  - en: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
+    fr: Oui. Alertmanager écrit un instantané quand on l'arrête proprement, et une fois par --data.maintenance-interval. Celui-ci vaut 15 minutes par défaut, et 4 heures dans ce lab.
+  - en: A silence created on one Alertmanager reaches the other by gossip.
+    fr: Un silence créé sur un Alertmanager atteint l'autre par gossip.
+  - en: Without its disk, a stopped Alertmanager has no silences of its own.
+    fr: Sans son disque, un Alertmanager arrêté n'a plus de silences à lui.
+  - en: An Alertmanager with an empty disk gets the silences from a running peer.
+    fr: Un Alertmanager au disque vide reçoit les silences d'un pair en marche.
+  - en: An exported file keeps your silences outside the cluster.
+    fr: Un fichier exporté garde vos silences en dehors du cluster.
+  - en: After a crash of both, the cluster has only what is on its disks.
+    fr: Après un plantage des deux, le cluster n'a plus que ce qui est sur ses disques.
+  - en: Gossip cannot save a silence when all Alertmanagers crash together.
+    fr: Le gossip ne peut pas sauver un silence si tous les Alertmanagers plantent ensemble.
+  - en: Restore a silence on one Alertmanager only. Gossip brings it to the other.
+    fr: Restaurez un silence sur un seul Alertmanager. Le gossip l'apporte à l'autre.
+  - en: A new silence reaches the disk only with the next snapshot.
+    fr: Un nouveau silence n'arrive sur le disque qu'avec le prochain instantané.
+  - en: |-
+      A silence survives as long as a running Alertmanager or a snapshot has it.
+
+      - One lost disk, one lost Alertmanager, or a proper restart of all: you lose nothing.
+      - All Alertmanagers crash at once: you can lose the silences since the last snapshot. `--data.maintenance-interval` sets how often one is written, by default every 15 minutes.
+      - All Alertmanagers are lost together with their disks: you lose every silence.
+
+      Run your Alertmanagers in different places, and keep a copy of long silences in a file.
+    fr: |-
+      Un silence survit tant qu'un Alertmanager en marche ou un instantané le contient.
+
+      - Un disque perdu, un Alertmanager perdu, ou un redémarrage propre de tous : vous ne perdez rien.
+      - Tous les Alertmanagers plantent en même temps : vous pouvez perdre les silences créés depuis le dernier instantané. `--data.maintenance-interval` fixe le rythme des instantanés, par défaut toutes les 15 minutes.
+      - Tous les Alertmanagers sont perdus avec leurs disques : vous perdez tous les silences.
+
+      Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.

@@ -12,7 +12,8 @@ seed: 42
 picture: [silences, phone]
 
 timings:
-  workshop: {}
+  workshop:
+    args: {prometheus: {rules.alert.resend-delay: 15s}}
   classroom:
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s, global.evaluation_interval: 1s}
@@ -24,8 +25,8 @@ timings:
 
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
-# As the original does, these Alertmanagers save at intervals, and when they are stopped properly. The default interval is
-# 15 minutes. Here it is longer, so that nobody has to hurry.
+# As the original does, these Alertmanagers write a snapshot at intervals, and when they are stopped properly. The default
+# interval is 15 minutes. Here it is longer, so that nobody has to hurry.
 topology:
   defaults:
     alertmanager:
@@ -78,7 +79,8 @@ steps:
   - id: silence
     title: Silence an old alert
     text: >-
-      **app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.
+      **app-old** was switched off weeks ago, and its alert has been firing ever since. Silence this alert on **alertmanager-1**. The same alert about any other app must still get through.
+    takeaway: A silence created on one Alertmanager reaches the other by gossip.
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-1:9093 silence add instance=app-old:8080 --duration=2h --comment="switched off"
@@ -103,11 +105,13 @@ steps:
           - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: any, covers: *oldAlert, state: active}}}]}
             say: This silence does not match the alert about app-old. Create one for instance="app-old:8080".
           - say: No Alertmanager has an active silence for the instance app-old:8080.
+    hints:
+      - {after: 45s, say: 'Open *Silences* of **alertmanager-1**, and press *New silence…*. Use the matcher `instance="app-old:8080"`.'}
 
   - id: predict
     title: Which failure loses the silence?
     text: >-
-      Each Alertmanager has the silence in memory, and saves it to its disk from time to time. The two also exchange their silences.
+      Each Alertmanager has the silence in memory, and writes a snapshot of its silences to disk from time to time. The two also exchange their silences by gossip.
     kind: predict
     solve:
       - answer: {id: guess, value: both-crash}
@@ -132,7 +136,12 @@ steps:
 
   - id: wipe
     title: Lose a disk
-    text: Stop **alertmanager-2**. Then right-click it and choose *Wipe disk*.
+    text: |-
+      Let **alertmanager-2** lose its disk.
+
+      1. Stop **alertmanager-2**.
+      2. Right-click it, and choose *Wipe disk*.
+    takeaway: Without its disk, a stopped Alertmanager has no silences of its own.
     kind: do
     production: systemctl stop prometheus-alertmanager && mv /var/lib/prometheus/alertmanager /var/lib/prometheus/alertmanager.lost
     anchor: {kind: node.wiped, at: alertmanager-2}
@@ -158,6 +167,7 @@ steps:
   - id: again
     title: Start it with an empty disk
     text: Start **alertmanager-2**, and open its *Silences*.
+    takeaway: An Alertmanager with an empty disk gets the silences from a running peer.
     kind: do
     anchor: {kind: node.started, at: alertmanager-2}
     solve:
@@ -182,7 +192,7 @@ steps:
         any:
           - notification: {receiver: webhook}
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
-        never: {until: {workshop: 70s, classroom: 8s}}
+        never: {until: {workshop: 45s, classroom: 6s}}
         guard: true
         pass: Nothing came. Losing one disk has no effect on your silences.
         fail:
@@ -193,7 +203,8 @@ steps:
   - id: save
     title: Save the silences to a file
     text: >-
-      Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
+      Before something worse happens, save the silences to a file of your own. You can do that under *Silences* of either Alertmanager.
+    takeaway: An exported file keeps your silences outside the cluster.
     kind: do
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json
     solve:
@@ -217,6 +228,7 @@ steps:
     title: Crash both Alertmanagers
     text: >-
       **Kill** both Alertmanagers, as a power failure would. Both must be down before you start one of them again. Leave their disks as they are.
+    takeaway: After a crash of both, the cluster has only what is on its disks.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.killed, node_kind: alertmanager}
@@ -252,6 +264,7 @@ steps:
   - id: lost
     title: Start both again
     text: Start both Alertmanagers, and open their *Silences*. Then watch the webhook.
+    takeaway: Gossip cannot save a silence when all Alertmanagers crash together.
     kind: do
     anchor: {kind: node.started, node_kind: alertmanager}
     solve:
@@ -286,7 +299,8 @@ steps:
   - id: restore
     title: Import your copy
     text: >-
-      Open *Silences* of only **one** Alertmanager, press *Import…*, and choose your file.
+      Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once.
+    takeaway: Restore a silence on one Alertmanager only. Gossip brings it to the other.
     kind: repair
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence import silences.json
     anchor: {kind: silence.created, by: api}
@@ -321,11 +335,14 @@ steps:
         pass: The alert is still firing, but nobody is notified.
         fail:
           - say: The alert is not silenced on both Alertmanagers yet.
+    hints:
+      - {after: 45s, say: "Open *Silences* of only **one** Alertmanager, press *Import…*, and choose your file."}
 
   - id: why
     title: The two disks
     text: >-
       The crash damaged neither disk, and the silence was still lost.
+    takeaway: A new silence reaches the disk only with the next snapshot.
     kind: explain
     solve:
       - answer: {id: why, value: not-saved}
@@ -342,19 +359,22 @@ steps:
             memory-only: Alertmanager never saves silences to disk
           is: not-saved
           wrong:
-            damaged: The file was fine. It was older than the silence.
+            damaged: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
             memory-only: Alertmanager does save silences to disk, but not at once.
           was:
             it had not been written to them yet: not-saved
             a crash damages the file: damaged
             silences are kept in memory only: memory-only
-        pass: Yes. By default, Alertmanager saves every 15 minutes, and when it is stopped properly.
+        pass: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
 
 finish:
   text: |-
+    A silence survives as long as a running Alertmanager or a snapshot has it.
+
     - One lost disk, one lost Alertmanager, or a proper restart of all: you lose nothing.
-    - All Alertmanagers crash at once: you can lose the silences of the last 15 minutes.
+    - All Alertmanagers crash at once: you can lose the silences since the last snapshot. `--data.maintenance-interval` sets how often one is written, by default every 15 minutes.
     - All Alertmanagers are lost together with their disks: you lose every silence.
 
     Run your Alertmanagers in different places, and keep a copy of long silences in a file.
+
 grading: {pass: 70}
