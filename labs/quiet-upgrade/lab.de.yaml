@@ -15,18 +15,6 @@ texts:
     de: alle Alarme über die App sind aktiv
   - en: Upgrade all three, and wake nobody
     de: Aktualisiere alle drei, und wecke niemanden
-  - en: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
-
-      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
-
-      At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
-    de: |-
-      **app** ist ausgefallen, und die Rufbereitschaft weiß es. Aktualisiere die drei Alertmanager ohne jede weitere Benachrichtigung darüber. Einer muss immer benachrichtigen können.
-
-      Zum Aktualisieren änderst du unter *Konfiguration* das Versions-Flag `--like` auf `0.33` und startest neu. Du darfst auch andere Flags setzen und Silences nutzen. Dateien und alle anderen Knoten bleiben, wie sie sind.
-
-      Klick am Ende auf *Cluster testen*. Das stoppt **canary**, und diese Benachrichtigung muss ankommen. Dann darf keine Silence übrig sein.
   - en: "{{from}} sent NoOrders, which was held back until now. What did it not know at that moment?"
     de: "{{from}} hat NoOrders gesendet, das bis jetzt zurückgehalten wurde. Was wusste er in diesem Moment nicht?"
   - en: "{{from}} sent AppDown a second time. Where does a restarted Alertmanager get its notification log from?"
@@ -71,3 +59,23 @@ texts:
     de: Alle drei waren zugleich in ihrer Startverzögerung, also konnte keiner benachrichtigen. Warte eine Verzögerung ab, bevor du den nächsten neu startest.
   - en: Your silence also covers CanaryDown, so nobody could report a new outage. Silence only what is about the app.
     de: Deine Silence erfasst auch CanaryDown, also könnte niemand einen neuen Ausfall melden. Schalte nur stumm, was die App betrifft.
+  - en: |-
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify. To upgrade one:
+
+      1. Open its *Configuration*.
+      2. Set its version flag `--like` to `0.33`.
+      3. Restart it.
+
+      You may also set other flags, and use silences. Files and all other nodes stay as they are.
+
+      At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
+    de: |-
+      **app** ist ausgefallen, und die Rufbereitschaft weiß es. Aktualisiere die drei Alertmanager ohne jede weitere Benachrichtigung darüber. Einer muss immer benachrichtigen können. So aktualisierst du einen:
+
+      1. Öffne seine *Konfiguration*.
+      2. Setze sein Versions-Flag `--like` auf `0.33`.
+      3. Starte ihn neu.
+
+      Du darfst auch andere Flags setzen und Silences nutzen. Dateien und alle anderen Knoten bleiben, wie sie sind.
+
+      Klick am Ende auf *Cluster testen*. Das stoppt **canary**, und diese Benachrichtigung muss ankommen. Dann darf keine Silence übrig sein.

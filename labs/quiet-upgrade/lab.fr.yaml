@@ -15,18 +15,6 @@ texts:
     fr: toutes les alertes sur l'app sont actives
   - en: Upgrade all three, and wake nobody
     fr: Mettre les trois à niveau sans réveiller personne
-  - en: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
-
-      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
-
-      At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
-    fr: |-
-      **app** est en panne, et l'astreinte le sait. Mettez les trois Alertmanager à niveau sans autre notification à ce sujet. L'un d'eux doit toujours pouvoir notifier.
-
-      Pour en mettre un à niveau, passez son option de version `--like` à `0.33` sous *Configuration*, puis redémarrez-le. Vous pouvez aussi régler d'autres options et utiliser des silences. Les fichiers et les autres nœuds restent tels quels.
-
-      À la fin, cliquez sur *Tester le cluster*. Cela arrête **canary**, et cette notification doit arriver. Aucun silence ne doit alors rester.
   - en: "{{from}} sent NoOrders, which was held back until now. What did it not know at that moment?"
     fr: "{{from}} a envoyé NoOrders, qui était retenue jusqu'ici. Que ne savait-il pas à ce moment-là ?"
   - en: "{{from}} sent AppDown a second time. Where does a restarted Alertmanager get its notification log from?"
@@ -71,3 +59,23 @@ texts:
     fr: Les trois étaient en même temps dans leur délai de démarrage, donc aucun ne pouvait notifier. Attendez la fin d'un délai avant de redémarrer le suivant.
   - en: Your silence also covers CanaryDown, so nobody could report a new outage. Silence only what is about the app.
     fr: Votre silence couvre aussi CanaryDown, donc personne ne pourrait signaler une nouvelle panne. Limitez-le à ce qui concerne l'app.
+  - en: |-
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify. To upgrade one:
+
+      1. Open its *Configuration*.
+      2. Set its version flag `--like` to `0.33`.
+      3. Restart it.
+
+      You may also set other flags, and use silences. Files and all other nodes stay as they are.
+
+      At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
+    fr: |-
+      **app** est en panne, et l'astreinte le sait. Mettez les trois Alertmanager à niveau sans autre notification à ce sujet. L'un d'eux doit toujours pouvoir notifier. Pour en mettre un à niveau :
+
+      1. Ouvrez sa *Configuration*.
+      2. Passez son option de version `--like` à `0.33`.
+      3. Redémarrez-le.
+
+      Vous pouvez aussi régler d'autres options et utiliser des silences. Les fichiers et les autres nœuds restent tels quels.
+
+      À la fin, cliquez sur *Tester le cluster*. Cela arrête **canary**, et cette notification doit arriver. Aucun silence ne doit alors rester.

@@ -79,9 +79,13 @@ steps:
   - id: goal
     title: Upgrade all three, and wake nobody
     text: |-
-      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify.
+      **app** is down, and the on-call engineer knows. Upgrade the three Alertmanagers without any further notification about it. One must always be able to notify. To upgrade one:
 
-      To upgrade one, change its version flag `--like` to `0.33` under *Configuration*, and restart it. You may also set other flags, and use silences. Files and all other nodes stay as they are.
+      1. Open its *Configuration*.
+      2. Set its version flag `--like` to `0.33`.
+      3. Restart it.
+
+      You may also set other flags, and use silences. Files and all other nodes stay as they are.
 
       At the end, press *Test the cluster*. It stops **canary**, and that notification must arrive. No silence may be left then.
     kind: challenge
