@@ -165,7 +165,6 @@ steps:
       3. Press *Continue*, and watch the webhook.
     takeaway: A restart can let an inhibited alert through.
     kind: do
-    evidence: {alert: PageSlow}
     production: systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-2}
     solve:

@@ -5,6 +5,7 @@
 #include "gui/workspace/runs/worlds.h"
 #include "host/program.h"
 #include "host/world.h"
+#include "support/installed.h"
 #include "support/real_time.h"
 
 #include <QAction>
@@ -67,12 +68,13 @@ private Q_SLOTS:
         QCOMPARE(changeRequests.first().first().value<std::string>(), std::string("binaries"));
     }
 
-    /// Runs an exercise with the real Prometheus binary. The exercise requires no particular release, so any installed
-    /// Prometheus works.
+    /// Runs an exercise with the real Prometheus binary of the course's release, which the window finds on the PATH.
     void runsLabWithRealBinaries()
     {
-        if (QStandardPaths::findExecutable(QStringLiteral("prometheus")).isEmpty())
-            QSKIP("prometheus is not installed");
+        const QString folder = halab::test::upstreamReleasesDir() + "/sid/usr/bin";
+        if (QStandardPaths::findExecutable(QStringLiteral("prometheus"), {folder}).isEmpty())
+            QSKIP("needs Prometheus 3.5 in HALAB_ORIGINALS");
+        qputenv("PATH", folder.toLocal8Bit() + ':' + qgetenv("PATH"));
         if (const auto world = halab::makeProgramWorld({}); !world)
             QSKIP(world.error().message.c_str());
         LabWindow::useOwnSettings();

@@ -134,7 +134,7 @@ private Q_SLOTS:
             return std::ranges::any_of(translatable->texts, [&](const auto& entry) { return entry.text == text; });
         };
         QVERIFY(!isTranslatable("same-moment"));
-        QVERIFY(isTranslatable("Two notifications for the same group at the same moment"));
+        QVERIFY(isTranslatable("One Alertmanager notified twice for one group at the same moment"));
     }
 
     void printsTemplateForMissingTranslations()

@@ -45,11 +45,14 @@ scenario_separate_data() {
     expect "second server is ready" "$(http 127.0.2.2:9090/-/ready | grep -c Ready)" ==1 ==0
 }
 
-scenario_limit_rule() {
-    advised || write_rules '{alert: AppDown, expr: up == 0}'
+scenario_remove_target() {
+    write_rules '{alert: AppDown, expr: up == 0}'
     start_app
-    monitored=127.0.0.1:9100 add_prometheus 1 ''
-    sleep 200 # ALERTS is first written at the third evaluation
+    monitored='127.0.0.1:8000, 127.0.0.1:9100' add_prometheus 1 ''
+    await_change query 1 'count(ALERTS)'
+    if advised; then monitored=127.0.0.1:8000 configure_prometheus 1 ''; fi
+    reload prom1
+    sleep 240 # two scrapes until the series is stale, and the next evaluation
     expect "alerts about an exporter that was never installed" "$(query 1 'count(ALERTS)')" ==0 ==1
 }
 
