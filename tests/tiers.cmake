@@ -20,8 +20,9 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    app.evidence app.lesson_layout app.picture_space app.picture_truth app.designer
+    app.evidence app.lesson_layout app.picture_truth app.designer
     deploy.export_meaning deploy.export_trial installed.programs
+    lab.other_timings
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     lab.present_state lab.undo app.lesson_help

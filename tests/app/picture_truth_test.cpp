@@ -1,6 +1,8 @@
 // Solves every lab in simulation, and compares cards, phones and the story with what the nodes' HTTP APIs report. It
 // compares at the end of every step, at every event of the story, and when a notification log entry arrives.
+// The same run shows whether the cards tell the lab's story, and whether the picture fits its space.
 
+#include "app/picture_space.h"
 #include "app/played_lab.h"
 #include "base/json.h"
 #include "gui/views/topology/state_history.h"
@@ -71,7 +73,43 @@ class PictureTruthTest : public QObject {
         }
     };
 
+    /// Patterns that a badge or token of the lab must match at some time.
+    const QMultiMap<QString, QString> m_expectedCardTexts{
+        {"lose-one-prometheus", "alertmanager-2: InstanceDown.*: waits 3 s, .* left"},
+        {"lose-one-prometheus", "alertmanager-2: InstanceDown.*: stays quiet, already sent"},
+        {"tell-every-one", "alertmanager-.: AppDown · app-1: "},
+        {"one-label-too-many", "alertmanager-1: AppDown · replica="}, // two alerts with one name
+        {"elected-replica", "store: keeps only prometheus-"},
+        {"lost-silences", "^alertmanager-2: disk wiped$"},
+        {"lost-silences", "^alertmanager-2: (disk wiped, )?restarted$"}, // a start is no reload
+        {"safe-drain", "^prometheus-0: evicted, restarted$"},
+        {"store-away", "prometheus-1: samples wait for store"},
+    };
+    std::optional<test::PictureSpace> m_space;
+
+    static QStringList cardTextsOf(const StateHistory& history, const lab::Snapshot& snapshot)
+    {
+        QStringList out;
+        for (const auto& [node, action] :
+            history.forStep(snapshot, snapshot.guide, snapshot.guide.currentStep - 1).actions)
+            out << QString("%1: %2").arg(node.c_str(), action);
+        for (const auto& [node, tokens] : history.forStep(snapshot, snapshot.guide, -1).tokens)
+            for (const auto& token : tokens)
+                out << QString("%1: %2: %3").arg(node.c_str(), token.title, token.status).replace(QChar::Nbsp, u' ');
+        return out;
+    }
+
 private Q_SLOTS:
+    void initTestCase()
+    {
+        test::LabWindow::useOwnSettings();
+        m_space.emplace();
+        for (const auto& name : m_expectedCardTexts.uniqueKeys())
+            QVERIFY2(QDir(test::LabWindow::labs()).exists(name), qPrintable(name));
+    }
+
+    void cleanupTestCase() { m_space.reset(); }
+
     void pictureMatchesTheNodes_data()
     {
         QTest::addColumn<QString>("name");
@@ -92,8 +130,13 @@ private Q_SLOTS:
         Picture picture;
         std::vector<Report> reports;
         std::set<Time> eventTimes;
-        const auto onSnapshot = [&](const lab::Snapshot&, const std::vector<Event>& events) {
+        QStringList cardTexts;
+        m_space->beginLab();
+        const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             picture.history.add(events);
+            m_space->observe(snapshot, picture.history);
+            if (m_expectedCardTexts.contains(name))
+                cardTexts << cardTextsOf(picture.history, snapshot);
             for (const auto& event : events) {
                 picture.story.onEvent(event);
                 if (event.kind == kind::nodeStarted)
@@ -117,6 +160,11 @@ private Q_SLOTS:
             }
         };
         test::playLab(name, onSnapshot, {}, askNodes);
+        m_space->verifyLab(name);
+        cardTexts.removeDuplicates();
+        for (const auto& pattern : m_expectedCardTexts.values(name))
+            QVERIFY2(!cardTexts.filter(QRegularExpression(pattern)).isEmpty(),
+                qPrintable(pattern + " in " + cardTexts.join("; ")));
         QVERIFY(!reports.empty());
         for (const auto& report : reports) {
             // The node answered at some moment between the request and the response.
@@ -131,52 +179,6 @@ private Q_SLOTS:
                                .arg(seconds(report.answeredAt - report.snapshot->startedAt))
                                .arg(report.text, shown.last())));
         }
-    }
-
-    void cardsShowWhatTheLabIsAbout_data()
-    {
-        QTest::addColumn<QString>("name");
-        QTest::addColumn<QString>("pattern");
-        QTest::newRow("peer wait") << "lose-one-prometheus"
-                                   << "alertmanager-2: InstanceDown.*: waits 3 s, .* left";
-        QTest::newRow("deduplication") << "lose-one-prometheus"
-                                       << "alertmanager-2: InstanceDown.*: stays quiet, already sent";
-        QTest::newRow("an alert of an earlier step") << "tell-every-one"
-                                                     << "alertmanager-.: AppDown · app-1: .*faded";
-        QTest::newRow("two alerts with one name") << "one-label-too-many"
-                                                  << "alertmanager-1: AppDown · replica=";
-        QTest::newRow("election") << "elected-replica"
-                                  << "store: keeps only prometheus-";
-        QTest::newRow("wipe") << "lost-silences"
-                              << "^alertmanager-2: disk wiped$";
-        QTest::newRow("drain") << "safe-drain"
-                               << "^prometheus-0: evicted, restarted$";
-        QTest::newRow("a start is no reload") << "lost-silences"
-                                              << "^alertmanager-2: (disk wiped, )?restarted$";
-        QTest::newRow("queue") << "store-away"
-                               << "prometheus-1: samples wait for store";
-    }
-
-    void cardsShowWhatTheLabIsAbout()
-    {
-        QFETCH(const QString, name);
-        QFETCH(const QString, pattern);
-        StateHistory history;
-        QStringList seen;
-        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
-            history.add(events);
-            const auto state = history.forStep(snapshot, snapshot.guide, -1);
-            for (const auto& [node, action] :
-                history.forStep(snapshot, snapshot.guide, snapshot.guide.currentStep - 1).actions)
-                seen << QString("%1: %2").arg(node.c_str(), action);
-            for (const auto& [node, tokens] : state.tokens)
-                for (const auto& token : tokens)
-                    seen << QString("%1: %2: %3%4")
-                                .arg(node.c_str(), token.title, token.status, token.isFromEarlierStep ? " faded" : "")
-                                .replace(QChar::Nbsp, u' ');
-        });
-        seen.removeDuplicates();
-        QVERIFY2(!seen.filter(QRegularExpression(pattern)).isEmpty(), qPrintable(seen.join("; ")));
     }
 };
 

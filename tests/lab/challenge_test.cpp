@@ -250,27 +250,6 @@ private Q_SLOTS:
         QVERIFY2(QString::fromStdString(loaded.error().toString()).contains(error), loaded.error().toString().c_str());
     }
 
-    void solutionUsesFewestKnownMoves_data()
-    {
-        QTest::addColumn<QString>("lab");
-        const auto machine = halab::makeMachineHost();
-        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            if (lab.isChallenge)
-                QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
-    }
-
-    /// Checks that each challenge's solution uses exactly the "fewest known" number of moves shown to students. Each
-    /// challenge must also have at least three hints, sorted by cost.
-    void solutionUsesFewestKnownMoves()
-    {
-        QFETCH(QString, lab);
-        const lt::StudentRun run(challengeSessionOptions(lab.toStdString()));
-        const auto& step = run.stepSpec();
-        QVERIFY2(lt::playSolved(*run, 10min), lt::describe(*run).constData());
-        QCOMPARE(run.stepView(0).moves->count, step.challenge->fewest);
-        QVERIFY(step.hints.size() >= 3 && std::ranges::is_sorted(step.hints, {}, &halab::lab::Hint::cost));
-    }
-
     void editInvalidatesRunningDrill()
     {
         const lt::StudentRun run(challengeSessionOptions(lt::sourceFolder() + "/labs/fewest-lines"));

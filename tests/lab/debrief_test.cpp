@@ -1,7 +1,6 @@
 // Tests the debrief of a finished step: predictions with their actual values and delay breakdown, feedback on mistakes,
 // and the commands of an automatic solution. Also tests obstacles that block a lab, and their repairs.
 
-#include "base/gotext.h"
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
 #include "lab/runner/time_breakdown.h"
@@ -53,50 +52,6 @@ class DebriefTest : public QObject {
     }
 
 private Q_SLOTS:
-    void everyPredictionGetsItsActualValue_data()
-    {
-        QTest::addColumn<QString>("lab");
-        const auto machine = halab::makeMachineHost();
-        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
-    }
-
-    /// After a lab is solved, each question that asked for a prediction must show the actual value. If a delay is
-    /// broken down into parts, the parts must add up to the displayed value.
-    void everyPredictionGetsItsActualValue()
-    {
-        QFETCH(QString, lab);
-        auto session = Session::open(
-            {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
-        QVERIFY2(session.has_value(), session ? "" : session.error().toString().c_str());
-        QVERIFY2(lt::playSolved(**session, 60min), lt::describe(**session).constData());
-        const auto guide = (*session)->snapshot().guide;
-        for (const auto& step : (*session)->exercise().steps) {
-            for (const auto& check : step.checks) {
-                if (!check.predicate->question())
-                    continue;
-                const auto& spec = *check.predicate->question();
-                if (spec.outcome.kind == halab::lab::PredictionOutcome::Kind::None)
-                    continue;
-                const auto view = findQuestion(guide, spec.id);
-                QVERIFY2(!view.actualAnswer.empty(), spec.id.c_str());
-                halab::Duration sum{};
-                for (const auto& part : view.latencyParts) {
-                    QVERIFY(part.duration > halab::Duration::zero() && part.from < part.to);
-                    sum += part.duration;
-                }
-                double actualSeconds = 0;
-                if (!view.latencyParts.empty())
-                    QVERIFY(halab::goParseFloat(view.actualAnswer, actualSeconds));
-                QVERIFY2(std::abs(actualSeconds - halab::seconds(sum)) < 0.001,
-                    (spec.id + ": " + view.actualAnswer).c_str());
-                if (view.isTime && step.kind == "predict") // the solution's answer must suit this timing
-                    QVERIFY2(std::abs(std::stod(view.answer) - std::stod(view.actualAnswer)) <= 4,
-                        (spec.id + ": " + view.answer + ", not " + view.actualAnswer).c_str());
-            }
-        }
-    }
-
     void delayBreakdownNamesItsStages()
     {
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/lose-one-prometheus",

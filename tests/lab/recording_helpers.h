@@ -71,15 +71,12 @@ inline Recording roundTripRecording(Session& session)
     return std::move(*recording);
 }
 
-/// Solves the lab and regrades its recording. The regraded guide must match the live guide in all fields that
+/// Regrades the recording of a finished session. The regraded guide must match the live guide in all fields that
 /// formatGuide() prints.
-inline void verifyRegradeMatchesRun(const std::string& lab, const std::string& runtime)
+inline void verifyRegradeMatchesRun(Session& session)
 {
-    const auto session = openRecordedSession(lab, runtime, "classroom", 5);
-    QVERIFY(session);
-    QVERIFY2(playSolved(*session, std::chrono::hours{1}), describe(*session).constData());
-    const auto recording = roundTripRecording(*session);
-    const auto before = session->snapshot().guide;
+    const auto recording = roundTripRecording(session);
+    const auto before = session.snapshot().guide;
     QCOMPARE(recording.result.score, before.score);
     QVERIFY(recording.result.isFinished);
     auto regrade = halab::lab::Regrader::create(recording);

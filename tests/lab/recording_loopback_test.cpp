@@ -12,7 +12,14 @@ class RecordingLoopbackTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void regradeMatchesOriginalRun() { recorded::verifyRegradeMatchesRun("silence-sync", "loopback"); }
+    void regradeMatchesOriginalRun()
+    {
+        const auto session = recorded::openRecordedSession("silence-sync", "loopback", "classroom", 5);
+        QVERIFY(session);
+        QVERIFY2(halab::test::lab::playSolved(*session, std::chrono::hours{1}),
+            halab::test::lab::describe(*session).constData());
+        recorded::verifyRegradeMatchesRun(*session);
+    }
 
     void recordingHasNoLocalPathsOrHostname()
     {

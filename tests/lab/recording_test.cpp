@@ -21,24 +21,6 @@ class RecordingFileTest : public QObject {
     static std::string gzipped(const std::string& text) { return halab::gzip(text); }
 
 private Q_SLOTS:
-    void regradeMatchesOriginalRun_data()
-    {
-        QTest::addColumn<QString>("lab");
-        const auto machine = halab::makeMachineHost();
-        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
-            const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.folder);
-            QVERIFY(exercise.has_value());
-            if (std::ranges::find(exercise->runtimes, "simulated") != exercise->runtimes.end())
-                QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder.substr(lab.folder.rfind('/') + 1));
-        }
-    }
-
-    void regradeMatchesOriginalRun()
-    {
-        QFETCH(QString, lab);
-        recorded::verifyRegradeMatchesRun(lab.toStdString(), "simulated");
-    }
-
     /// Grading a recording again must give the original result, even with wrong answers, hints, skipped steps and an
     /// unfinished run.
     void regradeReproducesMistakes()

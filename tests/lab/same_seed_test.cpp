@@ -1,6 +1,7 @@
 // Tests that in each lab the same seed gives the same trace. The solution must also pass with each tested seed, by
-// default 5 and 6.
+// default 5 and 6. The first run is recorded, which must not change its trace, and its recording is regraded.
 
+#include "recording_helpers.h"
 #include "solved_labs.h"
 #include "support/registry.h"
 
@@ -25,12 +26,14 @@ private Q_SLOTS:
         for (int extraSeed = 7; extraSeed < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++extraSeed)
             seeds.push_back(std::uint64_t(extraSeed));
         for (const auto seed : seeds) {
-            const auto session = lt::openSimulated(lab, timing, seed);
+            const auto session = lt::openSimulated(lab, timing, seed, digests.empty());
             QVERIFY(session);
             QVERIFY2(lt::playSolved(*session, 60min), lt::describe(*session).constData());
             QVERIFY2(session->runner().verdict() == halab::lab::ExerciseVerdict::Pass,
                 ("seed " + std::to_string(seed) + "\n" + lt::describe(*session).toStdString()).c_str());
             digests.push_back(session->world().trace().digest());
+            if (digests.size() == 1)
+                lt::recorded::verifyRegradeMatchesRun(*session);
             for (const auto& node : session->snapshot().nodes)
                 hasCluster = hasCluster || node.kind == halab::lab::NodeKind::Alertmanager;
         }

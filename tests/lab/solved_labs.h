@@ -9,9 +9,10 @@
 
 namespace halab::test::lab {
 
-/// Adds a test data row for each lab with the timing preset "classroom". If `eachTiming` is true or HALAB_LABS=all is
-/// set, adds a row for every preset of each lab.
-inline void addLabAndTimingRows(bool eachTiming = false)
+enum class Timings { Classroom, Others, All };
+
+/// Adds a test data row for each lab and each of the selected timing presets. HALAB_LABS=all selects every preset.
+inline void addLabAndTimingRows(Timings timings = Timings::Classroom)
 {
     QTest::addColumn<QString>("lab");
     QTest::addColumn<QString>("timing");
@@ -21,7 +22,8 @@ inline void addLabAndTimingRows(bool eachTiming = false)
     for (const auto& lab : labs) {
         QVERIFY2(lab.error.empty(), lab.error.c_str());
         for (const auto& timing : lab.timings)
-            if (eachTiming || timing == "classroom" || qEnvironmentVariable("HALAB_LABS") == u"all")
+            if (timings == Timings::All || (timing == "classroom") == (timings == Timings::Classroom) ||
+                qEnvironmentVariable("HALAB_LABS") == u"all")
                 QTest::addRow("%s, %s", lab.folder.substr(lab.folder.rfind('/') + 1).c_str(), timing.c_str())
                     << QString::fromStdString(lab.folder) << QString::fromStdString(timing);
     }
@@ -30,14 +32,15 @@ inline void addLabAndTimingRows(bool eachTiming = false)
 /// Opens a simulated session in which automatically solved steps earn points. Logs a warning and returns nullptr on
 /// failure.
 inline std::unique_ptr<halab::lab::Session> openSimulated(
-    const QString& lab, const QString& timing, std::uint64_t seed = 0)
+    const QString& lab, const QString& timing, std::uint64_t seed = 0, bool records = false)
 {
     auto session = halab::lab::Session::open({.labFolder = lab.toStdString(),
         .runtime = "simulated",
         .timing = timing.toStdString(),
         .seed = seed,
         .headless = true,
-        .solveCounts = true});
+        .solveCounts = true,
+        .records = records});
     if (!session)
         qWarning("%s", session.error().toString().c_str());
     return session ? std::move(*session) : nullptr;
@@ -53,6 +56,16 @@ inline void verifySolutionPasses(halab::lab::Session& session, Duration limit)
     const auto guide = session.snapshot().guide;
     QCOMPARE(guide.score, guide.scoreMax);
     QVERIFY2(guide.warnings.empty(), guide.warnings.empty() ? "" : guide.warnings.front().c_str());
+}
+
+/// Verifies that the predictions of “Solve it” have come true.
+inline void verifyPredictionsAreRight(const halab::lab::GuideView& guide)
+{
+    for (const auto& step : guide.steps)
+        for (const auto& check : step.checks)
+            for (const auto& question : check.questions)
+                if (!question.isTime && !question.actualAnswer.empty())
+                    QCOMPARE(question.answer, question.actualAnswer);
 }
 
 } // namespace halab::test::lab
