@@ -107,6 +107,8 @@ struct CheckView {
     std::optional<LintFilter> lintFilter = {};
     std::vector<LintFinding> findings = {}; ///< The lint findings that prevent the check from passing.
     std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the time until the notification, once it has arrived.
+    /// True if `text` is the lab's feedback on a mistake. The check need not have failed yet.
+    bool reportsMistake = false;
 };
 
 /// One round of a step that repeats an experiment with a different failure each time.
@@ -219,10 +221,11 @@ struct StepView {
     std::vector<StepChart> charts = {};
     std::vector<TrialView> trials = {}; ///< The results of the step's latest drill. Empty once a file or flag changes.
     std::shared_ptr<const DrillTrials> trialRuns = {}; ///< The data for replaying `trials`. nullptr in a recording.
-    /// The headline of a passed step: its lesson, or its title if the lab states none. Empty until the step has passed.
-    std::string takeaway = {};
+    std::string takeaway = {}; ///< The lesson of the step. Empty until it has passed, or if the lab states none.
     /// A shell command that works on the running lab. Empty if the step has none, or if the lab has no real sockets.
     std::string tryCommand = {};
+    /// True if a prediction adds this step's notifications to those of an earlier step. The phone then does the same.
+    bool continuesCount = false;
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration

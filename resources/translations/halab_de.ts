@@ -145,6 +145,10 @@
         <source>sends nothing more</source>
         <translation>sendet nichts mehr</translation>
     </message>
+    <message>
+        <source>start delay, %1 left</source>
+        <translation>Startverzögerung, noch %1</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -7901,16 +7905,16 @@
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>silence for %1 is lost at the cut</source>
-        <translation>Silence für %1 geht an der Trennung verloren</translation>
+        <source>packet with the silence for %1 is lost at the cut</source>
+        <translation>Paket mit der Silence für %1 geht an der Trennung verloren</translation>
     </message>
     <message>
         <source>log entry for %1 is lost at the cut</source>
         <translation>Protokolleintrag für %1 geht an der Trennung verloren</translation>
     </message>
     <message>
-        <source>silence lost</source>
-        <translation>Silence verloren</translation>
+        <source>packet lost</source>
+        <translation>Paket verloren</translation>
     </message>
     <message>
         <source>log entry lost</source>
@@ -8581,14 +8585,6 @@
     <message>
         <source>no pod is ready</source>
         <translation>kein Pod ist bereit</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n page|%n pages</source>
-        <comment>firing notifications</comment>
-        <translation>
-            <numerusform>%n Alarmierung</numerusform>
-            <numerusform>%n Alarmierungen</numerusform>
-        </translation>
     </message>
     <message>
         <source>clock %1</source>
@@ -11311,10 +11307,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>hier eingetragen</translation>
     </message>
     <message>
-        <source>silence lost</source>
-        <translation>Silence verloren</translation>
-    </message>
-    <message>
         <source>log entry lost</source>
         <translation>Protokolleintrag verloren</translation>
     </message>
@@ -11353,11 +11345,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>abgelaufen</translation>
     </message>
     <message>
-        <source>%1 resolved</source>
-        <comment>notifications</comment>
-        <translation>%1 „resolved“</translation>
-    </message>
-    <message>
         <source>earlier steps</source>
         <translation>frühere Schritte</translation>
     </message>
@@ -11366,14 +11353,23 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Warum?</translation>
     </message>
     <message>
-        <source>%1, recently</source>
-        <comment>a receiver</comment>
-        <translation>%1, zuletzt</translation>
-    </message>
-    <message>
         <source>arrived %1</source>
         <comment>a time</comment>
         <translation>kam %1</translation>
+    </message>
+    <message>
+        <source>packet lost</source>
+        <translation>Paket verloren</translation>
+    </message>
+    <message>
+        <source>%1 firing / %2 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 firing / %2 resolved</translation>
+    </message>
+    <message>
+        <source>%1, from step %2</source>
+        <comment>a receiver</comment>
+        <translation>%1, ab Schritt %2</translation>
     </message>
 </context>
 <context>

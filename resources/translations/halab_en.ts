@@ -294,14 +294,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n page|%n pages</source>
-        <comment>firing notifications</comment>
-        <translation>
-            <numerusform>%n page</numerusform>
-            <numerusform>%n pages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>halab check lists %n more case.|halab check lists %n more cases.</source>
         <translation>
             <numerusform>halab check lists %n more case.</numerusform>

@@ -145,6 +145,10 @@
         <source>sends nothing more</source>
         <translation>n&apos;envoie plus rien</translation>
     </message>
+    <message>
+        <source>start delay, %1 left</source>
+        <translation>délai de démarrage, reste %1</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -7901,16 +7905,16 @@
         <translation>%1 de %2</translation>
     </message>
     <message>
-        <source>silence for %1 is lost at the cut</source>
-        <translation>le silence pour %1 se perd à la coupure</translation>
+        <source>packet with the silence for %1 is lost at the cut</source>
+        <translation>le paquet avec le silence pour %1 se perd à la coupure</translation>
     </message>
     <message>
         <source>log entry for %1 is lost at the cut</source>
         <translation>l&apos;entrée du journal pour %1 se perd à la coupure</translation>
     </message>
     <message>
-        <source>silence lost</source>
-        <translation>silence perdu</translation>
+        <source>packet lost</source>
+        <translation>paquet perdu</translation>
     </message>
     <message>
         <source>log entry lost</source>
@@ -8581,14 +8585,6 @@
     <message>
         <source>no pod is ready</source>
         <translation>aucun pod prêt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n page|%n pages</source>
-        <comment>firing notifications</comment>
-        <translation>
-            <numerusform>%n appel</numerusform>
-            <numerusform>%n appels</numerusform>
-        </translation>
     </message>
     <message>
         <source>clock %1</source>
@@ -11311,10 +11307,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>inscrit ici</translation>
     </message>
     <message>
-        <source>silence lost</source>
-        <translation>silence perdu</translation>
-    </message>
-    <message>
         <source>log entry lost</source>
         <translation>entrée du journal perdue</translation>
     </message>
@@ -11353,11 +11345,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>expiré</translation>
     </message>
     <message>
-        <source>%1 resolved</source>
-        <comment>notifications</comment>
-        <translation>%1 «&#xa0;resolved&#xa0;»</translation>
-    </message>
-    <message>
         <source>earlier steps</source>
         <translation>étapes précédentes</translation>
     </message>
@@ -11366,14 +11353,23 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Pourquoi ?</translation>
     </message>
     <message>
-        <source>%1, recently</source>
-        <comment>a receiver</comment>
-        <translation>%1, récents</translation>
-    </message>
-    <message>
         <source>arrived %1</source>
         <comment>a time</comment>
         <translation>reçue à %1</translation>
+    </message>
+    <message>
+        <source>packet lost</source>
+        <translation>paquet perdu</translation>
+    </message>
+    <message>
+        <source>%1 firing / %2 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 firing / %2 resolved</translation>
+    </message>
+    <message>
+        <source>%1, from step %2</source>
+        <comment>a receiver</comment>
+        <translation>%1, dès l&apos;étape %2</translation>
     </message>
 </context>
 <context>

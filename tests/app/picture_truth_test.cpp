@@ -79,6 +79,7 @@ class PictureTruthTest : public QObject {
         {"lose-one-prometheus", "alertmanager-2: InstanceDown.*: stays quiet, already sent"},
         {"tell-every-one", "alertmanager-.: AppDown · app-1: "},
         {"one-label-too-many", "alertmanager-1: AppDown · replica="}, // two alerts with one name
+        {"rolling-upgrade", "alertmanager-.: .*: start delay, .* left"},
         {"elected-replica", "store: keeps only prometheus-"},
         {"lost-silences", "^alertmanager-2: disk wiped$"},
         {"lost-silences", "^alertmanager-2: (disk wiped, )?restarted$"}, // a start is no reload

@@ -313,7 +313,7 @@ private Q_SLOTS:
             {"by prometheus-2", "its scrapes of prometheus-2", "its scrapes of itself", "from alertmanager-"});
         row("silence-sync", {"written here", "from alertmanager-2", "expired: InstanceDown"});
         row("split-brain", {"duplicate", "log entry lost"});
-        row("silence-in-a-split", {"Silences: none active", "silence lost", "from alertmanager-2"});
+        row("silence-in-a-split", {"Silences: none active", "packet lost", "from alertmanager-2"});
         row("ill-pager", {": failed ", "duplicate"});
         row("watchdog", {"no heartbeat", ": heartbeat"});
         row("ghost", {"out of date"});

@@ -113,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(!view.showsState() && !view.showsBands());
         QCOMPARE(view.grab().toImage(), plain.grab().toImage());
         const auto description = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
-        QVERIFY2(description.contains(u"1 page, 0 resolved. <b>%1") && !description.contains(u'\n'),
+        QVERIFY2(description.contains(u"1 notification: 1 firing / 0 resolved. <b>%1") && !description.contains(u'\n'),
             qPrintable(description));
     }
 
@@ -125,6 +125,8 @@ private Q_SLOTS:
                                              << "0/0 1/0 1/0 0/1";
         QTest::newRow("page-twice") << "page-twice"
                                     << "2/0";
+        QTest::newRow("a prediction that counts over two steps") << "three-ways-to-leave"
+                                                                 << "0/0 0/0 1/0 0/0 1/0 0/0 1/0 2/0 2/0";
     }
     void phoneCountsPagesOfTheStep()
     {

@@ -166,6 +166,33 @@ private Q_SLOTS:
         QVERIFY(session->snapshot().guide.steps[0].mistakes.empty());
     }
 
+    void feedbackBeforeFailureIsMarkedAsMistake()
+    {
+        const auto session = openLabFromYaml(
+            lt::with(lt::smallLab(), "{kind: node.stopped, node_kind: receiver}", "{kind: node.stopped, at: hook}"));
+        QVERIFY(session && runUntilReady(*session));
+        QVERIFY(!session->snapshot().guide.steps[0].checks[0].reportsMistake);
+        QVERIFY(lt::act(*session, "stop", "spare").has_value());
+        runFor(*session, 1s);
+        const auto check = session->snapshot().guide.steps[0].checks[0];
+        QCOMPARE(check.verdict, halab::lab::ExerciseVerdict::Unknown);
+        QVERIFY(check.reportsMistake);
+    }
+
+    void narrationWithUnfilledPlaceholderIsNotShown()
+    {
+        for (const std::string subject : {"spare", "{{not-sender}}"}) {
+            const auto session = openLabFromYaml(lt::with(lt::smallLab(), "steps:",
+                "narration: [{on: {kind: node.started, at: spare}, say: '" + subject + " is back.'}]\nsteps:"));
+            QVERIFY(session && runUntilReady(*session));
+            for (const char* verb : {"stop", "start"}) {
+                QVERIFY(lt::act(*session, verb, "spare").has_value());
+                runFor(*session, 1s);
+            }
+            QCOMPARE(session->snapshot().guide.narration, std::string(subject == "spare" ? "spare is back." : ""));
+        }
+    }
+
     void repairIsNotMistake()
     {
         const auto session = openLabFromYaml(lt::with(

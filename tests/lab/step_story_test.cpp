@@ -470,7 +470,7 @@ private Q_SLOTS:
         row("watchdog", "one", "heartbeat from|heartbeat from");
         row("false-all-clear", "restart", "false “resolved” from|firing from");
         row("ghost", "play", "firing from alertmanager-1|resolved from|out of date from alertmanager-3");
-        row("silence-in-a-split", "cut", "silence for alertmanager-");
+        row("silence-in-a-split", "cut", "packet with the silence for alertmanager-");
         row("two-histories", "gap", "scrape|failed scrape");
     }
 

@@ -15,7 +15,7 @@ namespace {
 constexpr std::array<std::array<const char*, 2>, 12> svgColors{
     {{"none", "none"}, {"#F8FAFC", "#14181D"}, {"#FFFFFF", "#1B2026"}, {"#1B2430", "#E7ECF2"}, {"#5B6776", "#A3AFBC"},
         {"#064171", "#5AAEFF"}, {"#047D4C", "#21D993"}, {"#906C05", "#F0AF0D"}, {"#696F7C", "#838B92"},
-        {"#762409", "#EB683F"}, {"#064171", "#0E86F8"}, {"#AA35BF", "#E7B5F1"}}};
+        {"#A8121B", "#EB683F"}, {"#064171", "#0E86F8"}, {"#AA35BF", "#E7B5F1"}}};
 static_assert(svgColors.size() == std::size_t(DiagramColor::Notification) + 1);
 
 /// Formats a number with up to two decimals, independent of the locale. Diagrams have no negative values.

@@ -58,23 +58,29 @@ std::string spokenSpeed(double speed)
     return "×" + I18n::formatNumber(speed, speed < 10 && speed != std::floor(speed) ? 1 : 0);
 }
 
-std::string fillText(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence)
+FilledText fillPlaceholders(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence)
 {
     const auto& exercise = evidence.exercise();
     const auto& text = exercise.shown(source);
-    std::string out;
+    FilledText out;
     std::size_t from = 0;
     for (std::size_t at = text.find("{{"); at != std::string::npos; at = text.find("{{", from)) {
         const auto end = text.find("}}", at);
         if (end == std::string::npos)
             break;
-        out += text.substr(from, at - from);
         const auto fact = facts.find(text.substr(at + 2, end - at - 2));
-        out += exercise.shown(
-            fact != facts.end() ? fact->second : resolveName(text.substr(at, end + 2 - at), evidence).value_or("…"));
+        const auto value = fact != facts.end() ? fact->second : resolveName(text.substr(at, end + 2 - at), evidence);
+        out.isComplete = out.isComplete && value;
+        out.text += text.substr(from, at - from) + exercise.shown(value.value_or("…"));
         from = end + 2;
     }
-    return out + text.substr(from);
+    out.text += text.substr(from);
+    return out;
+}
+
+std::string fillText(const std::string& text, const std::map<std::string, std::string>& facts, const Evidence& evidence)
+{
+    return fillPlaceholders(text, facts, evidence).text;
 }
 
 void Judge::reset()

@@ -14,7 +14,14 @@ namespace halab::lab {
 /// "×50", "×2.5".
 std::string spokenSpeed(double speed);
 
-/// Replaces {{names}}; what stands for nothing becomes "…".
+struct FilledText {
+    std::string text;
+    bool isComplete = true; ///< False if a placeholder has no value now. It then appears as "…".
+};
+
+/// Translates a text of the lab and replaces its {{placeholders}}.
+FilledText fillPlaceholders(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence);
+/// Returns the text of fillPlaceholders(), complete or not.
 std::string fillText(const std::string& text, const std::map<std::string, std::string>& facts, const Evidence& evidence);
 
 class Judge {

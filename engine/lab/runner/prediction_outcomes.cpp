@@ -1,5 +1,7 @@
 #include "lab/runner/prediction_outcomes.h"
 
+#include "base/ranges.h"
+#include "exercise/exercise.h"
 #include "exercise/question.h"
 #include "lab/evidence/given_answers.h"
 #include "lab/runner/reasons.h"
@@ -31,6 +33,22 @@ bool passedWithDefaultAnswer(const Judge& judge, const Evidence& evidence)
 }
 
 } // namespace
+
+bool continuesPredictedCount(const Exercise& exercise, std::size_t step)
+{
+    const auto boundary = exercise.steps.begin() + static_cast<std::ptrdiff_t>(step);
+    const auto spansBoundary = [&](const Question* question) {
+        const auto isCounted = [&](const Check& check) { return containsValue(question->outcome.checks, check.id); };
+        const auto counts = [&](const Step& candidate) { return std::ranges::any_of(candidate.checks, isCounted); };
+        return question->outcome.kind == PredictionOutcome::Kind::Count &&
+            std::any_of(exercise.steps.begin(), boundary, counts) &&
+            std::any_of(boundary, exercise.steps.end(), counts);
+    };
+    return std::any_of(exercise.steps.begin(), boundary, [&](const Step& earlier) {
+        return std::ranges::any_of(earlier.checks,
+            [&](const Check& check) { return std::ranges::any_of(check.predicate->questions(), spansBoundary); });
+    });
+}
 
 void PredictionOutcomes::update(const Question& question, const FindJudge& findJudge, Evidence& evidence)
 {

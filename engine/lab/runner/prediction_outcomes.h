@@ -37,4 +37,7 @@ private:
     std::map<std::string, Outcome> m_outcomes;
 };
 
+/// Returns true if a prediction sums the counts of checks both before and from the step with the index `step`.
+bool continuesPredictedCount(const Exercise& exercise, std::size_t step);
+
 } // namespace halab::lab

@@ -78,10 +78,13 @@ void Runner::noteNarration(const Event& event)
             continue;
         if (narration.when && narration.when->evaluate({}, m_evidence).truth != Truth::True)
             continue;
+        auto sentence = fillPlaceholders(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
+        if (!sentence.isComplete)
+            continue; // it was written for another situation
         m_narrated[i] = true;
         m_said = &narration;
         m_narratedEvent = event;
-        m_narration = fillText(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
+        m_narration = std::move(sentence.text);
         ++m_narrationNumber;
     }
 }

@@ -171,8 +171,8 @@ StepView Runner::stepView(std::size_t index) const
     out.id = progress.step->id;
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
-    if (isDone)
-        out.takeaway = progress.takeaway.empty() ? progress.title : progress.takeaway;
+    out.takeaway = progress.takeaway;
+    out.continuesCount = continuesPredictedCount(m_exercise, index);
     out.kind = progress.step->kind;
     out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
     out.topologyOptions.evidence =
@@ -211,6 +211,8 @@ StepView Runner::stepView(std::size_t index) const
             out.checks.back().text.clear(); // it would explain what nobody has tried
         if (judge.verdict() == ExerciseVerdict::Unknown && !judge.isSettled() && isRestarting)
             out.checks.back().text.clear(); // it would ask for the restart that is under way
+        out.checks.back().reportsMistake =
+            judge.verdict() != ExerciseVerdict::Pass && !out.checks.back().text.empty() && !judge.hasGenericText();
     }
     out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
     if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())

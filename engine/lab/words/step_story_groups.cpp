@@ -218,10 +218,10 @@ void StoryBuilder::onGossipSent(const Event& event)
     const bool isSilence = message == "silence";
     auto& block = appendBlock(event, isSilence ? StoryBlock::Kind::Silence : StoryBlock::Kind::LogEntry);
     block.isFailed = true;
-    block.text = formatText(
-        isSilence ? I18n::tr("silence for %1 is lost at the cut") : I18n::tr("log entry for %1 is lost at the cut"),
+    block.text = formatText(isSilence ? I18n::tr("packet with the silence for %1 is lost at the cut")
+                                      : I18n::tr("log entry for %1 is lost at the cut"),
         {to});
-    block.brief = isSilence ? I18n::tr("silence lost") : I18n::tr("log entry lost");
+    block.brief = isSilence ? I18n::tr("packet lost") : I18n::tr("log entry lost");
 }
 
 /// Adds the arrival of a gossiped notification log entry to the timeline. Does so only if the timeline shows the node

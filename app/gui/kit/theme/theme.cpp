@@ -19,7 +19,7 @@ Palette lightPalette()
     return {
         .window = QColor("#F3F5F8"), .panel = QColor("#FFFFFF"), .canvas = QColor("#F8FAFC"), .hairline = QColor("#DDE3EA"),
         .text = QColor("#1B2430"), .muted = QColor("#5B6776"), .accent = QColor("#064171"), .accentSoft = QColor("#E6EEF7"),
-        .onAccent = QColor("#FFFFFF"), .accentText = QColor("#064171"), .banner = QColor("#064171"), .scrape = QColor("#696F7C"), .alert = QColor("#762409"), .gossip = QColor("#064171"),
+        .onAccent = QColor("#FFFFFF"), .accentText = QColor("#064171"), .banner = QColor("#064171"), .scrape = QColor("#696F7C"), .alert = QColor("#A8121B"), .gossip = QColor("#064171"),
         .notification = QColor("#AA35BF"), .ok = QColor("#047D4C"), .pending = QColor("#906C05"),
         .syntax = {.function = QColor("#0B5CAD"), .aggregation = QColor("#7A2E8E"), .keyword = QColor("#7A2E8E"), .metric = QColor("#1B2430"),
             .label = QColor("#8A4B08"), .string = QColor("#0A6B41"), .number = QColor("#A0360D"), .sign = QColor("#46525F"),

@@ -1,7 +1,7 @@
 #pragma once
 
 // The look: two palettes, fonts, one style sheet. Colours carry meaning (gossip is blue, an
-// alert is red-brown, …) and never do so alone: a shape or a word says the same.
+// alert is red, …) and never do so alone: a shape or a word says the same.
 
 #include "gui/kit/theme/repolisher.h"
 

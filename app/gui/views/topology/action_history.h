@@ -6,6 +6,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -17,17 +18,21 @@ class ActionHistory {
 
 public:
     void add(const Event& event);
-    /// Returns a text such as "killed, restarted" for each node that was acted on from `from` to `to`.
+    /// Returns a text such as "disk wiped, restarted" for each node that was acted on from `from` to `to`. Omits what
+    /// no longer describes the node at `to`, such as the restart of a process that has ended since.
     std::map<std::string, QString> summaries(Time from, Time to) const;
 
 private:
+    enum class Kind { Restarted, RestartedAfterKill, Reloaded, ReloadFailed, Wiped, Evicted, ProcessEnded };
     struct Action {
         Time at;
         std::string node;
-        QString text;
+        Kind kind;
     };
 
-    QString describe(const Event& event) const;
+    std::optional<Kind> classify(const Event& event) const;
+    static bool outdates(Kind later, Kind earlier);
+    static QString describe(Kind action);
 
     std::deque<Action> m_actions;
     std::set<std::string> m_starting; ///< These nodes load their configuration for the first time.

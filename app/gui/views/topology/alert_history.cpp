@@ -116,7 +116,8 @@ void AlertHistory::advance(State& state, const Event& event, bool isInNotificati
     using enum Phase;
     const bool isUndecided = state.phase <= PeerWait;
     if (isUndecided && (event.kind == kind::groupCreated || event.kind == kind::notifyWait)) {
-        state.phase = event.kind == kind::notifyWait ? PeerWait : GroupWait;
+        const auto groupPhase = event.field("start_delay") ? StartDelay : GroupWait;
+        state.phase = event.kind == kind::notifyWait ? PeerWait : groupPhase;
         state.waitStart = event.at;
         state.waitSeconds = std::max(
             {boundedSeconds(event, "wait"), boundedSeconds(event, "group_wait"), boundedSeconds(event, "start_delay")});
@@ -152,6 +153,12 @@ CardToken AlertHistory::describe(const State& state, Time moment)
             .hasLogEntry = state.hasLogEntry,
             .isResolved = state.isResolved};
     };
+    const auto idle = [&] { return token(tr("waits for its group"), "alert"); };
+    const double waited = isZero(state.waitStart) ? 0 : seconds(moment - state.waitStart);
+    const double secondsLeft = std::ceil((state.waitSeconds - waited) * 10) / 10;
+    const auto countdown = [&](const QString& status) {
+        return secondsLeft > 0 ? token(status, "pending", std::max(0.0, 1 - secondsLeft / state.waitSeconds)) : idle();
+    };
     // The node may have sent "firing", so the token names what it does not send.
     if (state.isResolved && (state.phase == Phase::Deduplicated || state.phase == Phase::NotSent))
         return token(tr("sends nothing more"), "ok");
@@ -160,13 +167,12 @@ CardToken AlertHistory::describe(const State& state, Time moment)
         return token(tr("pending for %1").arg(spanText(std::floor(seconds(moment - state.since)))), "pending");
     case Phase::Firing:
         return token(state.isResolved ? tr("no longer firing") : QStringLiteral("firing"), "alert");
+    case Phase::StartDelay:
+        return countdown(tr("start delay, %1 left").arg(spanText(secondsLeft)));
     case Phase::GroupWait:
+        return countdown(tr("group waits %1, %2 left").arg(spanText(state.waitSeconds), spanText(secondsLeft)));
     case Phase::PeerWait:
-        if (const double left = std::ceil((state.waitSeconds - seconds(moment - state.waitStart)) * 10) / 10; left > 0)
-            return token((state.phase == Phase::PeerWait ? tr("waits %1, %2 left") : tr("group waits %1, %2 left"))
-                             .arg(spanText(state.waitSeconds), spanText(left)),
-                "pending", std::max(0.0, 1 - left / state.waitSeconds));
-        break;
+        return countdown(tr("waits %1, %2 left").arg(spanText(state.waitSeconds), spanText(secondsLeft)));
     case Phase::Sending:
         return token(tr("sending"), "notification");
     case Phase::Failing:
@@ -185,7 +191,7 @@ CardToken AlertHistory::describe(const State& state, Time moment)
     case Phase::Gone:
         break;
     }
-    return token(tr("waits for its group"), "alert");
+    return idle();
 }
 
 std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment, Time stepStart) const
@@ -222,7 +228,6 @@ std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment
     for (const auto& [state, alert] : held) {
         auto& token = out.emplace_back(describe(state, moment));
         token.title = alert->title;
-        token.isFromEarlierStep = isOld(state, *alert);
         for (const auto& [otherState, other] : held) // show the label that tells two namesakes apart
             for (const auto& label : other->title == alert->title ? alert->labels : QStringList())
                 if (!other->labels.contains(label))

@@ -29,6 +29,7 @@ private:
         Pending,
         Firing,
         Received,
+        StartDelay,
         GroupWait,
         PeerWait,
         Sending,

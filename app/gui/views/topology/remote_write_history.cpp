@@ -23,7 +23,19 @@ void RemoteWriteHistory::add(const Event& event)
     else if (event.kind == kind::remoteWriteFailed || event.kind == kind::nodeStarted)
         append(event.node, event, event.fieldText("to"));
     else if (event.kind == kind::replicaElected)
-        append(event.node, event, event.fieldText("from"));
+        addElection(event);
+}
+
+void RemoteWriteHistory::addElection(const Event& event)
+{
+    const auto elected = event.fieldText("from");
+    if (const auto& changes = m_changes[event.node]; !changes.empty() && changes.back().peer != elected) {
+        // A replica that cannot reach the store gets no answer that would end its "accepts its samples".
+        auto& former = m_changes[changes.back().peer];
+        if (!former.empty() && former.back().kind == kind::remoteWriteReceived && former.back().peer == event.node)
+            former.push_back({.at = event.at, .kind = {}, .peer = {}});
+    }
+    append(event.node, event, elected);
 }
 
 void RemoteWriteHistory::append(const std::string& node, const Event& event, const std::string& peer)

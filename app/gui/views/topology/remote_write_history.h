@@ -27,6 +27,7 @@ private:
         std::string peer; ///< A server's store, or the server that a store has elected.
     };
 
+    void addElection(const Event& event);
     void append(const std::string& node, const Event& event, const std::string& peer);
 
     std::map<std::string, std::deque<Change>> m_changes; ///< By node.

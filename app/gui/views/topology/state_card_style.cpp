@@ -105,8 +105,8 @@ private:
                         firstClause(
                             StateText::notificationKind({.kind = PhoneNotification::Kind::FalseResolved}, m_state)) +
                             StateText::tr("Why?"))});
-        return std::max(textWidth + 2 * m.spacing,
-            paddedTextWidth(m.countFont, StateText::firingCount(sampleCount, m_state.parts.heartbeat)));
+        return std::max(
+            textWidth + 2 * m.spacing, paddedTextWidth(m.countFont, StateText::notificationCount(sampleCount)));
     }
 
     const lab::picture::DiagramPlan& m_plan;

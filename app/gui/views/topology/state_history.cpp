@@ -74,6 +74,10 @@ TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::Gu
     auto out = at(snapshot, shown->topologyOptions,
         experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1));
     out.charts = shown->charts;
+    for (std::size_t i = 0; i < guide.steps.size(); ++i)
+        if (const auto start = m_stepStarts.find(guide.steps[i].id);
+            start != m_stepStarts.end() && start->second == out.stepStart)
+            out.firstCountedStep = int(i) + 1;
     if (const auto first = m_stepStarts.find(guide.steps.front().id); first != m_stepStarts.end())
         out.actions = m_actions.summaries(std::max(out.stepStart, first->second), snapshot.now);
     return out;
@@ -115,7 +119,7 @@ Time StateHistory::experimentStart(const lab::GuideView& guide, Time moment, int
     for (int i = 1; i < int(guide.steps.size()) && (lastStep < 0 || i <= lastStep); ++i) {
         const auto& step = guide.steps[std::size_t(i)];
         if (const auto start = m_stepStarts.find(step.id);
-            start != m_stepStarts.end() && start->second <= moment && !onlyAsksQuestions(step))
+            start != m_stepStarts.end() && start->second <= moment && !onlyAsksQuestions(step) && !step.continuesCount)
             out = start->second;
     }
     return out;

@@ -31,7 +31,8 @@ public:
     void clear() { *this = {}; }
 
     /// Returns when the latest experiment up to `moment` began: the start of the latest step that does more than ask
-    /// questions. Ignores the steps after the zero-based `lastStep`, unless that is negative.
+    /// questions or continue a predicted count. Ignores the steps after the zero-based `lastStep`, unless that is
+    /// negative.
     Time experimentStart(const lab::GuideView& guide, Time moment, int lastStep) const;
     /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time. Phones count the
     /// notifications after `countFrom`.

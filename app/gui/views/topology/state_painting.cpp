@@ -170,10 +170,10 @@ void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& 
     QRectF row(box.left() - m.spacing, box.top(), box.width() + 2 * m.spacing, m_style.tokenHeight() - 2);
     for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight())) {
         const auto& token = tokens[i];
-        const auto color = token.isFromEarlierStep ? theme.colors().muted : theme.meaning(token.colorName);
-        const auto background = token.isFromEarlierStep ? theme.colors().canvas : theme.soft(color);
+        const auto color = theme.meaning(token.colorName);
+        const auto background = theme.soft(color);
         const auto textColor = theme.readable(color, background);
-        m_painter.setPen(token.isFromEarlierStep ? QPen(theme.colors().hairline) : QPen(Qt::NoPen));
+        m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(background);
         m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
         const QRectF title = row.adjusted(m.spacing, row.height() / 2 - m.lineHeight, -m.spacing / 2, 0);
@@ -341,14 +341,14 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     const qreal side = m.phoneBorderWidth + m.spacing;
     QRectF rest = box.adjusted(side, m.phoneBorderWidth + 2 * m.spacing, -side, -m.phoneBorderWidth - m.spacing);
     const auto muted = theme.readable(colors.muted, screen);
-    drawTextLine(
-        rest, StateText::phoneTitle(node, phone), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
+    drawTextLine(rest, StateText::phoneTitle(node, phone, m_state), m_style.nameFont(), isOn ? colors.text : muted,
+        Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
-        StateText::firingCount(phone.firingCount, m_state.parts.heartbeat), m.countFont,
-        isOn && phone.firingCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
+        StateText::notificationCount(phone.stepCount()), m.countFont,
+        isOn && phone.stepCount() > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
     rest.setTop(box.top() + m.phoneBorderWidth + m.phoneHeaderHeight);
-    drawTextLine(withTopInset(rest, -m.lineHeight - m.spacing), StateText::resolvedCount(phone.resolvedCount),
-        m.plainFont, muted, Qt::AlignHCenter);
+    drawTextLine(withTopInset(rest, -m.lineHeight - m.spacing), StateText::countsByStatus(phone), m.plainFont, muted,
+        Qt::AlignHCenter);
     const auto takeRow = [&](qreal height) {
         rest.setTop(rest.top() + height + m.spacing);
         return QRectF(rest.left(), rest.top() - height - m.spacing, rest.width(), height);
@@ -369,9 +369,7 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
         if (notification.isFromEarlierStep && !std::exchange(hasDivider, true))
             drawTextLine(
                 row.translated(0, -m.lineHeight), StateText::earlierSteps(), m.boldFont, muted, Qt::AlignHCenter);
-        m_painter.setOpacity(notification.isFromEarlierStep ? 0.55 : 1);
         paintNotification(row, notification);
-        m_painter.setOpacity(1);
         hiddenCount -= notification.kind == PhoneNotification::Kind::Failed ? 0 : 1;
     }
     if (hiddenCount > 0)

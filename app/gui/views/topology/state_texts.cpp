@@ -39,8 +39,8 @@ QString describeRecords(const QString& heading, const StoredRecords& records, co
 
 QStringList describePhone(const PhoneState& phone, const TopologyState& state)
 {
-    QStringList out{StateText::firingCount(phone.firingCount, state.parts.heartbeat) + QStringLiteral(", ") +
-        StateText::resolvedCount(phone.resolvedCount)};
+    QStringList out{
+        StateText::notificationCount(phone.stepCount()) + QStringLiteral(": ") + StateText::countsByStatus(phone)};
     if (!isZero(phone.silentSince))
         out << StateText::noHeartbeat() + u' ' + StateText::since(phone.silentSince, state.labStartTime);
     for (const auto& notification : phone.recentNotifications)
@@ -128,22 +128,25 @@ QString StateText::recordOrigin(const StoredRecord& record, Time start)
 
 QString StateText::lostGossip(const LostGossip& gossip)
 {
-    return gossip.isSilence ? tr("silence lost") : tr("log entry lost");
+    return gossip.isSilence ? tr("packet lost") : tr("log entry lost");
 }
 
-QString StateText::firingCount(int count, bool areHeartbeats)
+QString StateText::notificationCount(int count)
 {
-    return sanitizeLine(areHeartbeats ? I18n::tr("%n notification|%n notifications", nullptr, count)
-                                      : I18n::tr("%n page|%n pages", "firing notifications", count));
+    return sanitizeLine(I18n::tr("%n notification|%n notifications", nullptr, count));
 }
 
-QString StateText::resolvedCount(int count) { return tr("%1 resolved", "notifications").arg(count); }
+QString StateText::countsByStatus(const PhoneState& phone)
+{
+    return tr("%1 firing / %2 resolved", "notifications").arg(phone.firingCount).arg(phone.resolvedCount);
+}
 
-QString StateText::phoneTitle(const lab::NodeView& node, const PhoneState& phone)
+QString StateText::phoneTitle(const lab::NodeView& node, const PhoneState& phone, const TopologyState& state)
 {
     const auto name = sanitizeLine(node.shownName());
-    return phone.receivedCount > phone.firingCount + phone.resolvedCount ? tr("%1, recently", "a receiver").arg(name)
-                                                                         : name;
+    return phone.receivedCount > phone.stepCount()
+        ? tr("%1, from step %2", "a receiver").arg(name, QString::number(state.firstCountedStep))
+        : name;
 }
 
 QString StateText::earlierSteps() { return tr("earlier steps"); }

@@ -15,7 +15,7 @@ class StateText {
 
 public:
     /// Returns the receiver's name, with a note if the counts below it leave out earlier steps.
-    static QString phoneTitle(const lab::NodeView& node, const PhoneState& phone);
+    static QString phoneTitle(const lab::NodeView& node, const PhoneState& phone, const TopologyState& state);
     /// Returns the caption of a scrape chart, such as "its scrapes of app".
     static QString stripCaption(const std::string& server, const std::string& target);
     /// Returns the label for the sum of all `counts`, such as "scraped 24 times".
@@ -36,7 +36,7 @@ public:
     /// Returns a short status of the newest item in `records`, such as "from a peer" or "expired". The items are
     /// notification log entries if `isLog` is true, and silences otherwise.
     static QString recordSummary(const StoredRecords& records, bool isLog);
-    /// Returns the label for a lost gossip message: "log entry lost" or "silence lost".
+    /// Returns the label for a lost gossip message: "log entry lost" or "packet lost".
     static QString lostGossip(const LostGossip& gossip);
 
     static QString notificationTitle(const PhoneNotification& notification);
@@ -46,8 +46,8 @@ public:
     /// Returns a label such as "and 3 earlier". It stands for the older notifications that don't fit on a receiver's
     /// card, which is drawn as a phone.
     static QString earlierCount(int count);
-    static QString firingCount(int count, bool areHeartbeats); ///< "1 page"; a heartbeat is not a page
-    static QString resolvedCount(int count); ///< "1 resolved"
+    static QString notificationCount(int count); ///< "3 notifications"
+    static QString countsByStatus(const PhoneState& phone); ///< "2 firing / 1 resolved"
     static QString earlierSteps();
     static QString noHeartbeat();
     static QString since(Time at, Time start);

@@ -97,6 +97,7 @@ struct PhoneState {
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
     int firingCount = 0, resolvedCount = 0; ///< Notifications received during the current step, by their status.
 
+    int stepCount() const { return firingCount + resolvedCount; }
     bool operator==(const PhoneState&) const = default;
 };
 
@@ -107,7 +108,7 @@ struct CardToken {
     QString colorName = {}; ///< The name of a semantic theme colour.
     double waitFraction = -1; ///< The elapsed part of a countdown, from 0 to 1, or -1 if there is none.
     bool hasLogEntry = false; ///< True if the node's notification log covers this alert.
-    bool isResolved = false, isFromEarlierStep = false;
+    bool isResolved = false;
 
     bool operator==(const CardToken&) const = default;
 };
@@ -145,6 +146,7 @@ struct TopologyState {
     std::map<std::string, std::vector<CardToken>> tokens = {};
     std::map<std::string, QString> actions = {}; ///< What was done to each node in this step, such as "restarted".
     Time stepStart = zeroTime; ///< State up to this time belongs to earlier steps.
+    int firstCountedStep = 1; ///< The one-based number of the step that began at `stepStart`.
     std::vector<lab::StepChart> charts = {}; ///< The charts that the step offers.
 
     /// Returns for how many tokens the cards should have room: 1 or 2.
