@@ -69,8 +69,8 @@ texts:
     de: Kein Scrape des gestoppten Servers ist fehlgeschlagen. Klick auf „Schritt wiederholen“.
   - en: The alert is pending
     de: Der Alarm ist pending
-  - en: The next rule evaluation came after {{elapsed}}.
-    de: Die nächste Auswertung der Regeln kam nach {{elapsed}}.
+  - en: "The alert became pending {{elapsed}} after the stop."
+    de: "Der Alarm wurde {{elapsed}} nach dem Stopp „pending“."
   - en: The alert did not become pending. Stop one Prometheus, and leave it stopped.
     de: Der Alarm wurde nicht pending. Stopp einen Prometheus und lass ihn gestoppt.
   - en: The alert is firing
@@ -195,3 +195,9 @@ texts:
     de: Jeder Alertmanager hat seine eigene Platte. Sieh dir den Eintrag auf der Karte an.
   - en: The webhook answers only the Alertmanager that has called it. Look at the entry on the card.
     de: Der Webhook antwortet nur dem Alertmanager, der ihn aufgerufen hat. Sieh dir den Eintrag auf der Karte an.
+  - en: "Both Alertmanagers had the alert. Only one sent it."
+    de: "Beide Alertmanager hatten den Alarm. Nur einer hat ihn gesendet."
+  - en: "A gossiped log entry keeps the second Alertmanager quiet."
+    de: "Ein Log-Eintrag per Gossip hält den zweiten Alertmanager still."
+  - en: "The alert resolves by itself once a scrape succeeds again."
+    de: "Der Alarm endet von selbst, sobald ein Scrape wieder gelingt."

@@ -69,8 +69,8 @@ texts:
     fr: Aucune collecte du serveur arrêté n'a échoué. Cliquez sur « Recommencer cette étape ».
   - en: The alert is pending
     fr: L'alerte est pending
-  - en: The next rule evaluation came after {{elapsed}}.
-    fr: L'évaluation suivante des règles a eu lieu après {{elapsed}}.
+  - en: "The alert became pending {{elapsed}} after the stop."
+    fr: "L'alerte est devenue pending {{elapsed}} après l'arrêt."
   - en: The alert did not become pending. Stop one Prometheus, and leave it stopped.
     fr: L'alerte n'est pas devenue pending. Arrêtez un Prometheus et laissez-le arrêté.
   - en: The alert is firing
@@ -195,3 +195,9 @@ texts:
     fr: Chaque Alertmanager a son propre disque. Regardez l'entrée sur la carte.
   - en: The webhook answers only the Alertmanager that has called it. Look at the entry on the card.
     fr: Le webhook ne répond qu'à l'Alertmanager qui l'a appelé. Regardez l'entrée sur la carte.
+  - en: "Both Alertmanagers had the alert. Only one sent it."
+    fr: "Les deux Alertmanagers avaient l'alerte. Un seul l'a envoyée."
+  - en: "A gossiped log entry keeps the second Alertmanager quiet."
+    fr: "Une entrée de journal reçue par gossip fait taire le second Alertmanager."
+  - en: "The alert resolves by itself once a scrape succeeds again."
+    fr: "L'alerte se résout d'elle-même dès qu'une collecte réussit de nouveau."

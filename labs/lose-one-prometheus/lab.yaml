@@ -133,6 +133,8 @@ steps:
       Click **{{victim}}** in the picture, then **Stop**.
 
       The other Prometheus notices it and alerts both Alertmanagers. Watch how many notifications the webhook receives.
+    takeaway: Both Alertmanagers had the alert. Only one sent it.
+    try: amtool --alertmanager.url=http://127.0.0.1:9093 alert query
     kind: do
     production: docker stop {{victim}}
     anchor: {kind: node.stopped, node_kind: prometheus}
@@ -155,7 +157,7 @@ steps:
         prom.alert: {at: survivor, match: {alertname: InstanceDown, instance: "{{stopped.web}}"}, state: pending}
         eventually: {within: {workshop: 90s, classroom: 4s}}
         tolerance: 2s
-        pass: The next rule evaluation came after {{elapsed}}.
+        pass: The alert became pending {{elapsed}} after the stop.
         fail:
           - say: The alert did not become pending. Stop one Prometheus, and leave it stopped.
       - id: c3
@@ -210,6 +212,8 @@ steps:
       The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
 
       Click **{{not-sender}}** and read its last entry under *Decisions*.
+    takeaway: A gossiped log entry keeps the second Alertmanager quiet.
+    try: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics | grep 'notifications_total.*webhook'
     kind: explain
     production: >-
       for a in alertmanager-1:9093 alertmanager-2:9093; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done
@@ -276,6 +280,8 @@ steps:
       Click **{{stopped}}**, then **Start**.
 
       The next scrape succeeds, and the alert is resolved. Alertmanager reports such changes every {{group_interval}}, so the webhook learns of it a little later.
+    takeaway: The alert resolves by itself once a scrape succeeds again.
+    try: curl -sS http://127.0.0.1:8080/api/notifications
     kind: do
     production: docker start {{stopped}}
     anchor: {kind: node.started, at: stopped, node_kind: prometheus}

@@ -22,13 +22,21 @@ texts:
   - en: Create a silence on alertmanager-2
     de: Eine Silence auf alertmanager-2 anlegen
   - en: |-
-      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
 
-      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
+      You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
+
+      1. Click **alertmanager-2** in the picture.
+      2. Open *Silences* and click *New silence…*
+      3. Click *Create*, then watch **alertmanager-1**.
     de: |-
-      Ein Alertmanager bekommt Alarme von Prometheus und benachrichtigt die Bereitschaft. Fällt er aus, wird niemand benachrichtigt. Darum gibt es zwei, und jeder kann die Arbeit allein tun.
+      Ein Alertmanager benachrichtigt die Bereitschaft. Fällt er aus, wird niemand benachrichtigt. Darum gibt es zwei.
 
-      Du arbeitest heute Nacht an ein paar Servern, und niemand soll geweckt werden. Klick im Bild auf **alertmanager-2**. Öffne *Silences* und dort mit *Neue Silence…* das Formular. Es schaltet den Alarm `InstanceDown` für zwei Stunden stumm. Klick auf *Anlegen* und beobachte dann **alertmanager-1**.
+      Du arbeitest heute Nacht an ein paar Servern. Schalte ihren Alarm `InstanceDown` für zwei Stunden stumm:
+
+      1. Klick im Bild auf **alertmanager-2**.
+      2. Öffne *Silences* und klick auf *Neue Silence…*
+      3. Klick auf *Anlegen* und beobachte dann **alertmanager-1**.
   - en: alertmanager-2 has the silence
     de: alertmanager-2 hat die Silence
   - en: You created the silence on this Alertmanager.
@@ -47,8 +55,8 @@ texts:
     de: alertmanager-1 hat die Silence bekommen. Beide Kopien haben dieselbe ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
     de: alertmanager-1 hat die Silence nicht bekommen. Klick auf „Schritt wiederholen“.
-  - en: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
-    de: Ein Paket ist unterwegs. Sieh es dir im Bild an und klick dann auf „Weiter“, damit es ankommt.
+  - en: "A packet is on its way in the picture, which shows gossip in slow motion. Press “Continue” to follow it."
+    de: "Im Bild ist ein Paket unterwegs: Es zeigt Gossip in Zeitlupe. Klick auf „Weiter“, um ihm zu folgen."
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
     de: Klick auf die Karte von **alertmanager-2**. Darunter öffnet sich eine Ansicht mit der Seite *Silences*.
   - en: 'Use one matcher only: `alertname="InstanceDown"`. The silence has to start now.'
@@ -76,13 +84,15 @@ texts:
   - en: Expire it on alertmanager-1
     de: Sie auf alertmanager-1 beenden
   - en: |-
-      You finish early, so the silence can end.
+      You finish early, so the silence can end. It does not matter that you created it on alertmanager-2.
 
-      Open the *Silences* page of **alertmanager-1** and click *Expire*. It does not matter that you created the silence on alertmanager-2: every Alertmanager can change it, and the newest change wins.
+      1. Click **alertmanager-1** and open *Silences*.
+      2. Click *Expire* on the silence.
     de: |-
-      Du bist früher fertig, also kann die Silence enden.
+      Du bist früher fertig, die Silence kann also enden. Dass du sie auf alertmanager-2 angelegt hast, spielt keine Rolle.
 
-      Öffne die Seite *Silences* von **alertmanager-1** und klick auf *Beenden*. Dass du die Silence auf alertmanager-2 angelegt hast, spielt keine Rolle: Jeder Alertmanager kann sie ändern, und die neueste Änderung gilt.
+      1. Klick auf **alertmanager-1** und öffne *Silences*.
+      2. Klick bei der Silence auf *Beenden*.
   - en: You expired it on alertmanager-1
     de: Du hast sie auf alertmanager-1 beendet
   - en: alertmanager-1 ended the silence.
@@ -137,3 +147,11 @@ texts:
     de: alertmanager-2 hat nicht rechtzeitig benachrichtigt. Klick auf „Schritt wiederholen“.
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     de: "Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.\n\nIst die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleicht der nächste volle Austausch die Listen an. Standardmäßig gibt es alle 60 Sekunden einen."
+  - en: "You created the silence once. Both Alertmanagers have it."
+    de: "Du hast die Silence einmal angelegt. Beide Alertmanager haben sie."
+  - en: "Alertmanagers copy every silence to each other by gossip."
+    de: "Alertmanager kopieren jede Silence per Gossip zueinander."
+  - en: "Any Alertmanager can change a silence. The newest change wins."
+    de: "Jeder Alertmanager kann eine Silence ändern. Die neueste Änderung gilt."
+  - en: "A silence that ends on one Alertmanager ends on its peers, too."
+    de: "Endet eine Silence auf einem Alertmanager, endet sie auch auf seinen Peers."

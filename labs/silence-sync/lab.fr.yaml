@@ -22,13 +22,21 @@ texts:
   - en: Create a silence on alertmanager-2
     fr: Créer un silence sur alertmanager-2
   - en: |-
-      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
 
-      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
+      You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
+
+      1. Click **alertmanager-2** in the picture.
+      2. Open *Silences* and click *New silence…*
+      3. Click *Create*, then watch **alertmanager-1**.
     fr: |-
-      Un Alertmanager reçoit les alertes de Prometheus et notifie l'astreinte. S'il tombe en panne, personne n'est notifié. Il y en a donc deux, et chacun peut faire le travail seul.
+      Un Alertmanager notifie l'astreinte. S'il tombe en panne, personne n'est notifié. Il y en a donc deux.
 
-      Cette nuit, vous intervenez sur quelques serveurs, et personne ne doit être réveillé. Cliquez sur **alertmanager-2** dans l'image. Ouvrez *Silences* et cliquez sur *Nouveau silence…* pour ouvrir le formulaire. Il met l'alerte `InstanceDown` sous silence pendant deux heures. Cliquez sur *Créer*, puis observez **alertmanager-1**.
+      Cette nuit, vous intervenez sur quelques serveurs. Mettez leur alerte `InstanceDown` sous silence pendant deux heures :
+
+      1. Cliquez sur **alertmanager-2** dans l'image.
+      2. Ouvrez *Silences* et cliquez sur *Nouveau silence…*
+      3. Cliquez sur *Créer*, puis observez **alertmanager-1**.
   - en: alertmanager-2 has the silence
     fr: alertmanager-2 a le silence
   - en: You created the silence on this Alertmanager.
@@ -47,8 +55,8 @@ texts:
     fr: alertmanager-1 a reçu le silence. Les deux copies ont le même ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
     fr: alertmanager-1 n'a pas reçu le silence. Cliquez sur « Recommencer cette étape ».
-  - en: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
-    fr: Un paquet est en route. Regardez-le dans l'image, puis cliquez sur « Continuer » pour le laisser arriver.
+  - en: "A packet is on its way in the picture, which shows gossip in slow motion. Press “Continue” to follow it."
+    fr: "Un paquet est en route dans l'image, qui montre le gossip au ralenti. Cliquez sur « Continuer » pour le suivre."
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
     fr: Cliquez sur la carte d'**alertmanager-2**. Son panneau s'ouvre, et *Silences* est l'une de ses pages.
   - en: 'Use one matcher only: `alertname="InstanceDown"`. The silence has to start now.'
@@ -76,13 +84,15 @@ texts:
   - en: Expire it on alertmanager-1
     fr: Le terminer sur alertmanager-1
   - en: |-
-      You finish early, so the silence can end.
+      You finish early, so the silence can end. It does not matter that you created it on alertmanager-2.
 
-      Open the *Silences* page of **alertmanager-1** and click *Expire*. It does not matter that you created the silence on alertmanager-2: every Alertmanager can change it, and the newest change wins.
+      1. Click **alertmanager-1** and open *Silences*.
+      2. Click *Expire* on the silence.
     fr: |-
-      Vous avez fini plus tôt que prévu, le silence peut donc prendre fin.
+      Vous avez fini plus tôt que prévu, le silence peut donc prendre fin. Peu importe que vous l'ayez créé sur alertmanager-2.
 
-      Ouvrez la page *Silences* d'**alertmanager-1** et cliquez sur *Terminer*. Peu importe que vous l'ayez créé sur alertmanager-2 : chaque Alertmanager peut le modifier, et la dernière modification l'emporte.
+      1. Cliquez sur **alertmanager-1** et ouvrez *Silences*.
+      2. Cliquez sur *Terminer* sur le silence.
   - en: You expired it on alertmanager-1
     fr: Vous l'avez terminé sur alertmanager-1
   - en: alertmanager-1 ended the silence.
@@ -137,3 +147,11 @@ texts:
     fr: alertmanager-2 n'a pas notifié à temps. Cliquez sur « Recommencer cette étape ».
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     fr: "Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.\n\nSi la liaison entre eux est coupée, chaque côté garde sa propre liste. Une fois la liaison rétablie, le prochain échange complet les rend identiques. Par défaut, il a lieu toutes les 60 secondes."
+  - en: "You created the silence once. Both Alertmanagers have it."
+    fr: "Vous avez créé le silence une fois. Les deux Alertmanagers l'ont."
+  - en: "Alertmanagers copy every silence to each other by gossip."
+    fr: "Les Alertmanagers se copient chaque silence par gossip."
+  - en: "Any Alertmanager can change a silence. The newest change wins."
+    fr: "Chaque Alertmanager peut modifier un silence. La dernière modification l'emporte."
+  - en: "A silence that ends on one Alertmanager ends on its peers, too."
+    fr: "Un silence terminé sur un Alertmanager se termine aussi sur ses pairs."

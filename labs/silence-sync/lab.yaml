@@ -9,7 +9,7 @@ objectives:
   - See how Alertmanagers share their silences
 runtimes: [loopback, simulated]
 seed: 42
-picture: [silences]
+picture: [silences, phone]
 
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)
 timings:
@@ -71,9 +71,15 @@ steps:
   - id: create
     title: Create a silence on alertmanager-2
     text: |-
-      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
 
-      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
+      You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
+
+      1. Click **alertmanager-2** in the picture.
+      2. Open *Silences* and click *New silence…*
+      3. Click *Create*, then watch **alertmanager-1**.
+    takeaway: You created the silence once. Both Alertmanagers have it.
+    try: curl -sS http://127.0.0.1:9093/api/v2/silences
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-2:9093 silence add alertname=InstanceDown --duration=2h --comment="planned work"
@@ -106,7 +112,7 @@ steps:
     pauses:
       - on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
         when: {event: {kind: silence.created, at: alertmanager-2}}
-        say: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
+        say: A packet is on its way in the picture, which shows gossip in slow motion. Press “Continue” to follow it.
     hints:
       - {after: 60s, say: "Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages."}
       - {after: 2 attempts, say: "Use one matcher only: `alertname=\"InstanceDown\"`. The silence has to start now.", cost: 5}
@@ -117,8 +123,9 @@ steps:
       Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
 
       Does it work here? Press *Send a test alert*: alertmanager-1 then receives the alert `InstanceDown`. Watch the webhook.
+    takeaway: Alertmanagers copy every silence to each other by gossip.
+    try: amtool --alertmanager.url=http://127.0.0.1:9093 silence query
     kind: observe
-    picture: [silences, phone]
     play:
       title: Send a test alert
       do: [{alert.post: {at: alertmanager-1, labels: {alertname: InstanceDown, job: test}, lasts: {workshop: 15s, classroom: 5s}}}]
@@ -154,9 +161,12 @@ steps:
   - id: expire
     title: Expire it on alertmanager-1
     text: |-
-      You finish early, so the silence can end.
+      You finish early, so the silence can end. It does not matter that you created it on alertmanager-2.
 
-      Open the *Silences* page of **alertmanager-1** and click *Expire*. It does not matter that you created the silence on alertmanager-2: every Alertmanager can change it, and the newest change wins.
+      1. Click **alertmanager-1** and open *Silences*.
+      2. Click *Expire* on the silence.
+    takeaway: Any Alertmanager can change a silence. The newest change wins.
+    try: amtool --alertmanager.url=http://127.0.0.1:9094 silence query --expired
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-1:9093 silence expire $(amtool --alertmanager.url=http://alertmanager-1:9093 silence query -q alertname=InstanceDown)
@@ -202,8 +212,9 @@ steps:
       The silence came from **alertmanager-2**, and you ended it on the other one. Does it still hold back alerts on alertmanager-2?
 
       Press *Send a test alert*: this time only alertmanager-2 receives `InstanceDown`. Watch the webhook.
+    takeaway: A silence that ends on one Alertmanager ends on its peers, too.
+    try: curl -sS http://127.0.0.1:8080/api/notifications
     kind: do
-    picture: [silences, phone]
     production: >-
       diff <(curl -fsS http://alertmanager-1:9093/api/v2/silences) <(curl -fsS http://alertmanager-2:9093/api/v2/silences)
     anchor: {kind: alert.received, at: alertmanager-2, match: {alertname: InstanceDown}}

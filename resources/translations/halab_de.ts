@@ -9413,6 +9413,13 @@
         <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
         <translation>„%1“ brach zuletzt ab: %2. Mach das rückgängig und drücke noch einmal.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n check passed|%n checks passed</source>
+        <translation>
+            <numerusform>%n Prüfung bestanden</numerusform>
+            <numerusform>%n Prüfungen bestanden</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11373,13 +11380,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>StepCard</name>
-    <message>
-        <source>See the result of your prediction above.</source>
-        <translation>Das Ergebnis deiner Vorhersage steht oben.</translation>
-    </message>
-</context>
-<context>
     <name>Story</name>
     <message>
         <source>flush</source>
@@ -12494,6 +12494,17 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::CommandCard</name>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>Befehl kopieren</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ComparePage</name>
     <message>
         <source>%1 firing</source>
@@ -13152,10 +13163,6 @@ ausgefallen für %2</translation>
 </context>
 <context>
     <name>halab::app::DurationBreakdownBar</name>
-    <message>
-        <source>%1 = %2 s</source>
-        <translation>%1 = %2 s</translation>
-    </message>
     <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
@@ -13994,6 +14001,10 @@ ausgefallen für %2</translation>
         <source>The lab replayed some steps. Their times and names are those of the replay.</source>
         <translation>Das Lab hat einige Schritte nachgespielt. Ihre Zeiten und Namen stammen aus dem Nachspielen.</translation>
     </message>
+    <message>
+        <source>What to remember</source>
+        <translation>Zum Merken</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -14355,6 +14366,22 @@ ausgefallen für %2</translation>
     <message>
         <source>The lab waits until you go on.</source>
         <translation>Das Lab wartet, bis du weitergehst.</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>Ausprobieren</translation>
+    </message>
+    <message>
+        <source>The sockets are real. Run this in a terminal:</source>
+        <translation>Die Sockets sind echt. Führ das in einem Terminal aus:</translation>
+    </message>
+    <message>
+        <source>In production</source>
+        <translation>In Produktion</translation>
+    </message>
+    <message>
+        <source>A related command for your own cluster:</source>
+        <translation>Ein passender Befehl für deinen eigenen Cluster:</translation>
     </message>
 </context>
 <context>
@@ -16590,8 +16617,12 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Du hast %1 gesagt. Das war richtig.</translation>
     </message>
     <message>
-        <source>You said %1. It was %2.</source>
-        <translation>Du hast %1 gesagt. Das Ergebnis war %2.</translation>
+        <source>You said %1. That was close.</source>
+        <translation>Du hast %1 gesagt. Das war nah dran.</translation>
+    </message>
+    <message>
+        <source>You said %1.</source>
+        <translation>Du hast %1 gesagt.</translation>
     </message>
 </context>
 <context>
@@ -16662,29 +16693,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Trouble</source>
         <translation>Problem</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ProductionCard</name>
-    <message>
-        <source>In production</source>
-        <translation>In Produktion</translation>
-    </message>
-    <message>
-        <source>The same step on your own cluster:</source>
-        <translation>Derselbe Schritt auf deinem eigenen Cluster:</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Copy the command</source>
-        <translation>Befehl kopieren</translation>
-    </message>
-    <message>
-        <source>The same step as a command for your own cluster</source>
-        <translation>Derselbe Schritt als Befehl für deinen eigenen Cluster</translation>
     </message>
 </context>
 <context>
@@ -17897,18 +17905,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>DAS SOLLTEST DU SEHEN</translation>
     </message>
     <message>
-        <source>STEP %1: DONE</source>
-        <translation>SCHRITT %1: FERTIG</translation>
-    </message>
-    <message>
-        <source>STEP %1: SKIPPED</source>
-        <translation>SCHRITT %1: ÜBERSPRUNGEN</translation>
-    </message>
-    <message>
-        <source>STEP %1</source>
-        <translation>SCHRITT %1</translation>
-    </message>
-    <message>
         <source>Draw: %1</source>
         <translation>Zeichnen: %1</translation>
     </message>
@@ -17917,16 +17913,19 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>DEIN ZIEL</translation>
     </message>
     <message>
-        <source>CHALLENGE</source>
-        <translation>CHALLENGE</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
     </message>
     <message>
         <source>Take back your last action. This costs nothing.</source>
         <translation>Nimm deine letzte Aktion zurück. Das kostet nichts.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepDetails</name>
+    <message>
+        <source>Show the instruction and the checks of this step</source>
+        <translation>Die Anweisung und die Prüfungen dieses Schritts zeigen</translation>
     </message>
 </context>
 <context>
@@ -17965,6 +17964,25 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>You may lose your changes to files and flags.</source>
         <translation>Deine Änderungen an Dateien und Flags können verloren gehen.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepLesson</name>
+    <message>
+        <source>STEP %1: DONE</source>
+        <translation>SCHRITT %1: FERTIG</translation>
+    </message>
+    <message>
+        <source>STEP %1: SKIPPED</source>
+        <translation>SCHRITT %1: ÜBERSPRUNGEN</translation>
+    </message>
+    <message>
+        <source>CHALLENGE</source>
+        <translation>CHALLENGE</translation>
+    </message>
+    <message>
+        <source>STEP %1</source>
+        <translation>SCHRITT %1</translation>
     </message>
 </context>
 <context>

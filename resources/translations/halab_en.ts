@@ -314,6 +314,13 @@
             <numerusform>No configuration helps in the other %n.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n check passed|%n checks passed</source>
+        <translation>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

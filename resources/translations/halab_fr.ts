@@ -9413,6 +9413,13 @@
         <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
         <translation>« %1 » s&apos;est interrompu : %2. Annulez cela, puis recommencez.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n check passed|%n checks passed</source>
+        <translation>
+            <numerusform>%n vérification réussie</numerusform>
+            <numerusform>%n vérifications réussies</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11373,13 +11380,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>StepCard</name>
-    <message>
-        <source>See the result of your prediction above.</source>
-        <translation>Le résultat de votre prédiction est plus haut.</translation>
-    </message>
-</context>
-<context>
     <name>Story</name>
     <message>
         <source>flush</source>
@@ -12494,6 +12494,17 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::CommandCard</name>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>Copier la commande</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ComparePage</name>
     <message>
         <source>%1 firing</source>
@@ -13152,10 +13163,6 @@ arrêté pendant %2</translation>
 </context>
 <context>
     <name>halab::app::DurationBreakdownBar</name>
-    <message>
-        <source>%1 = %2 s</source>
-        <translation>%1 = %2 s</translation>
-    </message>
     <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
@@ -13994,6 +14001,10 @@ arrêté pendant %2</translation>
         <source>The lab replayed some steps. Their times and names are those of the replay.</source>
         <translation>Le lab a rejoué certaines étapes. Leurs durées et leurs noms sont ceux de la reprise.</translation>
     </message>
+    <message>
+        <source>What to remember</source>
+        <translation>À retenir</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -14355,6 +14366,22 @@ arrêté pendant %2</translation>
     <message>
         <source>The lab waits until you go on.</source>
         <translation>Le lab attend que vous continuiez.</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>Essayer</translation>
+    </message>
+    <message>
+        <source>The sockets are real. Run this in a terminal:</source>
+        <translation>Les sockets sont réels. Lancez ceci dans un terminal :</translation>
+    </message>
+    <message>
+        <source>In production</source>
+        <translation>En production</translation>
+    </message>
+    <message>
+        <source>A related command for your own cluster:</source>
+        <translation>Une commande apparentée pour votre propre cluster :</translation>
     </message>
 </context>
 <context>
@@ -16590,8 +16617,12 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Vous avez dit %1. C&apos;était juste.</translation>
     </message>
     <message>
-        <source>You said %1. It was %2.</source>
-        <translation>Vous avez dit %1. Le résultat était %2.</translation>
+        <source>You said %1. That was close.</source>
+        <translation>Vous avez dit %1. C&apos;était proche.</translation>
+    </message>
+    <message>
+        <source>You said %1.</source>
+        <translation>Vous avez dit %1.</translation>
     </message>
 </context>
 <context>
@@ -16662,29 +16693,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Trouble</source>
         <translation>Problème</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ProductionCard</name>
-    <message>
-        <source>In production</source>
-        <translation>En production</translation>
-    </message>
-    <message>
-        <source>The same step on your own cluster:</source>
-        <translation>La même étape sur votre propre cluster :</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Copier</translation>
-    </message>
-    <message>
-        <source>Copy the command</source>
-        <translation>Copier la commande</translation>
-    </message>
-    <message>
-        <source>The same step as a command for your own cluster</source>
-        <translation>La même étape en commande pour votre propre cluster</translation>
     </message>
 </context>
 <context>
@@ -17897,18 +17905,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>CE QUE VOUS DEVRIEZ VOIR</translation>
     </message>
     <message>
-        <source>STEP %1: DONE</source>
-        <translation>ÉTAPE %1 : TERMINÉE</translation>
-    </message>
-    <message>
-        <source>STEP %1: SKIPPED</source>
-        <translation>ÉTAPE %1 : PASSÉE</translation>
-    </message>
-    <message>
-        <source>STEP %1</source>
-        <translation>ÉTAPE %1</translation>
-    </message>
-    <message>
         <source>Draw: %1</source>
         <translation>Tracer : %1</translation>
     </message>
@@ -17917,16 +17913,19 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>VOTRE OBJECTIF</translation>
     </message>
     <message>
-        <source>CHALLENGE</source>
-        <translation>DÉFI</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Annuler</translation>
     </message>
     <message>
         <source>Take back your last action. This costs nothing.</source>
         <translation>Annulez votre dernière action. Cela ne coûte rien.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepDetails</name>
+    <message>
+        <source>Show the instruction and the checks of this step</source>
+        <translation>Afficher la consigne et les vérifications de cette étape</translation>
     </message>
 </context>
 <context>
@@ -17965,6 +17964,25 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>You may lose your changes to files and flags.</source>
         <translation>Vous pouvez perdre vos modifications des fichiers et des options.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepLesson</name>
+    <message>
+        <source>STEP %1: DONE</source>
+        <translation>ÉTAPE %1 : TERMINÉE</translation>
+    </message>
+    <message>
+        <source>STEP %1: SKIPPED</source>
+        <translation>ÉTAPE %1 : PASSÉE</translation>
+    </message>
+    <message>
+        <source>CHALLENGE</source>
+        <translation>DÉFI</translation>
+    </message>
+    <message>
+        <source>STEP %1</source>
+        <translation>ÉTAPE %1</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "app/screenshots.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/choice_button.h"
+#include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
@@ -225,6 +226,76 @@ private Q_SLOTS:
                 shown += label->text();
             QCOMPARE(shown.contains(u"after 1"), message.empty());
         }
+    }
+
+    void mistakeDoesNotLookLikeWaiting()
+    {
+        for (const bool isMistake : {false, true}) {
+            auto check = makeCheck("It notifies", lab::ExerciseVerdict::Unknown, 1, 5, isMistake ? "Wrong node." : "");
+            check.running = true;
+            check.reportsMistake = isMistake;
+            CheckRow row;
+            row.show(check);
+            const auto* detail = row.findChildren<WrapLabel*>().last();
+            QCOMPARE(detail->text(), isMistake ? "Wrong node." : "Takes up to 9 s.");
+            QCOMPARE(detail->property("role").toString(), isMistake ? "error" : "muted");
+            QCOMPARE(row.findChild<ScoreBar*>()->isHidden(), isMistake);
+        }
+    }
+
+    void finishedStepLeadsWithItsLesson_data()
+    {
+        QTest::addColumn<QString>("takeaway");
+        QTest::addColumn<QString>("headline");
+        QTest::newRow("with a takeaway") << "Only one sent it."
+                                         << "Only one sent it.";
+        QTest::newRow("an older lab") << ""
+                                      << "Stop one Prometheus";
+    }
+    void finishedStepLeadsWithItsLesson()
+    {
+        QFETCH(QString, takeaway);
+        PanelFixture window;
+        window.show(guideAtStep(1));
+        auto guide = guideAtStep(2);
+        guide.steps[1].takeaway = takeaway.toStdString();
+        window.show(guide);
+        const auto* headline = window.find<WrapLabel>("stepHeadline");
+        QTEST(headline->text(), "headline");
+        const auto visibleText = [&] {
+            QString out;
+            for (const auto* label : window.panel.findChildren<WrapLabel*>())
+                if (label->isVisible())
+                    out += label->text();
+            return out;
+        };
+        for (const auto* label : window.panel.findChildren<QLabel*>())
+            if (label->isVisible() && label != headline)
+                QVERIFY2(label->fontInfo().pixelSize() < headline->fontInfo().pixelSize(), qPrintable(label->text()));
+        QVERIFY(visibleText().contains(u"One notification, 6.7 s after the stop"));
+        QVERIFY(!visibleText().contains(u"both were ready to send") && !visibleText().contains(u"The alert fires"));
+        auto* details = window.find<QToolButton>("stepDetails");
+        QCOMPARE(details->text(), "3 checks passed");
+        details->click();
+        test::waitForStableLayout();
+        QVERIFY(visibleText().contains(u"both were ready to send") && visibleText().contains(u"The alert fires"));
+    }
+
+    void resultHasLessonsThenScoreThenOneButton()
+    {
+        PanelFixture window({316, 860});
+        auto done = guideAtStep(4);
+        done.finishText = "The two Prometheus servers share nothing.";
+        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
+        window.show(done);
+        QList<int> tops;
+        for (const char* name : {"finishHeading", "finishScore", "finishNext", "finishHome"})
+            tops << window.find<QWidget>(name)->mapTo(&window.panel, QPoint()).y();
+        QVERIFY(std::ranges::is_sorted(tops));
+        for (const auto* button : window.panel.findChildren<QPushButton*>())
+            if (button->isVisible())
+                QCOMPARE(
+                    button->property("kind").toString(), button->objectName() == u"finishNext" ? "primary" : "link");
     }
 
     void reopensFinishedSteps()
@@ -476,15 +547,13 @@ private Q_SLOTS:
         const auto outcomeTexts = [&] {
             QStringList out;
             if (const auto* answers = window.find<QFrame>("predictionAnswers"))
-                for (const auto* label : answers->findChildren<WrapLabel*>())
+                for (const auto* label : answers->findChildren<QLabel*>())
                     if (label->isVisible())
-                        out << label->text();
+                        out << label->text().simplified();
             return out.join(u'|');
         };
-        const auto expected =
-            QStringLiteral("How many?|You said 1. It was 2.|After how many seconds?|You said 3 s. It was "
-                           "6.7 s.|6.7 s = 0.5 scrape fails + 0.2 rules look + 4.0 the rule holds + 2.0 "
-                           "the group waits|Who sends?|You said “one”. That was right.|One waited.");
+        const auto expected = QStringLiteral("How many?|2|You said 1.|After how many seconds?|6.7 s|You said 3 s.|"
+                                             "Who sends?|You said “one”. That was right.|One waited.");
         window.show(guide);
         QCOMPARE(outcomeTexts(), expected);
         guide.steps[1].state = lab::StepState::Passed;
@@ -492,6 +561,8 @@ private Q_SLOTS:
         guide.currentStep = 2;
         window.show(guide);
         QCOMPARE(outcomeTexts(), expected); // still shown with the finished step
+        const auto* bar = window.find<QFrame>("predictionAnswers")->findChild<DurationBreakdownBar*>();
+        QVERIFY(bar && bar->accessibleName().startsWith(u"6.7 seconds: scrape fails 0.5"));
         window.saveScreenshots("prediction-answered");
     }
 

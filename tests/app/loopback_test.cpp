@@ -32,13 +32,16 @@ private Q_SLOTS:
         Student student(lab.window());
         lab.open(QStringLiteral("silence-sync"));
         QCOMPARE(student.step(), QStringLiteral("create"));
+        const auto copyFrom = [&](const char* card) {
+            student.click(
+                student.find(QStringLiteral("copyCommand"), student.find(QLatin1String(card))->parentWidget()));
+            return QGuiApplication::clipboard()->text();
+        };
+        const auto address = QString::fromStdString(student.snapshot()->nodes.front().address);
+        QCOMPARE(copyFrom("tryIt"), "curl -sS http://" + address + "/api/v2/silences");
         student.click(student.find(QStringLiteral("production")));
-        auto* copy = lab.window().findChild<QToolButton*>(QStringLiteral("copyCommand"));
-        QVERIFY(copy && copy->isVisible());
-        copy->click();
-        const auto command = QGuiApplication::clipboard()->text();
-        QVERIFY2(
-            command.startsWith(QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:")), qPrintable(command));
+        const auto command = copyFrom("production");
+        QVERIFY2(command.startsWith(u"amtool --alertmanager.url=http://alertmanager-2:9093 "), qPrintable(command));
     }
 
     void openingLabClosesPreviousOne()

@@ -236,6 +236,23 @@ private Q_SLOTS:
 
     /// Every built-in lab must belong to a chapter of course.yaml. This also detects a misspelt lab name in that file,
     /// because the real lab is then in no chapter.
+    void everyStepOfTheCourseHasShortTakeaway()
+    {
+        constexpr std::ptrdiff_t wordsMax = 18;
+        const auto machine = halab::makeMachineHost();
+        const auto& disk = machine->host().disk();
+        QStringList problems;
+        for (const auto& lab : halab::lab::listExercises(disk, lt::sourceFolder() + "/labs")) {
+            const auto exercise = halab::lab::loadExercise(disk, lab.folder).value();
+            for (const auto& step : exercise.steps) {
+                const bool isMissing = step.takeaway.empty() && step.kind != "predict" && !step.challenge;
+                if (isMissing || std::ranges::count(step.takeaway, ' ') >= wordsMax)
+                    problems << QString::fromStdString(lab.id + "/" + step.id);
+            }
+        }
+        QCOMPARE(problems.join(u' '), QString());
+    }
+
     void everyBundledLabIsInChapter()
     {
         const auto machine = halab::makeMachineHost();

@@ -395,9 +395,10 @@ QToolButton[kind="step"]:focus { border: 2px solid @accent; padding: 3px 1px; }
 QToolButton[kind="bare"] { border: 2px solid transparent; background: transparent; padding: 0px; min-height: @low; }
 QToolButton[kind="bare"]:hover, QToolButton[kind="bare"]:checked { background: @soft; }
 QToolButton[kind="bare"]:focus { border-color: @accent; padding: 0px; }
-QToolButton[kind="link"] { border: 2px solid transparent; background: transparent; padding: 2px 2px; text-decoration: underline; }
-QToolButton[kind="link"]:hover { color: @accent; }
+QPushButton[kind="link"], QToolButton[kind="link"] { border: 2px solid transparent; background: transparent; padding: 2px 2px; text-decoration: underline; }
+QPushButton[kind="link"]:hover, QToolButton[kind="link"]:hover { color: @accent; }
 QToolButton[kind="link"]:focus { border-color: @accent; }
+QPushButton[kind="link"]:focus { border-color: @accent; padding: 2px 2px; }
 QLineEdit[kind="named"] { padding: 4px 7px; }
 QLineEdit[kind="named"]:focus { padding: 3px 6px; }
 QToolButton[kind="icon"] { padding: 4px 5px; }

@@ -28,8 +28,7 @@ bool hasMeaningfulElapsedTime(const lab::CheckView& check)
     return check.elapsed >= elapsedMin && !check.mustHoldThroughout && check.windowTo > Duration::zero();
 }
 
-/// Describes a check's timing, such as "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait" or
-/// "Result in 4 s." May return an empty string.
+/// Describes a check's timing, such as "after 7.6 s" or "Result in 4 s." May return an empty string.
 QString checkTimeSentence(const lab::CheckView& check)
 {
     if (check.verdict == lab::ExerciseVerdict::Pass) {
@@ -38,10 +37,7 @@ QString checkTimeSentence(const lab::CheckView& check)
             check.elapsed < check.windowTo; // otherwise the window just expired without an event
         if (!hasMeaningfulElapsedTime(check) || (!isNoteworthy && check.latencyParts.empty()))
             return {};
-        const auto after = CheckRow::tr("after %1").arg(distanceText(check.elapsed));
-        return check.latencyParts.empty()
-            ? after
-            : QStringLiteral("%1 = %2").arg(after, formatLabeledDurations(check.latencyParts));
+        return CheckRow::tr("after %1").arg(distanceText(check.elapsed));
     }
     if (!check.running || check.verdict == lab::ExerciseVerdict::Fail)
         return {};
@@ -53,15 +49,11 @@ QString checkTimeSentence(const lab::CheckView& check)
         : QString();
 }
 
-/// Returns the text below the check's title: a sentence about the check's timing, followed by the check's message. The
-/// message of a passed check replaces a time without a breakdown, which would not say what was timed.
+/// Returns the text below the check's title: its message, or else a sentence about its timing. A countdown beside a
+/// message would tell the student to wait instead of reading it.
 QString checkDetailText(const lab::CheckView& check)
 {
-    const auto text = sanitizeText(check.text);
-    const bool omitsTime = check.verdict == lab::ExerciseVerdict::Pass && check.latencyParts.empty() && !text.isEmpty();
-    QStringList lines{omitsTime ? QString() : checkTimeSentence(check), text};
-    lines.removeAll(QString());
-    return lines.join(check.verdict == lab::ExerciseVerdict::Pass ? u'\n' : u' ');
+    return check.text.empty() ? checkTimeSentence(check) : sanitizeText(check.text);
 }
 
 QString checkTimeToolTip(const lab::CheckView& check)
@@ -95,13 +87,25 @@ CheckRow::CheckRow(QWidget* parent)
     grid->addWidget(m_bar, 2, 1);
 }
 
+void CheckRow::showBreakdown(const std::vector<lab::LatencyPart>& parts)
+{
+    if (!m_breakdown && parts.empty())
+        return;
+    if (!m_breakdown) {
+        m_breakdown = new DurationBreakdownBar(this);
+        static_cast<QGridLayout*>(layout())->addWidget(m_breakdown, 3, 1);
+    }
+    m_breakdown->setParts(parts, std::nullopt);
+    m_breakdown->setVisible(!parts.empty());
+}
+
 void CheckRow::show(const lab::CheckView& check)
 {
     using lab::ExerciseVerdict;
     const bool passed = check.verdict == ExerciseVerdict::Pass, failed = check.verdict == ExerciseVerdict::Fail;
-    const bool isRunning = check.running && !passed && !failed;
+    const bool isWrong = failed || check.reportsMistake, isRunning = check.running && !passed && !isWrong;
     m_mark->set(passed  ? CardRow::Mark::Done
-            : failed    ? CardRow::Mark::Stop
+            : isWrong   ? CardRow::Mark::Stop
             : isRunning ? CardRow::Mark::Current
                         : CardRow::Mark::Todo);
     m_title->setText(sanitizeLine(check.title));
@@ -111,7 +115,9 @@ void CheckRow::show(const lab::CheckView& check)
     const auto text = checkDetailText(check);
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
-    setLook(m_text, "role", failed ? QStringLiteral("error") : QStringLiteral("muted"));
+    const bool isTiming = check.text.empty();
+    setLook(m_text, "role", isWrong ? QStringLiteral("error") : isTiming ? QStringLiteral("muted") : QString());
+    showBreakdown(passed ? check.latencyParts : std::vector<lab::LatencyPart>());
     const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < lab::Temporal::studentWindowMin;
     m_bar->setVisible(isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
     m_bar->set(check.progress, QStringLiteral("accent"));

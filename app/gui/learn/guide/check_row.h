@@ -6,6 +6,7 @@
 
 namespace halab::app {
 
+class DurationBreakdownBar;
 class RowMark;
 class ScoreBar;
 class WrapLabel;
@@ -19,10 +20,13 @@ public:
     void show(const lab::CheckView& check);
 
 private:
+    void showBreakdown(const std::vector<lab::LatencyPart>& parts);
+
     RowMark* m_mark = nullptr;
     WrapLabel* m_title = nullptr;
     WrapLabel* m_text = nullptr;
     ScoreBar* m_bar = nullptr;
+    DurationBreakdownBar* m_breakdown = nullptr; ///< Created when a check first has a breakdown of its time.
 };
 
 } // namespace halab::app

@@ -37,24 +37,6 @@ double totalSeconds(const std::vector<lab::LatencyPart>& parts)
 
 } // namespace
 
-QString formatDurationSum(const std::vector<lab::LatencyPart>& parts)
-{
-    QStringList texts;
-    for (const auto& part : parts)
-        texts << decimalText(seconds(part.duration));
-    return DurationBreakdownBar::tr("%1 = %2 s")
-        .arg(texts.join(QStringLiteral(" + ")))
-        .arg(decimalText(totalSeconds(parts)));
-}
-
-QString formatLabeledDurations(const std::vector<lab::LatencyPart>& parts)
-{
-    QStringList texts;
-    for (const auto& part : parts)
-        texts << QStringLiteral("%1 %2").arg(decimalText(seconds(part.duration)), sanitizeLine(part.text));
-    return texts.join(QStringLiteral(" + "));
-}
-
 DurationBreakdownBar::DurationBreakdownBar(QWidget* parent)
     : QWidget(parent)
 {

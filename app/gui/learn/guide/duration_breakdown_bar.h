@@ -44,9 +44,4 @@ private:
     std::optional<double> m_predictedSeconds;
 };
 
-/// Formats the durations of `parts` as a sum with its total: "0.5 + 4.0 + 2.0 = 6.5 s".
-QString formatDurationSum(const std::vector<lab::LatencyPart>& parts);
-/// Formats the parts as "0.5 scrape + 4.0 for + 2.0 group wait".
-QString formatLabeledDurations(const std::vector<lab::LatencyPart>& parts);
-
 } // namespace halab::app

@@ -97,13 +97,18 @@ void resetSection(QWidget* section, const QString& title)
 FinishCard::FinishCard(QWidget* parent)
     : QFrame(parent)
 {
-    setProperty("card", "soft");
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 14, 16, 16);
+    column->setContentsMargins(2, 6, 2, 6);
     column->setSpacing(7);
-    m_title = new WrapLabel(this);
-    m_title->setFont(Theme::font(1.15, QFont::DemiBold));
+    m_heading = new WrapLabel(this);
+    m_heading->setObjectName(QStringLiteral("finishHeading"));
+    m_heading->setFont(Theme::font(1.5, QFont::DemiBold));
     m_text = new TermLabel(this);
+    m_text->setFont(Theme::font(1.1));
+    m_score = new WrapLabel(this);
+    m_score->setObjectName(QStringLiteral("finishScore"));
+    m_score->setFont(Theme::font(1.15, QFont::DemiBold));
+    m_score->setContentsMargins(0, 6, 0, 0);
     m_lostPointsLabel = new WrapLabel(this);
     m_lostPointsLabel->setTextFormat(Qt::PlainText);
     m_lostPointsLabel->setObjectName(QStringLiteral("losses"));
@@ -130,15 +135,22 @@ FinishCard::FinishCard(QWidget* parent)
     connect(m_nextButton, &QPushButton::clicked, this, &FinishCard::nextExerciseRequested);
     connect(m_homeButton, &QPushButton::clicked, this, &FinishCard::homeRequested);
     connect(resetButton, &QPushButton::clicked, this, &FinishCard::resetRequested);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_title, m_lostPointsLabel, m_text, m_nextTitle})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_heading, m_text, m_score, m_lostPointsLabel, m_nextTitle})
         column->addWidget(widget);
     auto* buttons = new QWidget(this);
-    auto* flow = new FlowLayout(buttons, 8, 8);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*>{m_nextButton, m_homeButton, resetButton, m_exportButton, report, recording}) {
-        widget->installEventFilter(this);
-        flow->addWidget(widget);
+    auto* buttonColumn = new QVBoxLayout(buttons);
+    buttonColumn->setContentsMargins(0, 0, 0, 0);
+    buttonColumn->addWidget(m_nextButton);
+    m_nextButton->installEventFilter(this);
+    m_nextButton->setProperty("kind", "primary");
+    auto* otherButtons = new QWidget(buttons);
+    auto* flow = new FlowLayout(otherButtons, 8, 0);
+    for (auto* button : {m_homeButton, resetButton, m_exportButton, report, recording}) {
+        button->setProperty("kind", "link");
+        button->installEventFilter(this);
+        flow->addWidget(button);
     }
+    buttonColumn->addWidget(otherButtons);
     column->addWidget(buttons);
     buttons->setVisible(!isEmbedded()); // they lead to other pages
     m_predictionsSection = makeHiddenSection(QStringLiteral("predictions"), this);
@@ -154,8 +166,7 @@ void FinishCard::setNextExercise(const QString& title)
     m_nextButton->setVisible(!title.isEmpty());
     m_nextTitle->setVisible(!title.isEmpty() && !isEmbedded());
     m_nextTitle->setText(tr("Next: %1").arg(sanitizeLine(title)));
-    setLook(m_nextButton, "kind", QStringLiteral("primary"));
-    setLook(m_homeButton, "kind", title.isEmpty() ? QStringLiteral("primary") : QString());
+    setLook(m_homeButton, "kind", title.isEmpty() ? QStringLiteral("primary") : QStringLiteral("link"));
 }
 
 QWidget* FinishCard::firstControl() const { return m_nextButton->isHidden() ? m_homeButton : m_nextButton; }
@@ -164,18 +175,18 @@ void FinishCard::show(const lab::GuideView& guide)
 {
     if (!guide.finished)
         return;
-    m_title->setText(
+    m_score->setText(
         (guide.verdict == lab::ExerciseVerdict::Pass ? tr("Passed: %1 of %2 points") : tr("Finished: %1 of %2 points"))
             .arg(guide.score)
             .arg(guide.scoreMax));
     if (guide.verdict == lab::ExerciseVerdict::Fail)
-        m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(lab::pointsToPass(guide)));
+        m_score->setText(m_score->text() + u'\n' + tr("You need %1 points to pass").arg(lab::pointsToPass(guide)));
     const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
     const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
-    if (isWon)
-        m_title->setText(tr("★ Challenge won!") + u'\n' + m_title->text());
-    m_title->setFont(Theme::font(isWon ? 1.5 : 1.15, QFont::DemiBold));
-    setLook(m_title, "role", isWon ? QStringLiteral("ok") : QString());
+    m_heading->setText(isWon ? tr("★ Challenge won!") : tr("What to remember"));
+    m_heading->setVisible(isWon || !guide.finishText.empty());
+    setLook(m_heading, "role", isWon ? QStringLiteral("ok") : QString());
+    setLook(m_score, "role", guide.verdict == lab::ExerciseVerdict::Pass ? QStringLiteral("ok") : QString());
     QStringList paragraphs{adaptTextForPlatform(QString::fromStdString(guide.finishText))};
     if (const int found = isWon ? countFoundWays(guide) : 0; found > 1)
         paragraphs << tr("With your earlier wins, you have found %1 of %2.").arg(found).arg(challenge->wayCount);

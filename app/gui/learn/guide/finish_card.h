@@ -14,7 +14,7 @@ namespace halab::app {
 class TermLabel;
 class WrapLabel;
 
-/// The result card of a finished exercise: closing text, lost points, predictions and what to do next. GuidePanel
+/// The result card of a finished exercise: its lessons, the score, what to do next and the predictions. GuidePanel
 /// controls its visibility.
 class FinishCard : public QFrame {
     Q_OBJECT
@@ -50,8 +50,9 @@ private:
     void showPredictions(const lab::GuideView& guide);
     void showForks(const std::vector<lab::ForkView>& forks);
 
-    WrapLabel* m_title = nullptr;
+    WrapLabel* m_heading = nullptr;
     TermLabel* m_text = nullptr;
+    WrapLabel* m_score = nullptr;
     QSet<int> m_explainedTerms;
     WrapLabel* m_lostPointsLabel = nullptr;
     WrapLabel* m_nextTitle = nullptr;

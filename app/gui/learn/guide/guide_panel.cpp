@@ -7,10 +7,10 @@
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/help_buttons.h"
-#include "gui/learn/guide/production_card.h"
 #include "gui/learn/guide/slider_box.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
@@ -30,7 +30,7 @@ namespace halab::app {
 
 namespace {
 
-/// Below this panel height in pixels, the "In production" card uses its compact layout.
+/// Below this panel height in pixels, the command cards use their compact layout.
 constexpr int shortPanelHeight = 600;
 
 bool hasMistakeOrFailedCheck(const lab::StepView& step)
@@ -66,7 +66,16 @@ GuidePanel::GuidePanel(QWidget* parent)
     connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
     outer->addWidget(makeStepsArea(), 1);
 
-    m_productionCard = new ProductionCard(this);
+    m_tryCard = new CommandCard({.name = QStringLiteral("tryIt"),
+                                    .title = tr("Try it"),
+                                    .introduction = tr("The sockets are real. Run this in a terminal:"),
+                                    .isInitiallyOpen = true},
+        this);
+    m_productionCard = new CommandCard({.name = QStringLiteral("production"),
+                                           .title = tr("In production"),
+                                           .introduction = tr("A related command for your own cluster:")},
+        this);
+    outer->addLayout(new CollapsingMarginLayout(m_tryCard, {12, 6, 12, 0}));
     outer->addLayout(new CollapsingMarginLayout(m_productionCard, {12, 6, 12, 6}));
     m_pausedNote = new WrapLabel(this);
     m_pausedNote->setObjectName(QStringLiteral("timeWaits"));
@@ -90,6 +99,7 @@ void GuidePanel::clear()
     m_nextStepButton->hide();
     m_finishCard->hide();
     m_finalCountdown->hide();
+    m_tryCard->hide();
     m_productionCard->hide();
     m_notices->showStarting();
     m_scrollTarget.clear();
@@ -148,7 +158,8 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
 void GuidePanel::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    m_productionCard->setCompact(height() < shortPanelHeight);
+    for (auto* card : {m_tryCard, m_productionCard})
+        card->setCompact(height() < shortPanelHeight);
 }
 
 /// Shows the help buttons until the exercise is finished.
@@ -234,10 +245,10 @@ void GuidePanel::show(const lab::GuideView& guide)
         keepInView(m_finishCard);
     else if (!hadCountdown && !m_finalCountdown->isHidden())
         keepInView(m_finalCountdown);
-    const bool isCurrentStepShown = hasStep && !m_isResuming && shownStep() == m_currentStep;
-    m_productionCard->show(isCurrentStepShown && !isEmbedded()
-            ? guide.steps[std::size_t(guide.currentStep)].productionCommand
-            : std::string());
+    const bool offersCommands = hasStep && !m_isResuming && shownStep() == m_currentStep && !isEmbedded();
+    const auto* current = offersCommands ? &guide.steps[std::size_t(guide.currentStep)] : nullptr;
+    m_tryCard->show(current ? current->tryCommand : std::string());
+    m_productionCard->show(current ? current->productionCommand : std::string());
     updateFooter();
 }
 

@@ -19,9 +19,9 @@ namespace halab::app {
 
 class FinishCard;
 class HelpButtons;
+class CommandCard;
 class FinalCountdownCard;
 class GuideNotices;
-class ProductionCard;
 class StepBar;
 class StepCard;
 class WrapLabel;
@@ -130,7 +130,8 @@ private:
     FinalCountdownCard* m_finalCountdown = nullptr;
     FinishCard* m_finishCard = nullptr;
     WrapLabel* m_translationCredit = nullptr;
-    ProductionCard* m_productionCard = nullptr;
+    CommandCard* m_tryCard = nullptr; ///< A command for the running lab.
+    CommandCard* m_productionCard = nullptr;
     QPointer<QWidget> m_scrollTarget; ///< The widget that the panel keeps in view until the user scrolls.
     bool m_isScrollScheduled = false;
     QPushButton* m_nextStepButton = nullptr;

@@ -8,6 +8,7 @@
 #include "gui/learn/guide/duration_breakdown_bar.h"
 
 #include <QGridLayout>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QRegularExpression>
 #include <QVBoxLayout>
@@ -134,21 +135,17 @@ void PredictionView::addDurationBreakdown(const lab::GuideQuestionView& question
     bar->setParts(question.latencyParts,
         question.answer.empty() ? std::nullopt : std::optional(QString::fromStdString(question.answer).toDouble()));
     connect(bar, &DurationBreakdownBar::showEventRequested, this, &PredictionView::showEventRequested);
-    auto* sum = makeSelectableLabel(formatDurationSum(question.latencyParts), this);
-    sum->setFont(Theme::font(0.86, QFont::DemiBold));
-    sum->setAlignment(Qt::AlignRight);
     layout()->addWidget(bar);
-    layout()->addWidget(sum);
 }
 
 PredictionFeedback::PredictionFeedback(QWidget* parent)
     : QFrame(parent)
 {
     setObjectName(QStringLiteral("predictionAnswers"));
-    setProperty("card", "soft");
+    setProperty("card", "true"); // the pale parts of a breakdown would vanish on a tinted card
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 8, 12, 9);
-    column->setSpacing(2);
+    column->setContentsMargins(12, 10, 12, 10);
+    column->setSpacing(12);
 }
 
 QString PredictionFeedback::verdictText(const lab::GuideQuestionView& question)
@@ -165,35 +162,61 @@ QString PredictionFeedback::verdictText(const lab::GuideQuestionView& question)
                        : tr("You said “%1”. The result was “%2”.").arg(predicted, withoutQuotes(question.actualAnswer));
     }
     const auto predicted = predictionValueText(question, question.answer);
-    return isRight ? tr("You said %1. That was right.").arg(predicted)
-                   : tr("You said %1. It was %2.").arg(predicted, predictionValueText(question, question.actualAnswer));
+    if (isRight)
+        return tr("You said %1. That was right.").arg(predicted);
+    return (isPredictionCorrect(question) ? tr("You said %1. That was close.") : tr("You said %1.")).arg(predicted);
+}
+
+QWidget* PredictionFeedback::makeOutcome(const lab::GuideQuestionView& question)
+{
+    auto* outcome = new QWidget(this);
+    auto* column = new QVBoxLayout(outcome);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(3);
+    const auto makeText = [&](const QString& text) {
+        auto* label = makeSelectableLabel(text, outcome);
+        label->setTextFormat(Qt::PlainText);
+        return label;
+    };
+    auto* prompt = makeText(sanitizeText(question.prompt));
+    prompt->setProperty("role", "muted");
+    column->addWidget(prompt);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(10);
+    column->addLayout(row);
+    if (question.choices.empty()) {
+        auto* value = new QLabel(predictionValueText(question, question.actualAnswer), outcome);
+        value->setTextFormat(Qt::PlainText);
+        value->setFont(Theme::font(1.45, QFont::Bold));
+        value->setAccessibleName(PredictionView::tr("result: %1").arg(value->text()));
+        row->addWidget(value);
+    }
+    auto* verdict = makeText(verdictText(question));
+    verdict->setFont(Theme::font(1.0, QFont::DemiBold));
+    verdict->setProperty("role", isPredictionCorrect(question) ? "ok" : "");
+    row->addWidget(verdict, 1, Qt::AlignVCenter);
+    if (!question.latencyParts.empty()) {
+        auto* bar = new DurationBreakdownBar(outcome);
+        bar->setParts(question.latencyParts, std::nullopt);
+        connect(bar, &DurationBreakdownBar::showEventRequested, this, &PredictionFeedback::showEventRequested);
+        column->addWidget(bar);
+    } else if (!question.explanation.empty()) {
+        column->addWidget(makeText(sanitizeText(question.explanation)));
+    }
+    return outcome;
 }
 
 void PredictionFeedback::show(const std::vector<lab::GuideQuestionView>& predictions)
 {
-    QStringList texts;
-    for (const auto& question : predictions) {
-        const auto sum = QStringLiteral("%1 = %2").arg(
-            predictionValueText(question, question.actualAnswer), formatLabeledDurations(question.latencyParts));
-        texts << sanitizeText(question.prompt) << verdictText(question)
-              << (question.latencyParts.empty() ? sanitizeText(question.explanation) : sum);
-    }
-    if (std::exchange(m_displayedTexts, texts) == texts)
+    std::string key;
+    for (const auto& question : predictions)
+        key += question.prompt + '|' + question.answer + '|' + question.actualAnswer + '|' + question.explanation +
+            std::to_string(question.latencyParts.size());
+    if (std::exchange(m_contentKey, key) == key)
         return;
-    qDeleteAll(findChildren<WrapLabel*>());
-    for (qsizetype i = 0; i < texts.size(); ++i) {
-        if (texts[i].isEmpty())
-            continue;
-        auto* text = makeSelectableLabel(texts[i], this);
-        text->setTextFormat(Qt::PlainText);
-        if (i % 3 == 0) {
-            text->setProperty("role", "muted");
-            text->setContentsMargins(0, i > 0 ? 6 : 0, 0, 0);
-        } else if (i % 3 == 1) {
-            text->setFont(Theme::font(1.08, QFont::DemiBold));
-        }
-        layout()->addWidget(text);
-    }
+    qDeleteAll(findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
+    for (const auto& question : predictions)
+        layout()->addWidget(makeOutcome(question));
 }
 
 } // namespace halab::app

@@ -5,7 +5,6 @@
 #include "exercise/guide_view.h"
 
 #include <QFrame>
-#include <QStringList>
 #include <QWidget>
 
 namespace halab::app {
@@ -28,7 +27,7 @@ private:
     void addDurationBreakdown(const lab::GuideQuestionView& question);
 };
 
-/// Shows "You said 1. It was 2." with an explanation, in the step that reveals the outcome.
+/// Shows each outcome beside the student's prediction, in the step that reveals it. A time is split into its parts.
 class PredictionFeedback : public QFrame {
     Q_OBJECT
 
@@ -36,10 +35,14 @@ public:
     explicit PredictionFeedback(QWidget* parent = nullptr);
     void show(const std::vector<lab::GuideQuestionView>& predictions);
 
+Q_SIGNALS:
+    void showEventRequested(quint64 event);
+
 private:
     static QString verdictText(const lab::GuideQuestionView& question);
+    QWidget* makeOutcome(const lab::GuideQuestionView& question);
 
-    QStringList m_displayedTexts; ///< the displayed questions, verdicts and explanations
+    std::string m_contentKey; ///< Identifies the displayed content. The widgets are rebuilt only when it changes.
 };
 
 /// Returns true if the student's answer matches the outcome. A count or a choice must match exactly. A duration may be

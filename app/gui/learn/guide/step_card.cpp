@@ -11,7 +11,9 @@
 #include "gui/learn/guide/question_box.h"
 #include "gui/learn/guide/rounds_table.h"
 #include "gui/learn/guide/slider_box.h"
+#include "gui/learn/guide/step_details.h"
 #include "gui/learn/guide/step_help.h"
+#include "gui/learn/guide/step_lesson.h"
 #include "gui/learn/guide/step_summary.h"
 #include "gui/learn/guide/trial_list.h"
 #include "gui/learn/guide/wrapping_button.h"
@@ -40,7 +42,7 @@ lab::StepView withoutDuplicateExplanations(lab::StepView step)
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
             if (!check.text.empty() && prediction.explanation.find(check.text) != std::string::npos) {
-                check.text = StepCard::tr("See the result of your prediction above.").toStdString();
+                check.text.clear();
                 if (check.latencyParts.empty())
                     check.elapsed = {};
             }
@@ -56,7 +58,7 @@ lab::StepView withoutDuplicateExplanations(lab::StepView step)
 
 StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     : QFrame(parent)
-    , m_number(number)
+    , m_lesson(new StepLesson(number, this))
 {
     setObjectName(QStringLiteral("step:") + QString::fromStdString(step.id));
     auto* column = new QVBoxLayout(this);
@@ -66,22 +68,26 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     makeChartButtons(step);
     makeInputSection(step);
     makeChecksSection(step);
-    m_summary = new StepSummaryView(this);
-    for (QWidget* widget : std::initializer_list<QWidget*>{makeHeading(), m_text,
-             step.playButtonText.empty() ? m_chartButtons : m_inputSection,
-             step.playButtonText.empty() ? m_inputSection : m_chartButtons, makePredictionSection()})
+    m_summary = new StepSummaryView(StepSummaryView::Checks::QuestionsOnly, this);
+    m_details = new StepDetails(this);
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_lesson, m_text, step.playButtonText.empty() ? m_chartButtons : m_inputSection,
+            step.playButtonText.empty() ? m_inputSection : m_chartButtons, makePredictionSection()})
         column->addWidget(widget);
     if (step.slider) { // above the checks, so that it is visible in a short window
         m_slider = new SliderBox(*step.slider, this);
         column->addWidget(m_slider);
     }
-    for (QWidget* widget : std::initializer_list<QWidget*>{makeExpectedHeading(step), m_checksSection, m_summary})
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{makeExpectedHeading(step), m_checksSection, m_summary, m_details})
         column->addWidget(widget);
     m_text->setFont(Theme::font(1.1));
     m_text->setContentsMargins(0, 2, 0, 3);
     for (auto* section : {m_chartButtons, m_inputSection})
         section->layout()->setContentsMargins(0, 2, 0, 3);
     m_predictionSection->layout()->setContentsMargins(0, 6, 0, 3);
+    connect(m_lesson, &StepLesson::showEventRequested, this, &StepCard::showEventRequested);
+    connect(m_predictionFeedback, &PredictionFeedback::showEventRequested, this, &StepCard::showEventRequested);
     connect(m_summary, &StepSummaryView::showEventRequested, this, &StepCard::showEventRequested);
     connect(m_summary, &StepSummaryView::watchTrialRequested, this, &StepCard::watchTrialRequested);
     show(step, {});
@@ -100,23 +106,6 @@ void StepCard::makeChartButtons(const lab::StepView& step)
         });
         column->addWidget(button);
     }
-}
-
-QWidget* StepCard::makeHeading()
-{
-    auto* heading = new QWidget(this);
-    auto* column = new QVBoxLayout(heading);
-    column->setContentsMargins(0, 0, 0, 4);
-    column->setSpacing(1);
-    m_headingNumber = new QLabel(heading);
-    m_headingNumber->setProperty("role", "section");
-    m_headingNumber->setFont(Theme::font(0.85, QFont::DemiBold));
-    m_headingTitle = new WrapLabel(heading);
-    m_headingTitle->setTextFormat(Qt::PlainText);
-    m_headingTitle->setFont(Theme::font(1.5, QFont::DemiBold));
-    column->addWidget(m_headingNumber);
-    column->addWidget(m_headingTitle);
-    return heading;
 }
 
 QWidget* StepCard::makePredictionSection()
@@ -225,24 +214,19 @@ void StepCard::setTerms(const QSet<int>& terms)
 void StepCard::updateVisibility()
 {
     const bool isCurrent = m_step.state == lab::StepState::Current, showsSummary = isDone() && m_isExpanded;
-    m_headingNumber->setText((m_step.state == lab::StepState::Passed ? tr("STEP %1: DONE")
-            : isDone()                                               ? tr("STEP %1: SKIPPED")
-                                                                     : tr("STEP %1"))
-                                 .arg(m_number));
-    if (m_step.moves && isCurrent)
-        m_headingNumber->setText(tr("CHALLENGE"));
-    // a slider takes the space of the instructions
-    m_text->setVisible(isCurrent || (showsSummary && !m_slider));
-    m_expectedHeading->setVisible(
-        (isCurrent || showsSummary) && std::ranges::any_of(m_step.checks, isObservationCheck));
+    m_text->setVisible(isCurrent);
+    m_expectedHeading->setVisible(isCurrent && std::ranges::any_of(m_step.checks, isObservationCheck));
     m_predictionFeedback->show(m_step.predictions);
     m_predictionSection->setVisible((isCurrent || showsSummary) && !m_step.predictions.empty());
     m_inputSection->setVisible(isCurrent && (m_questions || !m_playButton->isHidden()));
     m_chartButtons->setVisible((isCurrent || showsSummary) && !m_step.charts.empty());
     m_checksSection->setVisible(isCurrent);
-    if (showsSummary)
+    if (showsSummary) {
         m_summary->show(m_step);
+        m_details->show(m_step);
+    }
     m_summary->setVisible(showsSummary);
+    m_details->setVisible(showsSummary);
     if (m_slider)
         m_slider->setVisible(showsSummary || (isCurrent && m_step.kind == "repair"));
 }
@@ -288,7 +272,7 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
     // Placeholders resolve as the run progresses: "Start … again" becomes "Start prometheus-2 again".
     if (step.text != m_step.text)
         showText(step.text);
-    m_headingTitle->setText(sanitizeLine(step.title));
+    m_lesson->show(step);
     if (isCurrent) {
         m_playButton->setText(sanitizeLabel(sanitizeLine(step.playButtonText)));
         m_playButton->setVisible(!step.playButtonText.empty());

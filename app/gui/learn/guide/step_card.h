@@ -9,7 +9,6 @@
 #include <optional>
 #include <vector>
 
-class QLabel;
 class QPushButton;
 
 namespace halab::app {
@@ -20,13 +19,15 @@ class PredictionFeedback;
 class QuestionBox;
 class RoundsTable;
 class SliderBox;
+class StepDetails;
 class StepHelp;
+class StepLesson;
 class StepSummaryView;
 class TermLabel;
 class TrialList;
 class WrapLabel;
 
-/// One step in the guide. It shows instructions and live checks while it is current, and a summary once it is done.
+/// One step in the guide. It shows instructions and live checks while it is current, and its lesson once it is done.
 class StepCard : public QFrame {
     Q_OBJECT
 
@@ -66,17 +67,14 @@ private:
     void makeInputSection(const lab::StepView& step);
     void makeChecksSection(const lab::StepView& step);
     void makeChartButtons(const lab::StepView& step);
-    QWidget* makeHeading();
     QWidget* makePredictionSection();
     QWidget* makeExpectedHeading(const lab::StepView& step);
     void showText(const std::string& text);
     void updateVisibility();
 
     lab::StepView m_step;
-    int m_number;
     bool m_isExpanded = false;
-    QLabel* m_headingNumber = nullptr;
-    WrapLabel* m_headingTitle = nullptr;
+    StepLesson* m_lesson;
     /// The part of the card that holds the feedback on the student's prediction (m_predictionFeedback).
     QWidget* m_predictionSection = nullptr;
     PredictionFeedback* m_predictionFeedback = nullptr;
@@ -104,6 +102,7 @@ private:
     TrialList* m_trials = nullptr;
     StepHelp* m_help = nullptr;
     StepSummaryView* m_summary = nullptr; ///< The summary of the step's results, shown once the step is done.
+    StepDetails* m_details = nullptr;
     /// A slider with which the student tries other values of a setting. Shown during a repair, and once
     /// the step is done.
     SliderBox* m_slider = nullptr;

@@ -51,8 +51,9 @@ WrapLabel* makePlainLabel(const QString& text, QWidget* parent)
 
 } // namespace
 
-StepSummaryView::StepSummaryView(QWidget* parent)
+StepSummaryView::StepSummaryView(Checks checks, QWidget* parent)
     : QWidget(parent)
+    , m_checks(checks)
 {
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 2, 0, 4);
@@ -127,7 +128,7 @@ void StepSummaryView::addChecks(const lab::StepView& step)
     for (const auto& check : step.checks) {
         const bool isShownAbove = !check.questions.empty() &&
             std::ranges::all_of(check.questions, [&](const auto& question) { return isPrediction(step, question); });
-        if (isShownAbove)
+        if (isShownAbove || (m_checks == Checks::QuestionsOnly && check.questions.empty()))
             continue;
         auto* row = new CheckRow(this);
         auto displayed = check;

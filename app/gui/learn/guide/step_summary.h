@@ -15,7 +15,10 @@ class StepSummaryView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit StepSummaryView(QWidget* parent = nullptr);
+    /// Selects the checks to list. The guide lists those that observe the cluster separately, in a collapsed section.
+    enum class Checks { All, QuestionsOnly };
+
+    StepSummaryView(Checks checks, QWidget* parent);
     void show(const lab::StepView& step);
 
 Q_SIGNALS:
@@ -27,6 +30,7 @@ private:
     void addCommands(const lab::StepView& step);
     void addChecks(const lab::StepView& step);
 
+    Checks m_checks;
     QVBoxLayout* m_column = nullptr;
     /// Identifies the displayed content. The child widgets are rebuilt only when this key changes.
     QString m_contentKey;

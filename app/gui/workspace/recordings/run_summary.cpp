@@ -98,7 +98,7 @@ void RunSummary::setRun(const std::shared_ptr<const lab::GuideView>& guide, Time
         row->addWidget(time, 0, Qt::AlignTop);
         row->addWidget(points, 0, Qt::AlignTop);
         column->addLayout(row);
-        auto* record = new StepSummaryView(box);
+        auto* record = new StepSummaryView(StepSummaryView::Checks::All, box);
         connect(record, &StepSummaryView::showEventRequested, this, &RunSummary::eventRequested);
         column->addWidget(record);
         m_column->insertWidget(m_column->count() - 1, box);

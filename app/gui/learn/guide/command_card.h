@@ -10,12 +10,18 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// The collapsible "In production" card, which shows the current step as a command for a real cluster.
-class ProductionCard : public QFrame {
+/// A collapsible card below the guide that offers a shell command for copying.
+class CommandCard : public QFrame {
     Q_OBJECT
 
 public:
-    explicit ProductionCard(QWidget* parent = nullptr);
+    struct Options {
+        QString name; ///< The object name of the button that expands the card.
+        QString title, introduction;
+        bool isInitiallyOpen = false;
+    };
+
+    CommandCard(const Options& options, QWidget* parent);
     /// Shows `command`, or hides the card if it is empty.
     void show(const std::string& command);
     /// Elides the command to one line, to save space in a short window.

@@ -1,4 +1,4 @@
-#include "gui/learn/guide/production_card.h"
+#include "gui/learn/guide/command_card.h"
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -21,21 +21,22 @@ constexpr int expandedContentIndent = 10;
 
 } // namespace
 
-ProductionCard::ProductionCard(QWidget* parent)
+CommandCard::CommandCard(const Options& options, QWidget* parent)
     : QFrame(parent)
 {
     auto* column = new QVBoxLayout(this);
     column->setSpacing(3);
     m_expandButton = new QToolButton(this);
-    m_expandButton->setObjectName(QStringLiteral("production"));
+    m_expandButton->setObjectName(options.name);
     m_expandButton->setProperty("kind", "plain");
-    m_expandButton->setText(tr("In production"));
-    m_expandButton->setToolTip(tr("The same step as a command for your own cluster"));
+    m_expandButton->setText(options.title);
+    m_expandButton->setToolTip(options.introduction);
     m_expandButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_expandButton->setCheckable(true);
+    m_expandButton->setChecked(options.isInitiallyOpen);
     m_expandButton->setFocusPolicy(Qt::StrongFocus);
     m_introLabel = new WrapLabel(this);
-    m_introLabel->setText(tr("The same step on your own cluster:"));
+    m_introLabel->setText(options.introduction);
     m_introLabel->setProperty("role", "muted");
     m_commandLabel = new WrapLabel(this);
     m_commandLabel->setFont(Theme::mono(0.95));
@@ -54,13 +55,13 @@ ProductionCard::ProductionCard(QWidget* parent)
     column->addLayout(header);
     column->addWidget(m_introLabel);
     column->addWidget(m_commandLabel);
-    connect(m_expandButton, &QToolButton::toggled, this, &ProductionCard::updateLayout);
-    connect(&Theme::instance(), &Theme::changed, this, &ProductionCard::updateLayout);
+    connect(m_expandButton, &QToolButton::toggled, this, &CommandCard::updateLayout);
+    connect(&Theme::instance(), &Theme::changed, this, &CommandCard::updateLayout);
     updateLayout();
     hide();
 }
 
-void ProductionCard::show(const std::string& command)
+void CommandCard::show(const std::string& command)
 {
     const auto text = sanitizeText(command);
     setVisible(!text.isEmpty());
@@ -70,7 +71,7 @@ void ProductionCard::show(const std::string& command)
     updateCommandLabel();
 }
 
-void ProductionCard::setCompact(bool isCompact)
+void CommandCard::setCompact(bool isCompact)
 {
     if (isCompact == m_isCompact)
         return;
@@ -79,7 +80,7 @@ void ProductionCard::setCompact(bool isCompact)
     updateCommandLabel();
 }
 
-void ProductionCard::updateLayout()
+void CommandCard::updateLayout()
 {
     const bool isOpen = m_expandButton->isChecked();
     m_expandButton->setIcon(symbolIcon(isOpen ? Symbol::Down : Symbol::Up, Theme::instance().colors().muted));
@@ -92,13 +93,13 @@ void ProductionCard::updateLayout()
     setLook(this, "card", isOpen ? QStringLiteral("soft") : QStringLiteral("none"));
 }
 
-void ProductionCard::resizeEvent(QResizeEvent* event)
+void CommandCard::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
     updateCommandLabel();
 }
 
-void ProductionCard::updateCommandLabel()
+void CommandCard::updateCommandLabel()
 {
     const int availableWidth =
         contentsRect().width() - layout()->contentsMargins().left() - layout()->contentsMargins().right();

@@ -1,0 +1,87 @@
+#include "gui/learn/guide/step_lesson.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/duration_breakdown_bar.h"
+
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+namespace {
+
+/// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
+const lab::CheckView* findMainCheck(const lab::StepView& step)
+{
+    const lab::CheckView* found = nullptr;
+    for (const auto& check : step.checks)
+        if (check.questions.empty() && check.round.empty() && (!found || check.points >= found->points))
+            found = &check;
+    return found;
+}
+
+} // namespace
+
+StepLesson::StepLesson(int number, QWidget* parent)
+    : QWidget(parent)
+    , m_number(number)
+    , m_label(new WrapLabel(this))
+    , m_doneTitle(new WrapLabel(this))
+    , m_headline(new WrapLabel(this))
+    , m_explanation(new WrapLabel(this))
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 4);
+    column->setSpacing(1);
+    for (auto* label : {m_label, m_doneTitle, m_headline, m_explanation}) {
+        label->setTextFormat(Qt::PlainText);
+        column->addWidget(label);
+    }
+    m_label->setProperty("role", "section");
+    m_label->setFont(Theme::font(0.85, QFont::DemiBold));
+    m_doneTitle->setProperty("role", "ok");
+    m_doneTitle->setContentsMargins(0, 0, 0, 8);
+    m_headline->setObjectName(QStringLiteral("stepHeadline"));
+    m_headline->setFont(Theme::font(1.5, QFont::DemiBold));
+    m_explanation->setObjectName(QStringLiteral("stepExplanation"));
+    m_explanation->setFont(Theme::font(1.1));
+    m_explanation->setContentsMargins(0, 6, 0, 4);
+    m_explanation->setTextInteractionFlags(Qt::TextSelectableByMouse);
+}
+
+QString StepLesson::labelText(const lab::StepView& step) const
+{
+    if (step.state == lab::StepState::Passed)
+        return tr("STEP %1: DONE").arg(m_number);
+    if (step.state == lab::StepState::Skipped)
+        return tr("STEP %1: SKIPPED").arg(m_number);
+    return step.moves && step.state == lab::StepState::Current ? tr("CHALLENGE") : tr("STEP %1").arg(m_number);
+}
+
+void StepLesson::show(const lab::StepView& step)
+{
+    m_label->setText(labelText(step));
+    m_doneTitle->setText(step.takeaway.empty() ? QString() : sanitizeLine(step.title));
+    m_doneTitle->setVisible(!step.takeaway.empty());
+    m_headline->setText(sanitizeLine(step.takeaway.empty() ? step.title : step.takeaway));
+    showExplanation(step.state == lab::StepState::Passed ? findMainCheck(step) : nullptr);
+}
+
+void StepLesson::showExplanation(const lab::CheckView* check)
+{
+    m_explanation->setText(check ? sanitizeText(check->text) : QString());
+    m_explanation->setVisible(check && !check->text.empty());
+    const bool hasBreakdown = check && !check->latencyParts.empty();
+    if (hasBreakdown && !m_breakdown) {
+        m_breakdown = new DurationBreakdownBar(this);
+        connect(m_breakdown, &DurationBreakdownBar::showEventRequested, this, &StepLesson::showEventRequested);
+        layout()->addWidget(m_breakdown);
+    }
+    if (hasBreakdown)
+        m_breakdown->setParts(check->latencyParts, std::nullopt);
+    if (m_breakdown)
+        m_breakdown->setVisible(hasBreakdown);
+}
+
+} // namespace halab::app
