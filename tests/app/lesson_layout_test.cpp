@@ -115,6 +115,39 @@ private Q_SLOTS:
         QVERIFY(!fixture.inspector()->isVisible());
     }
 
+    void expireButtonNeedsNoScrolling_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("1366") << QSize(1366, 768);
+        QTest::newRow("1280") << QSize(1280, 720);
+        QTest::newRow("a browser at 1280") << QSize(1280, 600);
+    }
+    void expireButtonNeedsNoScrolling()
+    {
+        QFETCH(QSize, size);
+        Fixture fixture(size, "silence-sync", "create");
+        QVERIFY(!fixture.student.find("tryIt")); // a simulated lab has no sockets
+        QVERIFY2(fixture.student.getsSolvedUpTo("expire"), fixture.student.story());
+        fixture.student.clickNode("alertmanager-1");
+        fixture.student.clickInspectorTab("silences");
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("expire") != nullptr; }));
+        fixture.student.rest();
+        fixture.lab.pictures(QStringLiteral("layout-expire-%1x%2").arg(size.width()).arg(size.height()));
+        const auto* expire = fixture.student.find("expire");
+        QCOMPARE(expire->visibleRegion().boundingRect(), expire->rect());
+    }
+
+    void nextLabDoesNotOpenWithTheEditor()
+    {
+        Fixture fixture;
+        fixture.student.clickNode("alertmanager-1");
+        fixture.student.clickInspectorTab("config");
+        fixture.lab.open("silence-sync");
+        QVERIFY2(fixture.student.reaches("create"), fixture.student.story());
+        fixture.student.clickNode("alertmanager-1");
+        QCOMPARE(fixture.page().inspector()->tabs()->current(), "groups");
+    }
+
     void closingMaximizedPaneRestoresPicture()
     {
         Fixture fixture;

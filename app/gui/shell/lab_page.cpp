@@ -270,6 +270,7 @@ void LabPage::prepareForNewRun()
     m_header->begin(m_lab.title, m_coursePosition);
     m_branching->reset();
     resetRunState();
+    inspector()->forgetPages();
     m_run->focusCanvas();
 }
 

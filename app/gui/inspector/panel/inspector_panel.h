@@ -41,6 +41,8 @@ public:
     void showPast(const PastMomentPtr& moment);
     /// Switches to the page with details about `event`, if the inspected node has one.
     void showPageOf(const Event& event);
+    /// Forgets which page was last open for each kind of node. An editor left open would shrink the next lab's picture.
+    void forgetPages() { m_lastPage.clear(); }
     void clear();
     void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.

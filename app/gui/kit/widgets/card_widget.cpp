@@ -176,13 +176,17 @@ CardWidget::CardWidget(QWidget* parent)
     noteLayout->addWidget(m_note);
     m_actionsBox = new QWidget(this);
     m_actions = new QHBoxLayout(m_actionsBox);
-    m_actions->setContentsMargins(0, 4, 0, 0);
+    m_actions->setContentsMargins(0, 0, 0, 0);
+    // The actions and the conclusion come before the details, because a low pane shows only the top of a card.
+    auto* summary = new QHBoxLayout;
+    summary->setSpacing(8);
+    summary->addWidget(m_subtitle, 1);
+    summary->addWidget(m_actionsBox, 0, Qt::AlignTop | Qt::AlignRight);
     column->addLayout(head);
-    column->addWidget(m_subtitle);
+    column->addLayout(summary);
+    column->addWidget(m_noteBox);
     column->addWidget(m_rowsBox);
     column->addWidget(m_codeBox);
-    column->addWidget(m_noteBox);
-    column->addWidget(m_actionsBox);
 }
 
 void CardWidget::show(const Card& card)
@@ -283,7 +287,6 @@ void CardWidget::showActions(const QList<CardAction>& actions)
         m_actions->addWidget(button);
         button->show();
     }
-    m_actions->addStretch(1);
 }
 
 } // namespace halab::app
