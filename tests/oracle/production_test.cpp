@@ -185,7 +185,8 @@ class ProductionTest : public QObject {
     /// Creates a silence on the first Alertmanager and returns its ID.
     QString createSilence(const QString& matchers) const
     {
-        return runInShell("amtool --alertmanager.url=http://alertmanager-1:9093 silence add " + matchers + " --comment=x")
+        return runInShell(
+            "amtool --alertmanager.url=http://alertmanager-1:9093 silence add " + matchers + " --comment=x")
             .out.trimmed();
     }
     bool waitForMemberCount(int port, int count) const
@@ -241,7 +242,8 @@ class ProductionTest : public QObject {
     {
         createSilence("alertname=Saved");
         QCOMPARE(
-            runInShell("amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json").code,
+            runInShell("amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json")
+                .code,
             0);
         const auto imported = runInShell(QString(command).replace("alertmanager-1", "alertmanager-3"));
         QVERIFY2(imported.code == 0, imported.err.constData());
@@ -334,8 +336,8 @@ class ProductionTest : public QObject {
     void verifyPrintsAlertLabels(const QString& command)
     {
         for (const char* replica : {"a", "b"})
-            runInShell(
-                QStringLiteral("amtool --alertmanager.url=http://alertmanager-1:9093 alert add Down replica=") + replica);
+            runInShell(QStringLiteral("amtool --alertmanager.url=http://alertmanager-1:9093 alert add Down replica=") +
+                replica);
         const auto output = runInShell(command).out;
         QVERIFY2(output.contains("replica=\"a\"") && output.contains("replica=\"b\""), output.constData());
     }
