@@ -1,6 +1,7 @@
 # Sourced by setup.sh: shows the progress of long steps. On a terminal it updates one line in place. Otherwise it
 # prints a line at most every 30 seconds.
 # shellcheck shell=bash
+progress_folder=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
 # show_progress TEXT: replaces the progress line with TEXT. An empty TEXT clears it.
 show_progress() {
@@ -25,22 +26,38 @@ follow_apt() {
     show_progress ''
 }
 
-# follow_ninja TOTAL: shows progress from the output of ninja with NINJA_STATUS='@ '. TOTAL is the number of files to
-# compile, which dominates the time. Tool output passes through, except lrelease's warning about duplicate messages.
+# describe_estimate PERCENT [SECONDS]: prints the progress line for the output of estimate.awk.
+describe_estimate() {
+    local left=${2:-}
+    if [ -z "$left" ]; then
+        echo "  $1 % compiled"
+    elif [ "$left" -lt 45 ]; then
+        echo "  $1 % compiled, less than a minute left"
+    else
+        left=$(((left + 5) / 10 * 10))
+        echo "  $1 % compiled, about $(format_duration "$left") left"
+    fi
+}
+
+# format_duration SECONDS
+format_duration() {
+    [ "$1" -lt 60 ] || printf '%d min ' $(($1 / 60))
+    echo "$(($1 % 60)) s"
+}
+
+# follow_ninja FOLDER JOBS: shows progress while it reads the output of ninja with NINJA_STATUS='@ '. Tool output
+# passes through, except lrelease's warning about duplicate messages.
 follow_ninja() {
-    local total=$1 line='' part code finished=0 started=$SECONDS estimated_end=0 left jobs progress_next=$((SECONDS + 30))
-    jobs=$(($(nproc) + 1))
+    local folder=$1 jobs=$2 line='' part code started=$SECONDS estimated=$SECONDS progress_next=$((SECONDS + 30))
+    local started_ns percent left
+    started_ns=$(date +%s%N)
     trap '' INT # on Ctrl+C ninja exits, which ends this loop
     while true; do
         code=0
         IFS= read -r -t 2 part || code=$?
         line+=$part
         if [ $code -eq 0 ]; then
-            if [[ $line = '@ Building CXX object '* ]]; then
-                finished=$((finished + 1))
-                # Running jobs count as half done.
-                estimated_end=$((SECONDS + (SECONDS - started) * (2 * (total - finished) - jobs) / (2 * finished + jobs)))
-            elif [[ ! $line =~ ^('@ '|'ninja: no work to do.'|'Warning: dropping duplicate messages'|'(try -verbose for') ]]; then
+            if [[ ! $line =~ ^('@ '|'ninja: '(no work|Entering)|'Warning: dropping duplicate messages'|'(try -verbose for') ]]; then
                 [ ! -t 1 ] || show_progress ''
                 printf '%s\n' "$line"
             fi
@@ -48,12 +65,24 @@ follow_ninja() {
         elif [ $code -le 128 ]; then
             break # end of input; a code above 128 is a read timeout
         fi
-        left=''
-        if [ "$finished" -ge 3 ] && [ "$finished" -lt "$total" ]; then
-            left=$(((estimated_end - SECONDS + 59) / 60))
-            left=", $([ $left -gt 1 ] && echo "about $left minutes" || echo "a minute") left"
+        if [ -s "$folder/work.txt" ] && [ $((SECONDS - estimated)) -ge 2 ]; then
+            estimated=$SECONDS
+            # The third column of the log is the modification time of the output.
+            read -r percent left < <(awk -v since="$started_ns" '$3 >= since' "$folder/.ninja_log" |
+                awk -f "$progress_folder/estimate.awk" -v jobs="$jobs" -v elapsed=$((SECONDS - started)) "$folder/work.txt" -)
+            show_progress "$(describe_estimate "$percent" "$left")"
         fi
-        [ "$total" -eq 0 ] || show_progress "  $finished of $total pieces$left"
     done
     show_progress ''
+}
+
+# run_ninja TITLE FOLDER [TARGET...]: builds the targets. Prints TITLE and the progress if there is anything to compile.
+run_ninja() {
+    local title=$1 folder=$2 jobs=${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}
+    shift 2
+    # A dry run of build.ninja itself would only report that CMake has to check its globs.
+    echo 'include build.ninja' >"$folder/dry_run.ninja"
+    ninja -C "$folder" -f dry_run.ninja -n -v "$@" | awk -f "$progress_folder/list_work.awk" >"$folder/work.txt"
+    [ ! -s "$folder/work.txt" ] || echo "$title"
+    NINJA_STATUS='@ ' ninja -C "$folder" -j "$jobs" "$@" | follow_ninja "$folder" "$jobs"
 }

@@ -216,14 +216,9 @@ configure_preset() {
 
 # build_preset PRESET [TARGET...]: configures and builds. Prints nothing if the targets are up to date.
 build_preset() {
-    local preset=$1 folder=build/$1 pieces
-    shift
+    local preset=$1
     configure_preset "$preset"
-    # From a file of another name, since ninja would rather renew build.ninja than say what there is to do.
-    echo 'include build.ninja' >"$folder/pieces.ninja"
-    pieces=$(ninja -C "$folder" -f pieces.ninja -n "$@" | grep -c ' Building CXX object ' || true)
-    [ "$pieces" -eq 0 ] || echo "Building HA Lab"
-    NINJA_STATUS='@ ' cmake --build --preset "$preset" ${1:+--target "$@"} | follow_ninja "$pieces"
+    run_ninja "Building HA Lab" "build/$preset" "${@:2}"
     [ "$preset" != quick ] || link_release_folder
 }
 

@@ -56,23 +56,14 @@ packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tool
     protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
 export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # read by Qt and Emscripten
 
-# compile FOLDER [TARGET...]: runs ninja with a progress line.
-compile() {
-    local folder=$1 pieces
-    shift
-    pieces=$(ninja -C "$folder" -n "$@" | grep -c ' Building C\(XX\)\? object ' || true)
-    NINJA_STATUS='@ ' ninja -C "$folder" "$@" | sed -u 's/^@ Building C object/@ Building CXX object/' | follow_ninja "$pieces"
-}
-
 make_libraries() {
     [ web/libraries/CMakeLists.txt -nt "$libraries/made" ] || return 0
     for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzip libzstd; do fetch_source $package; done
     fetch_source re2 bookworm # later versions depend on all of Abseil
-    echo "Compiling the libraries for WebAssembly"
     emcmake cmake -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \
         -D CMAKE_BUILD_TYPE=Release -D CMAKE_C_FLAGS_RELEASE=-O2 -D CMAKE_CXX_FLAGS_RELEASE=-O2 \
         -D CMAKE_INSTALL_PREFIX="$libraries" >/dev/null
-    compile "$cache/build/libraries"
+    run_ninja "Compiling the libraries for WebAssembly" "$cache/build/libraries"
     ninja -C "$cache/build/libraries" --quiet install >/dev/null
     touch "$libraries/made"
 }
@@ -80,7 +71,7 @@ make_libraries() {
 make_qt() {
     [ ! -x "$qt/bin/qt-cmake" ] || return 0
     fetch_source qt6-base
-    echo "Compiling Qt for WebAssembly"
+    echo "Preparing Qt for WebAssembly"
     local build=$cache/build/qt
     mkdir -p "$build"
     (
@@ -92,7 +83,7 @@ make_qt() {
             -D CMAKE_TOOLCHAIN_FILE="$EMSDK/cmake/Modules/Platform/Emscripten.cmake" >configure.log 2>&1 ||
             { tail -n 40 configure.log; exit 1; }
     )
-    compile "$build"
+    run_ninja "Compiling Qt for WebAssembly" "$build"
     ninja -C "$build" --quiet install >/dev/null
 }
 
@@ -100,8 +91,7 @@ make_program() {
     "$qt/bin/qt-cmake" -G Ninja -S . -B build/web -D HALAB_LIBRARIES="$libraries" -D CMAKE_BUILD_TYPE=Release \
         -D CMAKE_CXX_FLAGS_RELEASE="-Os -DNDEBUG" -D HALAB_PAGE_LINK=$link -D HALAB_QUICK_BUILD=ON \
         -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=64 >/dev/null
-    echo "Compiling HA Lab"
-    compile build/web halab_app grade
+    run_ninja "Compiling HA Lab" build/web halab_app grade
     [ $link != -Os ] || echo "Making it small, which takes some minutes"
     ninja -C build/web --quiet halab
 }
