@@ -2,7 +2,7 @@
 # Installs what is missing, builds, and runs tests.
 #
 #   ./test.sh                  the quick tier
-#   ./test.sh --all            every test; also installs the real programs and a browser to compare with
+#   ./test.sh --all            every test; also unpacks the real programs into ~/.cache, and installs a browser
 #   ./test.sh -R '^lab\.'      the tests of both tiers that these arguments of ctest select
 #   ./test.sh --preset=asan    any of the above with another preset than `quick`
 #
@@ -10,6 +10,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
+source tests/support/originals.sh
 source tests/support/run_tests.sh
 source tests/support/select_tests.sh
 
@@ -26,15 +27,7 @@ if [ -z "$selected" ]; then
     echo "No test matches these arguments. To list all tests: ctest --preset $preset -N" >&2
     exit 2
 fi
-if [ -n "$(list_tests "$folder" "${ctest_arguments[@]}" -L '^external$')" ]; then
-    install_packages "${test_packages[@]}"
-    install_originals prometheus prometheus-alertmanager victoria-metrics
-    unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
-    install_packages chromium || echo "Chromium cannot be installed: the tests in a browser will be skipped."
-    install_control_plane || echo "Kubernetes cannot be installed with micromamba: the comparison with it will be skipped."
-    install_deployment_tools || echo "Helm and kustomize cannot be installed with micromamba: their tests will be skipped."
-    unpack_scorm_again || echo "scorm-again cannot be fetched: the tests of SCORM packages will be skipped."
-fi
+[ -z "$(list_tests "$folder" "${ctest_arguments[@]}" -L '^external$')" ] || fetch_real_programs
 
 targets=(all)
 [ "$tier" = all ] || mapfile -t targets < <(targets_of_tests <<<"$selected")

@@ -24,7 +24,8 @@ function(halab_test_class folder file)
         list(APPEND labels real-time)
     endif()
     add_test(NAME ${name}
-        COMMAND ${CMAKE_SOURCE_DIR}/tests/support/own_network.sh $<TARGET_FILE:test_${folder}> ${class} ${ARG_FUNCTIONS})
+        COMMAND ${CMAKE_SOURCE_DIR}/tests/support/with_originals.sh
+        ${CMAKE_SOURCE_DIR}/tests/support/own_network.sh $<TARGET_FILE:test_${folder}> ${class} ${ARG_FUNCTIONS})
     # The timeout is only meant to stop a test that hangs.
     set_tests_properties(${name} PROPERTIES
         TIMEOUT 900 LABELS "${labels}" SKIP_RETURN_CODE 77 ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=900000")

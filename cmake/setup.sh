@@ -19,7 +19,7 @@ quick_test_packages=(curl git iproute2 unzip)
 
 # The small tools that the full test suite runs.
 test_packages=(
-    "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck openssl
+    "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck openssl python3
     zsh fish groff-base mandoc desktop-file-utils appstream
 )
 
@@ -102,98 +102,6 @@ debian_mirror() {
     # shellcheck disable=SC2016 # apt's own variable
     mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Label: Debian' | sed -n 1p)
     echo "${mirror:-http://deb.debian.org/debian}"
-}
-
-# install_originals NAME...: the real programs, to compare with, in the versions of Debian 12 on every release; those
-# that are there already stay. Their packages would start services on the very ports that the lab publishes; that is
-# prevented while they are installed, and afterwards.
-install_originals() {
-    local name missing=() policy=/usr/sbin/policy-rc.d blocked=false folder options
-    for name in "$@"; do
-        dpkg-query -W -f='${Status}' "$name" 2>/dev/null | grep -q 'install ok installed' || missing+=("$name")
-    done
-    [ ${#missing[@]} -eq 0 ] && return
-    if [ ! -e "$policy" ]; then
-        as_root sh -c "printf '#!/bin/sh\nexit 101\n' > $policy && chmod +x $policy"
-        blocked=true
-    fi
-    echo "Installing: ${missing[*]}"
-    folder=$(mktemp -d)
-    mkdir -p "$folder/lists/partial"
-    echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $(debian_mirror) bookworm main" >"$folder/sources.list"
-    chmod -R a+rX "$folder"
-    options=(-qq -o "Dir::Etc::SourceList=$folder/sources.list" -o Dir::Etc::SourceParts=/dev/null
-        -o "Dir::State::Lists=$folder/lists" -o Acquire::Languages=none)
-    if as_root apt-get "${options[@]}" update; then
-        as_root env DEBIAN_FRONTEND=noninteractive \
-            apt-get "${options[@]}" install -y --no-install-recommends "${missing[@]}" >/dev/null || true
-    fi
-    as_root rm -rf "$folder"
-    $blocked && as_root rm -f "$policy"
-    if command -v systemctl >/dev/null; then
-        as_root systemctl disable --now "${missing[@]}" prometheus-node-exporter >/dev/null 2>&1 || true
-    fi
-}
-
-# unpack_originals RELEASE...: Prometheus and Alertmanager of other releases of Debian, unpacked into the user's cache and
-# not installed. What is there stays.
-unpack_originals() {
-    local release folder apt package originals=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}
-    for release in "$@"; do
-        folder=$originals/$release
-        [ ! -x "$folder/usr/bin/prometheus-alertmanager" ] || continue
-        echo "Unpacking the originals of Debian's $release into $folder"
-        apt=$(mktemp -d)
-        mkdir -p "$apt/state/lists/partial" "$apt/cache/archives/partial" "$folder"
-        echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $(debian_mirror) $release main" >"$apt/sources.list"
-        cat >"$apt/apt.conf" <<CONF
-Dir::State "$apt/state"; Dir::State::status "/var/lib/dpkg/status"; Dir::Cache "$apt/cache";
-Dir::Etc::sourcelist "$apt/sources.list"; Dir::Etc::sourceparts "/dev/null"; APT::Sandbox::User "$(id -un)";
-CONF
-        if apt-get -c "$apt/apt.conf" update -qq &&
-            (cd "$apt" && apt-get -c "$apt/apt.conf" download -qq prometheus promtool prometheus-alertmanager); then
-            for package in "$apt"/*.deb; do dpkg -x "$package" "$folder"; done
-        fi
-        rm -rf "$apt"
-    done
-}
-
-# unpack_scorm_again: the library that stands in for a learning platform in the tests, from npm, beside the originals.
-unpack_scorm_again() {
-    local version=3.4.3 sum=f182724b4614c34a616a92d7e4d8967392013c5fae74116db98a5c5a11db5edb download status=0
-    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/scorm-again-$version
-    [ ! -s "$folder/scorm12.js" ] || return 0
-    command -v npm >/dev/null || install_packages npm || return
-    echo "Unpacking scorm-again $version into $folder"
-    download=$(mktemp -d)
-    (cd "$download" && npm pack --silent --ignore-scripts "scorm-again@$version" >/dev/null &&
-        sha256sum --check --quiet <<<"$sum  scorm-again-$version.tgz" && mkdir -p "$folder" &&
-        tar -xzf "scorm-again-$version.tgz" -C "$folder" --strip-components=2 package/dist/scorm12.js) || status=1
-    rm -rf "$download"
-    return $status
-}
-
-# install_control_plane: installs the Kubernetes programs for oracle.control_plane. Debian has no package of them.
-install_control_plane() {
-    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/kubernetes
-    [ ! -x "$folder/bin/kube-apiserver" ] || return 0
-    command -v micromamba >/dev/null || return
-    install_packages openssl procps iproute2 || return
-    echo "Installing a Kubernetes control plane from conda-forge into $folder"
-    micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge \
-        kubernetes-server=1.34 kubernetes-client=1.34 etcd
-}
-
-# install_deployment_tools: installs helm, kustomize and a current docker-compose, which Debian lacks, and puts them on the PATH.
-install_deployment_tools() {
-    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/deployment-tools
-    if [ ! -x "$folder/bin/helm" ]; then
-        command -v micromamba >/dev/null || return
-        echo "Installing helm, kustomize and docker-compose from conda-forge into $folder"
-        micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge \
-            kubernetes-helm=4.2 kustomize=5.8 docker-compose=5.5 || return
-    fi
-    export PATH=$folder/bin:$PATH
 }
 
 # configure_preset PRESET: creates or updates build/PRESET. Warnings are errors only with CI=true, so that a newer

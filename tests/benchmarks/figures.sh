@@ -10,7 +10,7 @@ export HALAB_ORIGINALS=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/
 
 measure() {
     echo "== benchmark_$*"
-    "build/release/bin/benchmark_$1" "${@:2}"
+    tests/support/with_originals.sh "build/release/bin/benchmark_$1" "${@:2}"
 }
 
 build/release/bin/halab --version

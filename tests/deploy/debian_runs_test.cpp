@@ -77,8 +77,11 @@ alerting:
     return files;
 }
 
-/// Replaces systemd: mounts the machine's files, loads its environment file, and execs the server.
+/// Replaces systemd: mounts the machine's files, loads its environment file, and execs the server. The overlays supply
+/// the mount points, which the packages would have created.
 constexpr char startServiceScript[] = R"(set -e
+mkdir -p "$1/var/lib/prometheus"
+for folder in /etc /var/lib; do mount -t overlay overlay -o "lowerdir=$1$folder:$folder" $folder; done
 mount --bind "$1/etc/prometheus" /etc/prometheus
 mount --bind "$2" /etc/hosts
 mount --bind "$3" /var/lib/prometheus
@@ -113,9 +116,6 @@ private Q_SLOTS:
     {
         if (run("unshare", {"--mount", "sh", "-c", "mount --bind /etc/hosts /etc/hosts"}).code != 0)
             QSKIP("mounts of its own need a right that this test has not");
-        for (const char* folder : {"/etc/prometheus", "/var/lib/prometheus"})
-            if (!QDir(folder).exists())
-                QSKIP("the packages prometheus and prometheus-alertmanager are not installed");
     }
 
     void stoppingOnePrometheusSendsOneNotification_data()

@@ -126,13 +126,14 @@ private Q_SLOTS:
         const auto program = findInstalledProgram("systemd-analyze");
         if (program.isEmpty())
             QSKIP("systemd-analyze is not installed");
-        const QString units = tempPath("root/etc/systemd/system"), packages = "/lib/systemd/system";
+        const QString units = tempPath("root/etc/systemd/system");
+        const QString packages = halab::test::upstreamReleasesDir() + "/bookworm/lib/systemd/system";
         QVERIFY(QDir().mkpath(units));
         QStringList names;
         for (const char* service : {"prometheus", "prometheus-alertmanager"}) {
             const QString name = QString(service) + ".service";
             if (!QFile::exists(packages + "/" + name))
-                QSKIP("the packages prometheus and prometheus-alertmanager are not installed");
+                QSKIP("the packages prometheus and prometheus-alertmanager are not unpacked");
             QVERIFY(QDir().mkpath(units + "/" + name + ".d"));
             QVERIFY(QFile::copy(packages + "/" + name, units + "/" + name));
             QVERIFY(QFile::copy(tempPath("debian/machine-1/etc/systemd/system/" + name + ".d/ha.conf"),

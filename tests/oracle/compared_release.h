@@ -13,8 +13,8 @@ inline const alertmanager::Traits& comparedTraits()
 }
 
 /// Returns the directory with the default templates of the compared release. All Debian builds load their templates
-/// from the same path, which holds the templates of the installed 0.25. A test that runs a later release must therefore
-/// list this directory's templates in its configuration.
+/// from the same path, where tests see the templates of 0.25. A test that runs a later release must therefore list this
+/// directory's templates in its configuration.
 inline QString upstreamTemplatesDir()
 {
     QString path = "/usr/share/prometheus/alertmanager";

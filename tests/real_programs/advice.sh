@@ -42,7 +42,8 @@ for scenario in "${scenarios[@]}"; do
         exit 2
     fi
 done
-for program in "$halab" "$originals"/{sid,trixie}/usr/bin/prometheus-alertmanager victoria-metrics curl ip jq nft; do
+for program in "$halab" "$originals"/{sid,trixie}/usr/bin/prometheus-alertmanager \
+    "$originals/bookworm/usr/bin/victoria-metrics" curl ip jq nft; do
     command -v "$program" >/dev/null || { echo "$program is missing; see CONTRIBUTING.md" >&2; exit 2; }
 done
 
@@ -53,7 +54,7 @@ for scenario in "${scenarios[@]}"; do
         folder=$results/$scenario.$variant
         rm -rf "$folder"
         mkdir -p "$folder"
-        unshare --map-root-user --net --uts --pid --mount-proc --kill-child \
+        "$project/tests/support/with_originals.sh" unshare --map-root-user --net --uts --pid --mount-proc --kill-child \
             "$here/advice.sh" --isolated "$scenario" "$variant" >"$folder/output" 2>&1 &
         runs[$scenario.$variant]=$!
         sleep 2 # spreads the load of starting the servers

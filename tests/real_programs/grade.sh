@@ -43,7 +43,8 @@ grade_lab() { # RUNTIME LAB
 export -f grade_lab
 export halab results
 # shellcheck disable=SC2016 # expanded by the child shells
-printf '%s\n' "${labs[@]}" | xargs -P "$jobs" -I{} bash -c 'grade_lab simulated "$1"; grade_lab binaries "$@"' _ {} "${binaries[@]}"
+printf '%s\n' "${labs[@]}" | "$project/tests/support/with_originals.sh" \
+    xargs -P "$jobs" -I{} bash -c 'grade_lab simulated "$1"; grade_lab binaries "$@"' _ {} "${binaries[@]}"
 
 verdict() { # FILE: prints "pass", "FAIL" or "not judged", and the points
     sed -nE '1s/^(pass|FAIL|not judged) .*, ([0-9]+ of [0-9]+) points.*/\1, \2/p; 1s/^(not judged) [^,]*(,[^,]*\))?$/\1/p' "$1"

@@ -24,7 +24,7 @@ inline QString comparedPrometheus()
     return like.isEmpty() || like.startsWith("0.") ? "2.42" : like;
 }
 
-/// Returns the directory in which later upstream releases are unpacked, with a subdirectory per Debian release. This is
+/// Returns the directory in which the upstream releases are unpacked, with a subdirectory per Debian release. This is
 /// HALAB_ORIGINALS, or by default the cache directory that test.sh uses.
 inline QString upstreamReleasesDir()
 {
@@ -58,6 +58,10 @@ inline QString findInstalledProgram(const QString& name)
                                  << version + "x and not used:" << output.left(output.indexOf('\n'));
             path.clear();
         }
+    }
+    if (name == "prometheus-alertmanager" && !path.isEmpty() && !QDir("/usr/share/prometheus/alertmanager").exists()) {
+        qWarning().noquote() << path << "does not start without its templates: use tests/support/with_originals.sh";
+        path.clear();
     }
     return *cache.insert(name, path);
 }
