@@ -29,8 +29,11 @@ if [ -z "$selected" ]; then
 fi
 [ -z "$(list_tests "$folder" "${ctest_arguments[@]}" -L '^external$')" ] || fetch_real_programs
 
-targets=(all)
-[ "$tier" = all ] || mapfile -t targets < <(targets_of_tests <<<"$selected")
+case $tier in
+all) targets=(all) ;;
+quick) targets=(quick_tests) ;;
+*) mapfile -t targets < <(targets_of_tests <<<"$selected") ;;
+esac
 build_preset "$preset" halab halab-window "${targets[@]}"
 
 [ "$tier" != quick ] || closing_note=$(describe_full_tier "$folder")

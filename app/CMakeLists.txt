@@ -9,7 +9,7 @@ target_include_directories(halab_commands PUBLIC ${CMAKE_SOURCE_DIR}/app)
 target_link_libraries(halab_commands PUBLIC halab::engine)
 file(RELATIVE_PATH data_from_programs ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR})
 target_compile_definitions(halab_commands PRIVATE HALAB_DATA_FROM_PROGRAMS="${data_from_programs}") # usually ../share
-halab_use_shared_pch(halab_commands pch_engine)
+halab_use_shared_pch(halab_commands pch_labs)
 halab_add_translations(halab_commands)
 halab_embed(halab_commands resources/glossary.yaml)
 
@@ -19,8 +19,10 @@ list(REMOVE_ITEM app_sources ${command_sources} ${CMAKE_CURRENT_SOURCE_DIR}/main
 halab_choose_sources(app_sources)
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
-set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
+# Half of the sources are outputs of moc, most of them empty.
+set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 128)
 halab_precompile(halab_app cmake/pch/window.h)
+add_dependencies(halab_app generated_sources_of_engine)
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)
 if(EMSCRIPTEN)
     return() # its program is in web/
@@ -37,6 +39,7 @@ file(CREATE_LINK ${CMAKE_SOURCE_DIR}/build/web/page ${CMAKE_BINARY_DIR}/share/ha
 # Two programs: a node that runs on its own must not carry the window's libraries.
 add_executable(halab main.cpp)
 target_link_libraries(halab PRIVATE halab_commands)
+halab_use_shared_pch(halab pch_labs)
 halab_name_commit(halab)
 add_executable(halab-window window_main.cpp)
 target_link_libraries(halab-window PRIVATE halab_app)

@@ -7,5 +7,6 @@ function(halab_name_commit target)
             -P ${CMAKE_SOURCE_DIR}/cmake/name_commit.cmake
         BYPRODUCTS ${folder}/commit.h COMMENT "Naming the commit" VERBATIM)
     add_dependencies(${target} commit)
+    add_dependencies(generated_sources commit)
     target_include_directories(${target} PRIVATE ${folder})
 endfunction()

@@ -1,36 +1,52 @@
+add_custom_target(generated_sources) # all of them; the linter needs no more of a build
+add_custom_target(generated_sources_of_engine)
+
 # halab_at_once(FILE...): these are generated before anything else is built. A command that makes a part of one target
 # alone waits for all libraries that the target is linked with, and the target's sources wait for the command.
 function(halab_at_once)
     string(SHA1 name "${ARGN}")
     add_custom_target(generate_${name} DEPENDS ${ARGN})
+    add_dependencies(generated_sources generate_${name})
+    if(CMAKE_CURRENT_SOURCE_DIR STREQUAL ${CMAKE_SOURCE_DIR}/engine)
+        add_dependencies(generated_sources_of_engine generate_${name})
+    endif()
 endfunction()
 
-# halab_module(NAME [HOT] [DEPENDS target...]): the folder engine/NAME as the static library halab_NAME.
+# halab_module(NAME [PCH name] [HOT regex...] [DEPENDS target...]): the folder engine/NAME as the static library
+# halab_NAME. PCH names its precompiled header, by default pch_core.
 #
-# A HOT module runs for every sample, message or event of a simulation, and is optimised in the quick build, too.
+# HOT selects the sources that simulations spend their time in, by the start of their path in the module. The quick
+# build optimises only these. "Build times" in docs/figures.md says how to find them.
 # The libraries follow the floors of ARCHITECTURE.md: a module links only what stands below it.
 function(halab_module name)
-    cmake_parse_arguments(ARG "HOT" "" "DEPENDS" ${ARGN})
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS
-        ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.h)
-    halab_choose_sources(sources)
-    if(NOT sources) # a floor that is planned but has no file yet
-        add_library(halab_${name} INTERFACE)
-        add_library(halab::${name} ALIAS halab_${name})
-        target_link_libraries(halab_${name} INTERFACE ${ARG_DEPENDS})
-        return()
-    endif()
+    cmake_parse_arguments(ARG "" "PCH" "HOT;DEPENDS" ${ARGN})
+    set(folder ${CMAKE_CURRENT_SOURCE_DIR}/${name})
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cpp)
+    foreach(regex ${ARG_HOT})
+        set(matches ${sources})
+        list(FILTER matches INCLUDE REGEX "^${name}/(${regex})")
+        if(NOT matches)
+            message(FATAL_ERROR "No further source of engine/${name} matches the hot path ${regex}")
+        endif()
+        list(REMOVE_ITEM sources ${matches})
+        list(APPEND hot_sources ${matches})
+    endforeach()
+    foreach(list sources hot_sources)
+        list(TRANSFORM ${list} PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+        halab_choose_sources(${list})
+    endforeach()
     add_library(halab_${name} STATIC ${sources})
     add_library(halab::${name} ALIAS halab_${name})
     set_target_properties(halab_${name} PROPERTIES LINKER_LANGUAGE CXX)
     target_include_directories(halab_${name} PUBLIC ${CMAKE_SOURCE_DIR}/engine)
     target_link_libraries(halab_${name} PUBLIC halab_options ${ARG_DEPENDS})
-    if(ARG_HOT)
-        halab_optimize(halab_${name})
-        halab_use_shared_pch(halab_${name} pch_engine_hot)
-    else()
-        halab_use_shared_pch(halab_${name} pch_engine)
+    if(hot_sources)
+        halab_add_hot_sources(halab_${name} ${hot_sources})
     endif()
+    if(NOT ARG_PCH)
+        set(ARG_PCH pch_core)
+    endif()
+    halab_use_shared_pch(halab_${name} ${ARG_PCH})
 endfunction()
 
 # halab_protobuf(TARGET FILE...): adds the messages of FILE (protobuf-lite) to TARGET.

@@ -2,23 +2,39 @@
 # nothing in other builds. "Build times" in docs/figures.md has the measurements behind them.
 
 set(halab_fast_compile OFF)
-if(HALAB_QUICK_BUILD AND NOT EMSCRIPTEN) # web/build.sh has its own optimisation level and calls ccache itself
+if(HALAB_QUICK_BUILD AND (NOT EMSCRIPTEN OR HALAB_QUICK_PAGE))
     set(halab_fast_compile ON)
 endif()
 
-# halab_optimize(TARGET): compiles a static library with optimisation, while the rest of the build uses -O0.
+# halab_optimize(TARGET): compiles a target with optimisation, while the rest of the build uses -O0.
 function(halab_optimize target)
     if(NOT halab_fast_compile OR CMAKE_BUILD_TYPE STREQUAL "Debug")
         return()
     endif()
     target_compile_options(${target} PRIVATE -O1)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang") # less inlining and the instruction selector of -O0 save a third
-        target_compile_options(${target} PRIVATE
-            "SHELL:-mllvm -fast-isel" "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25")
+        target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25"
+            $<$<NOT:$<PLATFORM_ID:Emscripten>>:SHELL:-mllvm -fast-isel>)
     endif()
-    # The linker keeps the first copy of each template instantiation. Link options precede the object files, so this
-    # makes mold keep the optimised copy.
-    target_link_options(${target} INTERFACE $<TARGET_FILE:${target}>)
+endfunction()
+
+# halab_add_hot_sources(TARGET FILE...): adds sources to a static library. Only these are optimised in the quick build.
+function(halab_add_hot_sources target)
+    if(NOT halab_fast_compile)
+        target_sources(${target} PRIVATE ${ARGN})
+        return()
+    endif()
+    set(hot ${target}_hot)
+    add_library(${hot} OBJECT ${ARGN})
+    target_include_directories(${hot} PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
+    target_link_libraries(${hot} PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
+    add_dependencies(${hot} generated_sources_of_engine)
+    halab_optimize(${hot})
+    halab_use_shared_pch(${hot} pch_core_hot)
+    target_sources(${target} PRIVATE $<TARGET_OBJECTS:${hot}>)
+    # The linker keeps the first copy of each template instantiation. Link options precede the other object files, so
+    # unoptimised code also calls the optimised copy.
+    target_link_options(${target} INTERFACE $<TARGET_OBJECTS:${hot}>)
 endfunction()
 
 # halab_precompile(TARGET HEADER...): gives TARGET a precompiled header of its own. Paths start at the project's root.
@@ -29,13 +45,18 @@ function(halab_precompile target)
     endif()
 endfunction()
 
-# halab_add_shared_pch(NAME HEADER LIBRARY...): a precompiled header for several targets that use these libraries.
-function(halab_add_shared_pch name header)
+# halab_add_shared_pch(NAME HEADERS file... DEPENDS library...): a precompiled header for several targets that use these
+# libraries. The headers may include those of the engine.
+function(halab_add_shared_pch name)
+    cmake_parse_arguments(ARG "" "" "HEADERS;DEPENDS" ${ARGN})
     if(halab_fast_compile)
         file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
         add_library(${name} STATIC EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
-        target_link_libraries(${name} PRIVATE halab_options ${ARGN})
-        halab_precompile(${name} ${header})
+        target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR}/tests
+            ${CMAKE_BINARY_DIR}/generated)
+        target_link_libraries(${name} PRIVATE halab_options tl::expected ${ARG_DEPENDS})
+        add_dependencies(${name} generated_sources_of_engine)
+        halab_precompile(${name} ${ARG_HEADERS})
     endif()
 endfunction()
 
@@ -52,16 +73,22 @@ endif()
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     # Clang rejects a precompiled header whose -pthread differs from the source's, and ccache needs one without timestamps.
-    target_compile_options(halab_options INTERFACE -pthread "SHELL:-Xclang -fno-pch-timestamp")
+    target_compile_options(halab_options INTERFACE
+        $<$<NOT:$<PLATFORM_ID:Emscripten>>:-pthread> "SHELL:-Xclang -fno-pch-timestamp")
 else() # GCC cannot share a precompiled header between targets with different definitions
     set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
-set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1) # huge pages for the compiler's heap
+# Huge pages speed up the compiler's heap. In depend mode, ccache hashes the files that the compiler has read instead of
+# running the preprocessor first.
+set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1 CCACHE_DEPEND=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros)
+if(EMSCRIPTEN) # calls ccache itself, and has its own archiver and linker
+    return()
+endif()
 find_program(HALAB_CCACHE ccache)
 if(HALAB_CCACHE)
-    # Depend mode hashes the files that the compiler has read, instead of running the preprocessor first.
-    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${HALAB_CCACHE})
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${HALAB_CCACHE})
 endif()
 
 # Thin archives refer to their object files instead of copying them.

@@ -1,31 +1,38 @@
-halab_add_shared_pch(pch_engine cmake/pch/engine.h Qt6::Core tl::expected)
-halab_add_shared_pch(pch_engine_hot cmake/pch/engine.h Qt6::Core tl::expected)
-halab_optimize(pch_engine_hot)
+halab_add_shared_pch(pch_core HEADERS cmake/pch/core.h DEPENDS Qt6::Core)
+halab_add_shared_pch(pch_core_hot HEADERS cmake/pch/core.h DEPENDS Qt6::Core)
+halab_optimize(pch_core_hot)
+halab_add_shared_pch(pch_labs HEADERS cmake/pch/labs.h DEPENDS Qt6::Core protobuf::libprotobuf-lite)
 
 # From the ground up: each module links only what stands below it.
-halab_module(base HOT DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy)
+halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy
+    HOT compression crc32c display_escape durations file_path flags.cpp gotext hash human_duration i18n json letters
+        text.cpp timezone url.cpp utf8 yaml_)
 target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
-halab_module(host HOT DEPENDS halab::base Qt6::Network crypt)
+halab_module(host DEPENDS halab::base Qt6::Network crypt
+    HOT address clock http/ kernel/ links outbound/client.cpp simulated/ trace)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
-halab_module(redact HOT DEPENDS halab::base)
-halab_module(kubernetes HOT DEPENDS halab::base)
-halab_module(model HOT DEPENDS halab::host)
-halab_module(exposition HOT DEPENDS halab::model)
-halab_module(gotemplate DEPENDS halab::model)
-halab_module(tsdb HOT DEPENDS halab::model)
-halab_module(promql HOT DEPENDS halab::tsdb)
-halab_module(memberlist HOT DEPENDS halab::host)
+halab_module(redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)
+halab_module(kubernetes DEPENDS halab::base)
+halab_module(model DEPENDS halab::host HOT labels)
+halab_module(exposition DEPENDS halab::model HOT .*)
+halab_module(gotemplate DEPENDS halab::model HOT lexer value.cpp)
+halab_module(tsdb DEPENDS halab::model HOT .*)
+halab_module(promql DEPENDS halab::tsdb HOT engine evaluation/ lexer parser.cpp token type_check)
+halab_module(memberlist DEPENDS halab::host HOT gossip packets probing wire/)
 
 halab_module(classroom DEPENDS halab::host)
 
 halab_module(receiver DEPENDS halab::model halab::exposition)
-halab_module(prometheus HOT DEPENDS halab::promql halab::exposition halab::gotemplate)
+halab_module(prometheus DEPENDS halab::promql halab::exposition halab::gotemplate
+    HOT flags/release_flags rules/alerting_rule rules/group.cpp scrape/ template/expander ticker)
 halab_embed(halab_prometheus
     prometheus/ui/index.html prometheus/ui/style.css prometheus/ui/favicon.svg prometheus/ui/script.js
     prometheus/ui/api.js prometheus/ui/values.js prometheus/ui/panel.js prometheus/ui/completion.js prometheus/ui/chart.js prometheus/ui/axes.js
     prometheus/ui/alerting.js prometheus/ui/targets.js prometheus/ui/status.js)
-halab_module(alertmanager HOT DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist)
+halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist
+    HOT api/datetime api/models config/schema_read config/settings dispatch/ json/ notify/pipeline_run notify/stages/
+        record_wire timeinterval/time_interval)
 halab_embed(halab_alertmanager
     alertmanager/template/default/messages.tmpl alertmanager/template/default/later.tmpl
     alertmanager/template/default/email.tmpl)
@@ -33,20 +40,22 @@ halab_protobuf(halab_alertmanager ${CMAKE_CURRENT_SOURCE_DIR}/alertmanager/state
 halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
-halab_module(explain DEPENDS halab::alertmanager)
-halab_module(exercise HOT DEPENDS halab::prometheus halab::alertmanager halab::redact)
-halab_module(routetest DEPENDS halab::exercise)
-halab_module(cluster HOT DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes)
+halab_module(explain PCH pch_labs DEPENDS halab::alertmanager)
+halab_module(exercise PCH pch_labs DEPENDS halab::prometheus halab::alertmanager halab::redact)
+halab_module(routetest PCH pch_labs DEPENDS halab::exercise)
+halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes)
 halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
-halab_module(drill HOT DEPENDS halab::cluster)
-halab_module(deploy DEPENDS halab::cluster)
-halab_module(check DEPENDS halab::deploy)
-halab_module(export DEPENDS halab::check)
-halab_module(lab HOT DEPENDS halab::check halab::drill)
-halab_module(share DEPENDS halab::lab)
-halab_module(analysis DEPENDS halab::lab halab::export)
-halab_module(running DEPENDS halab::analysis)
+halab_module(drill PCH pch_labs DEPENDS halab::cluster)
+halab_module(deploy PCH pch_labs DEPENDS halab::cluster)
+halab_module(check PCH pch_labs DEPENDS halab::deploy)
+halab_module(export PCH pch_labs DEPENDS halab::check)
+halab_module(lab PCH pch_labs DEPENDS halab::check halab::drill
+    HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
+        runner/runner_attempts runner/runner_view)
+halab_module(share PCH pch_labs DEPENDS halab::lab)
+halab_module(analysis PCH pch_labs DEPENDS halab::lab halab::export)
+halab_module(running PCH pch_labs DEPENDS halab::analysis)
 
 # All modules that the command line uses.
 add_library(halab_engine INTERFACE)

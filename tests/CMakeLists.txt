@@ -1,6 +1,10 @@
 find_package(Qt6 REQUIRED COMPONENTS Test)
 include(HalabTests)
-halab_add_shared_pch(pch_tests cmake/pch/tests.h Qt6::Test tl::expected)
+include(tiers.cmake)
+halab_add_shared_pch(pch_tests HEADERS cmake/pch/tests.h DEPENDS Qt6::Test)
+halab_add_shared_pch(pch_lab_tests HEADERS cmake/pch/labs.h cmake/pch/tests.h DEPENDS Qt6::Test)
+halab_add_shared_pch(pch_window_tests HEADERS cmake/pch/window.h cmake/pch/tests.h tests/support/registry.h
+    tests/app/lab_window.h DEPENDS Qt6::Test halab_app)
 
 # One folder, one executable, named as the part of the house that it tests.
 halab_tests(architecture DEPENDS halab::base)
@@ -16,23 +20,21 @@ halab_tests(kubernetes DEPENDS halab::kubernetes)
 halab_tests(memberlist DEPENDS halab::memberlist)
 halab_tests(classroom DEPENDS halab::classroom)
 halab_tests(receiver DEPENDS halab::receiver)
-halab_tests(prometheus DEPENDS halab::prometheus)
-halab_tests(alertmanager DEPENDS halab::alertmanager)
+halab_tests(prometheus PCH pch_lab_tests DEPENDS halab::prometheus)
+halab_tests(alertmanager PCH pch_lab_tests DEPENDS halab::alertmanager)
 halab_tests(files DEPENDS halab::prometheus halab::alertmanager) # counts what is allocated, hence on its own
-halab_tests(explain DEPENDS halab::lab)
-halab_tests(lab DEPENDS halab::engine)
-halab_tests(deploy DEPENDS halab::engine)
-halab_tests(running DEPENDS halab::engine)
-halab_tests(app DEPENDS halab_app PRECOMPILE cmake/pch/window.h cmake/pch/tests.h tests/support/registry.h
-    tests/app/lab_window.h)
+halab_tests(explain PCH pch_lab_tests DEPENDS halab::lab)
+halab_tests(lab SPLIT PCH pch_lab_tests DEPENDS halab::engine)
+halab_tests(deploy PCH pch_lab_tests DEPENDS halab::engine)
+halab_tests(running PCH pch_lab_tests DEPENDS halab::engine)
+halab_tests(app SPLIT PCH pch_window_tests BATCH_SIZE 32 DEPENDS halab_app)
 add_executable(class_student class_student/main.cpp) # who sits in the classes of app.class and web.class
 target_include_directories(class_student PRIVATE ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(class_student PRIVATE halab_options halab::classroom)
-if(TARGET test_app)
-    target_compile_definitions(test_app PRIVATE HALAB_GUI_TESTS)
-    add_dependencies(test_app class_student)
-endif()
-halab_tests(oracle DEPENDS halab::engine)
+halab_use_shared_pch(class_student pch_core)
+target_compile_definitions(test_app_objects PUBLIC HALAB_GUI_TESTS)
+add_dependencies(test_app class_student)
+halab_tests(oracle PCH pch_lab_tests DEPENDS halab::engine)
 # The same comparisons with the Alertmanagers of Debian 13 and of Debian's next release.
 halab_test_like(oracle RELEASES 0.28 0.33
     CLASSES alertmanager_api alertmanager_cluster alertmanager_releases alertmanager_web amtool config_errors config_keys
@@ -58,16 +60,17 @@ add_dependencies(test_scripts test_model) # it has classes that can skip
 add_test(NAME scripts.manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/own_network.sh
     ${CMAKE_CURRENT_SOURCE_DIR}/manual/check.sh ${CMAKE_BINARY_DIR}/bin)
 set_tests_properties(scripts.manual PROPERTIES TIMEOUT 900 LABELS "scripts;quick")
-halab_tests(web DEPENDS halab::classroom halab::engine Qt6::Gui) # skipped where web/build.sh has made no page
+halab_tests(web PCH pch_lab_tests DEPENDS halab::classroom halab::engine Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
-include(tiers.cmake)
+halab_verify_tiers()
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
     oracle.running_pair_0.28 oracle.running_pair_0.33 PROPERTIES COST 100)
 set_tests_properties(app.class app.course_day app.time deploy.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
-    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.lesson.quick lab.every_lab
+    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab
+    lab.other_timings deploy.exports deploy.secret_outputs deploy.drill_fidelity
     PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.

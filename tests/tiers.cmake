@@ -21,8 +21,9 @@ halab_exclude_from_quick_tier(slow
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.designer
-    deploy.export_meaning deploy.export_trial installed.programs
-    lab.other_timings
+    deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
+    deploy.unreadable installed.programs
+    lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     lab.present_state lab.undo app.lesson_help
@@ -34,7 +35,8 @@ halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)
 # Parts of the classes above that the quick tier does run.
 halab_quick_subset(alertmanager api_datetime_vector aDateAlone otherForms)
 halab_quick_subset(alertmanager dedup_vector everyRowHasItsReason)
-halab_quick_subset(app exercises silenceTravelsByMouse losesOnePrometheusByMouse)
+halab_quick_subset(app exercises losesOnePrometheusByMouse)
+halab_quick_subset(app exercises silenceTravelsByMouse)
 halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)
 halab_quick_subset(base workbook everyPartIsXml encodesCells sheetNamesAreValidAndUnique)
 halab_quick_subset(deploy export_meaning writesPlatformSettings listsWhatItCannotCarryOver usesNameAndNamespace)

@@ -10,9 +10,11 @@ foreach(weight Regular SemiBold)
     list(APPEND files /usr/share/fonts/opentype/inter/Inter-${weight}.otf@/fonts/Inter-${weight}.otf)
 endforeach()
 list(TRANSFORM files PREPEND "SHELL:--preload-file ")
-target_link_options(halab PRIVATE ${files} ${HALAB_PAGE_LINK}) # -Os, or -O1 with --quick
-if(HALAB_PAGE_LINK STREQUAL -O1) # cheap size reductions that -Os already includes
-    target_link_options(halab PRIVATE -Wl,--compress-relocations -Wl,--strip-debug)
+target_link_options(halab PRIVATE ${files})
+if(HALAB_QUICK_PAGE) # with the cheap size reductions that -Os includes
+    target_link_options(halab PRIVATE -O1 -Wl,--compress-relocations -Wl,--strip-debug)
+else()
+    target_link_options(halab PRIVATE -Os)
 endif()
 set_target_properties(halab PROPERTIES QT_WASM_EXTRA_EXPORTED_METHODS "addRunDependency,removeRunDependency")
 file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
@@ -23,7 +25,9 @@ add_executable(grade grade.cpp)
 target_link_libraries(grade PRIVATE halab_commands embind)
 target_link_options(grade PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1) # -O1 links in seconds
 
-# The page is optimised for size, except for these small modules, which run for every sample or message.
-foreach(module base host model exposition tsdb promql memberlist)
-    target_compile_options(halab_${module} PRIVATE $<$<CONFIG:Release>:-O2>)
-endforeach()
+# The released page is optimised for size, except for these small modules, which run for every sample or message.
+if(NOT HALAB_QUICK_PAGE)
+    foreach(module base host model exposition tsdb promql memberlist)
+        target_compile_options(halab_${module} PRIVATE $<$<CONFIG:Release>:-O2>)
+    endforeach()
+endif()

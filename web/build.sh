@@ -4,15 +4,15 @@
 #   web/build.sh [--quick] [FOLDER]
 #
 #   FOLDER     by default build/web/page
-#   --quick    links in seconds but produces larger files: for tests, not for deployment
+#   --quick    optimises only the hot sources, like run.sh. The files are larger: for tests, not for deployment
 #
 # Installs the packages that it needs. Uses Debian 13's compiler: on other releases it builds in a Debian 13 chroot
 # under /var/tmp, which needs root or sudo. The first run also compiles and caches Qt and a few libraries for
 # WebAssembly, which takes half an hour on two cores. HALAB_QT_WASM names a prebuilt Qt, as a folder or a .tar.zst of
 # one. It must be Debian's 6.8.2, single-threaded and built with -fwasm-exceptions.
 set -euo pipefail
-link=-Os quick=()
-[ "${1:-}" != --quick ] || { link=-O1 quick=(--quick) && shift; }
+optimization=-Os quick=()
+[ "${1:-}" != --quick ] || { optimization=-O0 quick=(--quick) && shift; }
 case ${1:-} in -*)
     sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
     exit "$([ "$1" = --help ] && echo 0 || echo 2)"
@@ -89,11 +89,13 @@ make_qt() {
 
 make_program() {
     "$qt/bin/qt-cmake" -G Ninja -S . -B build/web -D HALAB_LIBRARIES="$libraries" -D CMAKE_BUILD_TYPE=Release \
-        -D CMAKE_CXX_FLAGS_RELEASE="-Os -DNDEBUG" -D HALAB_PAGE_LINK=$link -D HALAB_QUICK_BUILD=ON \
+        -D CMAKE_CXX_FLAGS_RELEASE="$optimization -DNDEBUG" -D HALAB_QUICK_PAGE=${#quick[@]} -D HALAB_QUICK_BUILD=ON \
         -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=64 >/dev/null
     run_ninja "Compiling HA Lab" build/web halab_app grade
-    [ $link != -Os ] || echo "Making it small, which takes some minutes"
+    [ $optimization != -Os ] || echo "Making it small, which takes some minutes"
     ninja -C build/web --quiet halab
+    rm -f build/web/bin/is-quick # tells the tests which size to expect
+    [ $optimization = -Os ] || touch build/web/bin/is-quick
 }
 
 make_page() {

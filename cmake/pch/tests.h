@@ -1,8 +1,8 @@
 #pragma once
 
-// Precompiled header of the tests that need no display.
+// Precompiled header of the tests that need no display. The tests of labs and deployments combine it with labs.h.
 
-#include "engine.h"
+#include "core.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
 #pragma once
 
-// Precompiled header of the window. It has no project header, so that changing one rebuilds only the sources using it.
+// Precompiled header of the window. It has no header of app/, so that changing one rebuilds only the sources using it.
 
-#include "engine.h"
+#include "labs.h"
 
 #include <QAccessible>
 #include <QApplication>

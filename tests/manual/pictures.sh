@@ -12,7 +12,7 @@ die() {
     exit 1
 }
 
-[ -x "$bin/test_app" ] || die "$bin/test_app is missing. Build it with ./test.sh."
+[ -x "$bin/test_app" ] || die "$bin/test_app is missing. Build it with: cmake --build --preset quick --target test_app"
 command -v convert >/dev/null || die "ImageMagick is missing. Install the package imagemagick."
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

@@ -2,5 +2,7 @@
 add_library(halab_promql_script STATIC at_rewrite.cpp compare.cpp grammar.cpp runner.cpp)
 target_include_directories(halab_promql_script PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(halab_promql_script PUBLIC halab_options halab::promql)
+halab_use_shared_pch(halab_promql_script pch_labs)
 add_executable(promql_script main.cpp)
+halab_use_shared_pch(promql_script pch_labs)
 target_link_libraries(promql_script PRIVATE halab_promql_script)

@@ -9,7 +9,7 @@
 #   --web      only runs web/build.sh, and copies build/web/{page,bin} back to this source tree
 #   --quick    with --web: runs `web/build.sh --quick`
 #   --fresh    creates a new chroot instead of reusing the last one with its packages and build
-#   --folder   where chroots and compiler caches are kept; by default under $TMPDIR or /var/tmp
+#   --folder   where chroots and their caches are kept; by default under $TMPDIR or /var/tmp
 #
 # Uses the working tree, including uncommitted changes. Run it as root; it also works in a container without systemd.
 # The chroot uses the host's package mirror. With CI=true, warnings are errors.
@@ -44,7 +44,7 @@ while [ $# -gt 0 ]; do
 done
 [ -n "$release" ] || usage 2
 
-mkdir -p "$folder/$release/ccache"
+mkdir -p "$folder/$release"/{ccache,halab}
 folder=$(cd "$folder/$release" && pwd)
 [ -O "$folder" ] || { echo "$folder belongs to somebody else." >&2; exit 1; }
 system=$folder/system
@@ -70,9 +70,11 @@ install_packages iproute2 rsync
 if $fresh || [ ! -d "$system" ]; then
     timed "a system with git and apt" make_system "$release" "$system" git,ca-certificates
 fi
-mkdir -p "$system/root/halab" "$system/root/.cache/ccache"
+mkdir -p "$system/root/halab" "$system"/root/.cache/{ccache,halab}
 mount_system "$system"
-mount --bind "$folder/ccache" "$system/root/.cache/ccache"
+for cache in ccache halab; do # kept outside the chroot, so that they outlive it
+    mount --bind "$folder/$cache" "$system/root/.cache/$cache"
+done
 
 in_chroot=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"}
@@ -109,7 +111,7 @@ fi
 if [[ $parts = *--web* ]]; then
     timed "web/build.sh" build_page
     mkdir -p "$project/build/web"
-    rm -f "$project"/build/web/page/{halab.*,qtloader.js} # their names change with their content
+    rm -rf "$project"/build/web/{bin,page/{halab.*,qtloader.js}} # the names of their files change
     "${in_chroot[@]}" tar -c -C build/web page bin | tar -x --no-same-owner -C "$project/build/web"
     chown -R --reference="$project" "$project/build/web"
 fi

@@ -24,7 +24,8 @@ private Q_SLOTS:
     }
     void cleanup() { m_page.reset(); }
 
-    /// The total download must stay below 15 MB, to keep the students' wait short.
+    /// The total download must stay below 15 MB, to keep the students' wait short. The unoptimised page of
+    /// `web/build.sh --quick` is never deployed, and may be three times as large.
     void loadsWithinDownloadBudget()
     {
         // Start on a blank page and navigate afterwards. Attaching to the browser tab blocks our server for 2 s, which
@@ -33,7 +34,7 @@ private Q_SLOTS:
         QVERIFY2(m_page->isReady(), m_page->log().constData());
         m_page->call("Page.navigate", {{"url", m_server->address()}});
         QVERIFY2(m_page->waitForStart(), m_page->log().constData());
-        constexpr qint64 sentMax = 15'000'000;
+        const qint64 sentMax = webBuildPath("bin/is-quick").isEmpty() ? 15'000'000 : 45'000'000;
         QVERIFY2(m_server->bytesSent() < sentMax, qPrintable(QString::number(m_server->bytesSent())));
         qInfo("%lld bytes; the first picture after %.0f ms", m_server->bytesSent(),
             m_page->evaluate("performance.getEntriesByName('first picture')[0].startTime").toDouble());

@@ -1,11 +1,12 @@
 #pragma once
 
-// Precompiled header of the engine: the standard headers that nearly every source needs.
+// The part of each precompiled header that comes from the standard library.
 
 #include <tl/expected.hpp>
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <charconv>
 #include <chrono>
 #include <cmath>
@@ -15,11 +16,13 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <variant>
 #include <vector>
