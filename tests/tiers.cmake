@@ -10,7 +10,7 @@ halab_exclude_from_quick_tier(external
     app.course_day app.decimal_comma app.recordings app.worlds base.workbook deploy.debian_runs deploy.export_checks
     deploy.export_cluster
     deploy.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
-    prometheus.web_pages scripts.namespaces scripts.test_run)
+    prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run)
 
 # These use more than about five seconds of CPU time, or wait for more than about twenty.
 halab_exclude_from_quick_tier(slow

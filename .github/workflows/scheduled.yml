@@ -16,7 +16,7 @@ jobs:
         include:
           - {name: sanitizers, command: ./test.sh --preset=asan}
           - {name: fuzzing, command: tests/fuzz/run.sh 120}
-          - {name: analyzer-and-debian-13, command: .ci/run --thorough}
+          - {name: thorough, command: .ci/run --thorough}
           # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
           - {name: release-build, command: CI=false ./test.sh --preset=release}
     runs-on: ubuntu-24.04

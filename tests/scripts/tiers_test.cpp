@@ -64,6 +64,15 @@ private Q_SLOTS:
         QVERIFY(!targets.contains("test_oracle"));
     }
 
+    static void everyTestIsInExactlyOneCiStage()
+    {
+        QStringList staged;
+        for (const QString stage : {"native", "web", "oracle"})
+            staged << selectedBy("$(select_ci_stage " + stage + "; echo \"${stage_arguments[@]}\")");
+        staged.sort();
+        QCOMPARE(staged, selectedBy("--all", "LC_ALL=C sort"));
+    }
+
     static void everyTestHasExactlyOneTierLabel()
     {
         QStringList labelled;

@@ -25,6 +25,17 @@ parse_test_arguments() {
     [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
 }
 
+# select_ci_stage STAGE: sets `stage_arguments` to the arguments of test.sh that select the tests of a stage of .ci/run.
+# Every test belongs to exactly one stage.
+select_ci_stage() {
+    case $1 in
+    native) stage_arguments=(-L '^(quick|slow|vectors)$') ;;
+    web) stage_arguments=(-R '^web\.') ;;
+    oracle) stage_arguments=(-L '^external$' -E '^web\.') ;;
+    *) stage_arguments=() ;;
+    esac
+}
+
 # list_tests FOLDER [CTEST ARGUMENT...]: prints the names of the selected tests. They need not be built yet.
 list_tests() {
     local argument selection=()

@@ -1,0 +1,46 @@
+// Tests which files .ci/file_selection.py selects for the linter, in a small repository of its own.
+
+#include "scripts/shell.h"
+#include "support/registry.h"
+
+class LintSelectionTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void selectsChangedFilesAndTheirUsers_data()
+    {
+        QTest::addColumn<QString>("change");
+        QTest::addColumn<QString>("selected");
+        const auto row = [](const char* change, const char* selected) {
+            QTest::addRow("%s", change) << change << selected;
+        };
+        row("true", "");
+        row("echo >>app/other.cpp", "app/other.cpp");
+        row("echo >>engine/old.cpp", "");
+        row("echo >>engine/base/old.h", "app/user.cpp engine/base/middle.h");
+        row("rm engine/base/middle.h", "app/user.cpp");
+        row("echo >app/untracked.cpp", "app/untracked.cpp");
+        row("echo '# more' >>.clang-tidy", "app/other.cpp app/user.cpp engine/base/middle.h");
+    }
+    static void selectsChangedFilesAndTheirUsers()
+    {
+        if (halab::test::findInstalledProgram("python3").isEmpty())
+            QSKIP("python3 is not installed");
+        QFETCH(const QString, change);
+        const auto result = halab::test::runBash(QStringLiteral(R"sh(
+            commit() { git add -A && git -c user.name=test -c user.email=test@example.org commit -qm test; }
+            git init -q 2>/dev/null; mkdir -p .ci app engine/base; cp "$SOURCES/.ci/file_selection.py" .ci
+            echo 'int old();' >engine/base/old.h; echo '#include "base/old.h"' >engine/old.cpp; touch .clang-tidy
+            echo .ci >.gitignore; commit; first=$(git rev-parse HEAD)
+            echo '#include "old.h"' >engine/base/middle.h; echo '#include "base/middle.h"' >app/user.cpp
+            echo 'int other();' >app/other.cpp; commit; git rev-parse HEAD >.ci/last_full_lint
+            %1
+            cd .ci; python3 -c "import argparse, file_selection as s; s.FIRST_RELEASE = '$first'
+print(*sorted(s.select_files(argparse.Namespace(all=False, commit=None), follow_includes=True)))")sh")
+                                                     .arg(change));
+        QTEST(QString::fromUtf8(result.out).trimmed(), "selected");
+    }
+};
+
+HALAB_TEST(LintSelectionTest, "lint_selection")
+#include "lint_selection_test.moc"
