@@ -19,8 +19,10 @@ list(REMOVE_ITEM app_sources ${command_sources} ${CMAKE_CURRENT_SOURCE_DIR}/main
 halab_choose_sources(app_sources)
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
-# Half of the sources are outputs of moc, most of them empty.
-set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 128)
+set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
+if(halab_fast_compile) # half of the sources are then outputs of moc, most of them empty
+    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE 128)
+endif()
 halab_precompile(halab_app cmake/pch/window.h)
 add_dependencies(halab_app generated_sources_of_engine)
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)

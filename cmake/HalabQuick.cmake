@@ -18,12 +18,8 @@ function(halab_optimize target)
     endif()
 endfunction()
 
-# halab_add_hot_sources(TARGET FILE...): adds sources to a static library. Only these are optimised in the quick build.
+# halab_add_hot_sources(TARGET FILE...): adds optimised sources to a static library of the quick build.
 function(halab_add_hot_sources target)
-    if(NOT halab_fast_compile)
-        target_sources(${target} PRIVATE ${ARGN})
-        return()
-    endif()
     set(hot ${target}_hot)
     add_library(${hot} OBJECT ${ARGN})
     target_include_directories(${hot} PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
