@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # pictures.sh [BIN_FOLDER]: regenerates docs/images from the program, by default from build/quick/bin.
 #
-# The screenshots come from GUI tests and from the script player (tests/app/script_player.h). Needs test_app, which
-# ./test.sh builds, and ImageMagick, but no display. docs/images changes only if every picture succeeds.
+# The screenshots come from GUI tests and from the script player (tests/app/script_player.h). Needs the target test_app
+# and ImageMagick, but no display. docs/images changes only if every picture succeeds.
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
 bin=$(realpath -m "${1:-$root/build/quick/bin}")
