@@ -75,6 +75,10 @@ struct NodeView {
     bool mayShareMachine = false;
     std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
     std::optional<PodView> pod = {}; ///< std::nullopt if the node is not a pod.
+    /// The URL at which a browser on this computer reaches the node. Empty if the node has no real socket now.
+    std::string webUrl = {};
+    /// The number of active silences in an Alertmanager's snapshot file. Read only for labs that show the disk.
+    int silencesOnDisk = unknown;
 
     /// Replaces `name` on the node's card if it is not empty. Set by picture::planDiagram().
     std::string cardTitle = {};
@@ -139,6 +143,10 @@ struct LinkView {
     /// For a remote write or alert link: the external labels that the sender adds.
     std::map<std::string, std::string> externalLabels = {};
     std::string receivers = {}; ///< For a notification link: the names of its receivers in alertmanager.yml.
+    /// The port at which `from` is configured to reach `to`, if `to` does not serve HTTP there. Otherwise 0.
+    std::uint16_t wrongPort = 0;
+    /// Says why the link leads nowhere although the network works, such as "wrong port 9095". Empty for a working link.
+    std::string deadEnd = {};
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;

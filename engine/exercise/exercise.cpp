@@ -60,6 +60,11 @@ bool Exercise::hidesBySeed() const
     return !setup.empty() && std::any_of(variables.begin(), variables.end(), dependsOnSeed);
 }
 
+bool Exercise::showsInAnyStep(bool TopologyDisplayOptions::*part) const
+{
+    return std::ranges::any_of(steps, [&](const Step& step) { return (step.picture ? *step.picture : picture).*part; });
+}
+
 const NodeSpec* Exercise::node(const std::string& name) const
 {
     const auto found =

@@ -187,6 +187,7 @@ struct Step {
     std::vector<StepChart> charts = {};
     std::string takeaway = {}; ///< The lesson of the step, shown once it is done. May be empty.
     std::string tryCommand = {}; ///< A shell command that works on the running lab's published ports. May be empty.
+    StepStage stage = {};
 };
 
 struct Narration {
@@ -246,6 +247,8 @@ struct Exercise {
     bool isChallenge() const { return !steps.empty() && steps.front().challenge; }
     /// What it does before the first step depends on the seed.
     bool hidesBySeed() const;
+    /// Returns true if the picture of at least one step has this part.
+    bool showsInAnyStep(bool TopologyDisplayOptions::*part) const;
     const NodeSpec* node(const std::string& name) const;
     const Check* check(const std::string& id) const; ///< of the steps
     const Question* question(const std::string& id) const; ///< nullptr: nobody asks that

@@ -9,6 +9,7 @@
 #include "exercise/verdict.h"
 #include "host/trace.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -226,6 +227,7 @@ struct StepView {
     std::string tryCommand = {};
     /// True if a prediction adds this step's notifications to those of an earlier step. The phone then does the same.
     bool continuesCount = false;
+    StepStage stage = {};
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration
@@ -278,13 +280,20 @@ struct GuideView {
     int stepsToResume = 0; ///< Number of steps to replay in LabMode::Resuming.
     bool playing = false; ///< The actions started by the current step's play button are running.
     std::string solveError; ///< Why automatic solving failed. Empty if it did not.
-    std::string narration; ///< The latest sentence of narration.
+    std::string narration; ///< The caption that holds now. May be empty.
     /// Identifies the latest sentence of narration. It changes with every sentence, even if the same text is repeated.
     std::uint64_t narrationNumber = 0;
     std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
 
     /// Returns true while the lab replays earlier progress, which the student has already seen.
     bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Replaying; }
+    /// Returns true while the student still has to find a cause, which the views must therefore not name.
+    bool awaitsDiagnosis() const
+    {
+        return std::ranges::any_of(steps, [](const StepView& step) {
+            return step.kind == "diagnose" && (step.state == StepState::Waiting || step.state == StepState::Current);
+        });
+    }
     /// Returns the rules of the challenge in progress. Outside a challenge, they allow everything.
     MoveRules moveRules() const
     {

@@ -53,6 +53,9 @@ struct Snapshot {
     bool hasHiddenFaults = false; ///< Links may have faults that are not displayed, for the student to diagnose.
     std::uint64_t eventsDropped = 0;
     std::string error; ///< A fatal error that stops the lab, or empty.
+
+    /// Returns true while the student has to find a hidden fault, whose symptoms the views must not name.
+    bool hidesCause() const { return hasHiddenFaults && guide.awaitsDiagnosis(); }
 };
 
 using SnapshotPtr = std::shared_ptr<const Snapshot>;

@@ -2,14 +2,17 @@
 
 // The display options of a step. They are parsed from lab.yaml and passed to the window unchanged.
 
+#include "exercise/node_state.h"
+
 #include <chrono>
 #include <cstddef>
+#include <set>
 #include <string>
 
 namespace halab::lab {
 
 /// Selects what the pane below the topology view shows during a step. Parsed from the `evidence` key of lab.yaml.
-enum class StepEvidence { Story, Samples, Pods, Charts, Log, Alert, Silence };
+enum class StepEvidence { Story, Samples, Pods, Charts, Log, Alert, Silence, Resends };
 
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
 struct TopologyDisplayOptions {
@@ -19,11 +22,30 @@ struct TopologyDisplayOptions {
     bool phone = false; ///< If true, each receiver is drawn as a phone that shows its notifications.
     /// True if the receiver, drawn as a phone, expects heartbeat notifications at regular intervals.
     bool heartbeat = false;
+    bool groupKeys = false; ///< List the notification log by group key instead of by alert.
+    bool disk = false; ///< Show the silences in memory beside those in the snapshot on disk.
+    bool joins = false; ///< Show the failed attempts of Alertmanagers to join a peer.
     StepEvidence evidence = StepEvidence::Story;
     /// The node of StepEvidence::Log, or a label value that identifies the alert or the silence.
     std::string evidenceSubject = {};
 
     bool operator==(const TopologyDisplayOptions&) const = default;
+};
+
+/// The height of the pane below the topology view during a step.
+enum class PaneHeight { Low, Normal, Tall };
+
+/// How a step arranges the window. Parsed from the `page` and `pane` keys of lab.yaml.
+struct StepStage {
+    std::string page = {}; ///< The ID of the inspector page that a click on a node opens. Empty for the first page.
+    std::set<NodeKind> nodeKinds = {}; ///< The nodes to which `page` applies. If empty, it applies to all but targets.
+    PaneHeight paneHeight = PaneHeight::Normal;
+
+    bool appliesTo(NodeKind kind) const
+    {
+        return nodeKinds.empty() ? kind != NodeKind::Target : nodeKinds.contains(kind);
+    }
+    bool operator==(const StepStage&) const = default;
 };
 
 /// A PromQL expression that a step offers to plot over the run so far.

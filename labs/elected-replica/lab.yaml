@@ -145,6 +145,7 @@ steps:
 
   # [docs], "Error responses": samples of a replica that is not elected are answered with 202 Accepted.
   - id: why
+    page: log
     title: Explain the gap
     text: |-
       The store has a gap, although the other server has samples from that time. Find out why the store lacks them.

@@ -9,7 +9,7 @@ objectives:
   - Know what a refused configuration does now, and what it does later at the next restart
 runtimes: [loopback, simulated]
 seed: 42
-picture: [log, phone]
+picture: [keys, phone]
 
 timings:
   workshop:
@@ -152,6 +152,7 @@ steps:
       - {id: q1, title: Number of notifications, points: 5, answer: {id: messages, ask: "How many notifications about this one alert will arrive?", range: [0, 5], truth: {count: c2}}, pass: Noted. Let's try it.}
 
   - id: ring
+    page: groups
     title: Break the app
     text: |-
       Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.

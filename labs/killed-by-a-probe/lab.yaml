@@ -109,6 +109,7 @@ steps:
           - say: Kill prometheus-1.
 
   - id: why
+    page: log
     evidence: {log: kubernetes}
     title: Find the cause
     text: |-

@@ -97,7 +97,7 @@ narration:
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     once: false
     say: "{{from}} has notified the webhook. Watch the other Alertmanager."
-  - on: {kind: decision, reason: deduplicated}
+  - on: {kind: decision, at: not-sender, reason: deduplicated}
     once: false
     say: "{{not-sender}} sends nothing."
 
@@ -204,6 +204,8 @@ steps:
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
 
   - id: one
+    page: groups
+    pane: tall
     picture: [log, phone]
     title: The other Alertmanager
     text: |-

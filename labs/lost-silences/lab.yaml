@@ -9,7 +9,7 @@ objectives:
   - Save silences to a file, and import them again
 runtimes: [loopback, simulated]
 seed: 42
-picture: [silences, phone]
+picture: [disk, phone]
 
 timings:
   workshop:
@@ -165,6 +165,7 @@ steps:
       - {after: 30s, say: "You can wipe a disk only while the node is stopped. Right-click the node to open its menu."}
 
   - id: again
+    page: silences
     title: Start it with an empty disk
     text: Start **alertmanager-2**, and open its *Silences*.
     takeaway: An Alertmanager with an empty disk gets the silences from a running peer.
@@ -262,6 +263,7 @@ steps:
           - say: Both Alertmanagers are still running.
 
   - id: lost
+    page: silences
     title: Start both again
     text: Start both Alertmanagers, and open their *Silences*. Then watch the webhook.
     takeaway: Gossip cannot save a silence when all Alertmanagers crash together.

@@ -145,6 +145,7 @@ steps:
           - say: alertmanager-3 does not have the silence yet.
 
   - id: empty
+    page: alerts
     title: Where are the alerts?
     text: |-
       An alert has been firing all the time, but the new Alertmanager does not have it. Compare:

@@ -9,7 +9,7 @@ objectives:
   - Compare the restart of one Alertmanager with a power failure
 runtimes: [loopback, simulated]
 seed: 42
-picture: [log, phone]
+picture: [log, phone, joins]
 
 timings:
   workshop: {}

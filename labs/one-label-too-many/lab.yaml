@@ -89,6 +89,7 @@ narration:
 
 steps:
   - id: predict
+    page: config
     title: Predict
     text: |-
       Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
@@ -150,6 +151,7 @@ steps:
           - say: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
 
   - id: compare
+    page: alerts
     title: Find the cause
     text: |-
       Both servers have the same rule and watch the same app. Still, Alertmanager does not take their alerts for the same. Find out why.

@@ -46,6 +46,7 @@ ready:
 
 steps:
   - id: series
+    page: expression
     title: Ask the store
     text: |-
       Both Prometheus servers scrape the same app and send their samples to **store** by `remote_write`.
@@ -77,6 +78,7 @@ steps:
         pass: Right. The store makes one series of all samples that have the same labels, whichever server sends them.
 
   - id: quarrel
+    page: log
     title: Find the error
     text: |-
       One of the two servers keeps getting an error from the store.

@@ -156,6 +156,7 @@ steps:
           - say: AppDown did not arrive. Press “Try this step again”.
 
   - id: restart
+    evidence: resends
     title: Restart alertmanager-2
     text: |-
       Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.

@@ -113,8 +113,8 @@ texts:
     de: Auf alertmanager-2 ist die Silence noch aktiv. Klick auf „Schritt wiederholen“.
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     de: Klick auf **alertmanager-1** und öffne *Silences*. Der Knopf *Beenden* steht auf der Karte der Silence.
-  - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
-    de: alertmanager-1 hat den Alarm, aber seine Silence deckt ihn ab. Also benachrichtigt er nicht.
+  - en: alertmanager-1 received the alert, but its silence covered it. So it did not notify.
+    de: alertmanager-1 hat den Alarm empfangen, aber seine Silence hat ihn abgedeckt. Deshalb hat er nicht benachrichtigt.
   - en: |-
       Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
 

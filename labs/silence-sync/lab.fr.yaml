@@ -113,8 +113,8 @@ texts:
     fr: Le silence est encore actif sur alertmanager-2. Cliquez sur « Recommencer cette étape ».
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     fr: Cliquez sur **alertmanager-1** et ouvrez *Silences*. Le bouton *Terminer* est sur la carte du silence.
-  - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
-    fr: alertmanager-1 a l'alerte, mais son silence la couvre. Il ne notifie donc pas.
+  - en: alertmanager-1 received the alert, but its silence covered it. So it did not notify.
+    fr: alertmanager-1 a reçu l'alerte, mais son silence la couvrait. Il n'a donc pas notifié.
   - en: |-
       Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
 

@@ -57,7 +57,7 @@ invariants:
 narration:
   - on: {kind: decision, at: alertmanager-1, reason: silenced}
     once: false
-    say: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
+    say: alertmanager-1 received the alert, but its silence covered it. So it did not notify.
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: active}}
     say: alertmanager-1 has the silence now.
   - on: {kind: silence.merged, at: alertmanager-2, match: {state: expired}}

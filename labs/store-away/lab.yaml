@@ -228,6 +228,7 @@ steps:
 
   # [watcher]: it sends only samples that are newer than its own start.
   - id: why
+    page: log
     title: Explain the loss
     text: Compare what **prometheus-1** and the store have for the time before the server ended. Then look for errors in the *Log* of the store.
     takeaway: After a restart, remote write skips the older samples in the WAL.

@@ -69,6 +69,7 @@ ready:
 
 steps:
   - id: predict
+    page: cluster
     title: Predict
     # [policies] A pod that a policy selects accepts only what a rule allows, and traffic from its own machine.
     text: |-

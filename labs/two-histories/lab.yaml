@@ -204,6 +204,7 @@ steps:
         pass: Saved. Now try it.
 
   - id: ask
+    page: expression
     title: Draw both histories
     text: |-
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
@@ -255,6 +256,7 @@ steps:
       - {after: 45s, say: "Click a Prometheus in the picture. *Expression* is one of its pages."}
 
   - id: moment
+    page: expression
     title: Make the hole visible
     text: |-
       The strip of **prometheus-1** has a hole. Find a chart that shows where it is. Try these expressions on prometheus-1:

@@ -181,6 +181,7 @@ steps:
         pass: Saved. Now try it.
 
   - id: heal
+    evidence: resends
     title: Restore one link
     text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
     takeaway: When two servers disagree, their alert can flap between “firing” and “resolved”.
@@ -231,6 +232,7 @@ steps:
           - say: The webhook did not receive “resolved” and then “firing”.
 
   - id: ask
+    page: expression
     title: Ask both servers
     text: |-
       1. Select **prometheus-1** and open *Expression*.

@@ -75,6 +75,7 @@ narration:
 
 steps:
   - id: count
+    page: config
     title: Find the rhythm
     text: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.

@@ -13,9 +13,9 @@
 #include "gui/teach/present/projector_view.h"
 #include "gui/teach/present/sentence_view.h"
 #include "gui/views/sequence/step_story_panel.h"
-#include "gui/views/topology/sentence_banner.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
 
 #include <QPushButton>
@@ -145,7 +145,7 @@ private Q_SLOTS:
 
         Theme::instance().apply(Theme::Mode::Light);
         refresh(*lab.page().bottomPane());
-        lab.page().findChild<SentenceBanner*>()->hide();
+        lab.page().findChild<CaptionStrip*>()->hide();
         save(*lab.page().bottomPane()->parentWidget(), lab.page().bottomPane()->parentWidget()->rect(), "window");
     }
 };

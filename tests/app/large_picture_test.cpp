@@ -248,7 +248,6 @@ private Q_SLOTS:
             for (const QSize size : {QSize(704, 400), QSize(1258, 712)}) {
                 TopologyView view;
                 view.resize(size);
-                view.setTopMargin(80);
                 view.showSnapshot(cluster);
                 (void)view.grab(); // labels are positioned during painting
                 labels += view.linkLabels().size();

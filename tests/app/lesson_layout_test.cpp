@@ -109,7 +109,7 @@ private Q_SLOTS:
         fixture.lab.pictures(QStringLiteral("layout-node-") + QString::fromLatin1(QTest::currentDataTag()));
         fixture.student.key(Qt::Key_Escape);
         QVERIFY(!fixture.inspector()->isVisible());
-        QVERIFY(!fixture.student.find("nodePopover"));
+        QVERIFY(!fixture.student.find("nodeActions"));
         fixture.student.clickNode(QStringLiteral("alertmanager-2"));
         fixture.student.click(fixture.student.find(QStringLiteral("inspectorClose")));
         QVERIFY(!fixture.inspector()->isVisible());
@@ -167,7 +167,7 @@ private Q_SLOTS:
             const auto name = QString::fromStdString(node.name);
             fixture.student.key(Qt::Key_Escape);
             fixture.student.clickNode(name);
-            const auto* popover = fixture.student.find("nodePopover");
+            const auto* popover = fixture.student.find("nodeActions");
             QVERIFY2(popover, qPrintable(name));
             const auto card = topology->cardRect(name).toRect().translated(rectInWindow(topology).topLeft());
             QVERIFY2(rectInWindow(popover).intersects(card.adjusted(-10, -10, 10, 10)), qPrintable(name));

@@ -78,7 +78,7 @@ class PhoneTest : public QObject {
         const auto verifyShown = [&](const QString& tabName) {
             QVERIFY2(m_student->waitFor([&] { return isFullyVisible(resumeButton()); }), qPrintable(tabName));
             auto* sentence = m_student->find(QStringLiteral("pauseSentence"));
-            const auto* messageWidget = sentence ? sentence : m_student->find(QStringLiteral("sentenceBanner"));
+            const auto* messageWidget = sentence ? sentence : m_student->find(QStringLiteral("captionStrip"));
             QVERIFY2(messageWidget->accessibleName().contains(expectedText),
                 qPrintable(tabName + messageWidget->accessibleName()));
             QVERIFY2(m_student->waitFor([&] { return isFullyVisible(messageWidget); }), qPrintable(tabName));

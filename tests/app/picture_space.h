@@ -25,14 +25,13 @@ public:
         const auto& topology = *lab.page().topology();
         [&] { QVERIFY(topology.width() >= lab.window().width() - lab.page().guide()->width() - 1); }();
         m_size = topology.size();
-        m_topMargin = topology.topMargin();
     }
 
     void beginLab()
     {
         m_view = std::make_unique<app::TopologyView>();
         m_view->resize(m_size);
-        m_view->setTopMargin(m_topMargin);
+        m_view->setHasFooters(true);
         m_problems.clear();
         m_step = -1;
     }
@@ -82,7 +81,6 @@ private:
     }
 
     QSize m_size;
-    int m_topMargin = 0;
     std::unique_ptr<app::TopologyView> m_view;
     QStringList m_problems;
     int m_step = -1;

@@ -4,9 +4,9 @@
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
 #include "cluster/nodes/wiring.h"
-#include "gui/views/topology/sentence_banner.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/caption_strip.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
@@ -36,7 +36,7 @@ lab::SnapshotPtr initialSnapshotOf(const QString& lab)
     return snapshot;
 }
 
-/// Records the paint events of TopologyView and of the SentenceBanner above it.
+/// Records the paint events of TopologyView and of the CaptionStrip above it.
 class PaintEventRecorder : public QObject {
 public:
     PaintEventRecorder() { qApp->installEventFilter(this); }
@@ -46,7 +46,7 @@ public:
     bool eventFilter(QObject* watched, QEvent* event) override
     {
         if (event->type() == QEvent::Paint &&
-            (qobject_cast<TopologyView*>(watched) || qobject_cast<SentenceBanner*>(watched)))
+            (qobject_cast<TopologyView*>(watched) || qobject_cast<CaptionStrip*>(watched)))
             widgets << QString::fromLatin1(watched->metaObject()->className()) + u' ' + watched->objectName();
         return false;
     }
@@ -84,7 +84,6 @@ private Q_SLOTS:
         QVERIFY(cluster);
         TopologyView view;
         view.resize(size);
-        view.setTopMargin(80);
         view.showSnapshot(cluster);
         view.grab();
         if (text > 1 || size.height() < 400)
@@ -116,7 +115,6 @@ private Q_SLOTS:
                     cluster->links.push_back({.from = source.name, .to = other.name, .layer = lab::LinkLayer::Alert});
         TopologyView view;
         view.resize(690, 330);
-        view.setTopMargin(80);
         view.showSnapshot(cluster);
         test::saveScreenshot(view, QStringLiteral("picture-eight"));
         verifyLayout(view, *cluster);

@@ -24,7 +24,7 @@
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/inspector/query/query_page.h"
-#include "gui/views/topology/sentence_banner.h"
+#include "gui/workspace/panes/caption_strip.h"
 #include "lab/loading/loading.h"
 
 #include <QAbstractButton>
@@ -372,7 +372,7 @@ private:
 
     void saveScreenshots(const QString& name)
     {
-        for (const QSize size : {QSize(1366, 768), QSize(1440, 900)}) {
+        for (const QSize size : {QSize(1440, 900), QSize(1366, 768)}) {
             m_lab->window().resize(size);
             m_lab->pictures(name + QStringLiteral("-%1").arg(size.width()));
         }
@@ -400,7 +400,7 @@ private:
         };
         for (const auto* label : m_lab->page().guide()->findChildren<QLabel*>())
             add(label, label->text());
-        for (const char* name : {"sentence", "sentenceMore", "message"}) {
+        for (const char* name : {"sentence", "message"}) {
             if (const auto* label = m_student->find<QLabel>(QString::fromLatin1(name)))
                 add(label, QStringLiteral("[%1] ").arg(QString::fromLatin1(name)) + label->text());
         }

@@ -21,11 +21,7 @@ class StatePictureTest : public QObject {
     Q_OBJECT
 
     /// Gives `view` the size that it has in a 1366 × 768 window.
-    static void resizeForLaptop(TopologyView& view)
-    {
-        view.resize(1007, 480);
-        view.setTopMargin(85);
-    }
+    static void resizeForLaptop(TopologyView& view) { view.resize(1007, 480); }
 
     /// Returns the number of notifications shown on the webhook's card, or -1 if the card shows no count.
     static int shownNotificationCount(const TopologyView& topology)

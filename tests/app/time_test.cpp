@@ -3,7 +3,7 @@
 
 #include "app/course_folder.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/views/topology/sentence_banner.h"
+#include "gui/workspace/panes/caption_strip.h"
 #include "support/real_time.h"
 
 #include <algorithm>
@@ -45,7 +45,7 @@ private Q_SLOTS:
         replayLastMessageAndWait(controller); // the silence would arrive in the meantime if it were still moving
         QVERIFY(isHeldMidway());
         QCOMPARE(activeSilenceCount(student, firstAlertmanager), 0);
-        const auto* banner = student.find<SentenceBanner>(QStringLiteral("sentenceBanner"));
+        const auto* banner = student.find<CaptionStrip>(QStringLiteral("captionStrip"));
         const auto toPlainText = [](const std::string& text) { return plainLabText(text); };
         QVERIFY(banner);
         QVERIFY(
@@ -89,7 +89,7 @@ private Q_SLOTS:
         Student student(lab.window());
         auto& controller = lab.window().controller();
         openLab(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
-        const auto* banner = lab.window().findChild<SentenceBanner*>();
+        const auto* banner = lab.window().findChild<CaptionStrip*>();
         const auto isNarrationShown = [&] { return banner->sentence().startsWith(u"alertmanager-1 has the silence"); };
         createSilence(controller);
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
@@ -114,7 +114,7 @@ private Q_SLOTS:
         controller.answerQuestion(QStringLiteral("messages"), QStringLiteral("4"));
         QVERIFY2(student.reaches(QStringLiteral("play")), student.story());
         controller.play();
-        const auto* banner = lab.window().findChild<SentenceBanner*>();
+        const auto* banner = lab.window().findChild<CaptionStrip*>();
         const auto isNarrationShown = [&] { return banner->sentence().startsWith(u"The webhook learns"); };
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
         QVERIFY2(student.waitFor([&] { return !isNarrationShown(); }), student.story());

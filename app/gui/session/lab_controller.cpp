@@ -17,6 +17,7 @@ namespace halab::app {
 namespace {
 
 constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about half the cost of 60 fps
+constexpr double skippingSpeed = 10;
 
 /// Returns true if the engine is at a later step than the one shown, which can happen while a message is being
 /// animated. Hints and solutions must not cost points in a step that the student cannot see yet.
@@ -24,6 +25,23 @@ bool isEngineAtLaterStep(const lab::Session* session, const lab::SnapshotPtr& sh
 {
     return session && shown && shown->guide.currentStep >= 0 &&
         session->runner().currentStep() > shown->guide.currentStep;
+}
+
+/// Returns the longest time that a check of the current step may still take. Returns zero if the student has something
+/// else to do than to wait.
+Duration remainingWait(const lab::GuideView& guide)
+{
+    if (guide.currentStep < 0 || guide.mode != lab::LabMode::Student || !guide.obstacles.empty())
+        return {};
+    Duration longest{};
+    for (const auto& check : guide.steps[std::size_t(guide.currentStep)].checks) {
+        if (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake)
+            return {};
+        if (check.running && check.verdict != lab::ExerciseVerdict::Pass &&
+            check.windowTo < lab::Temporal::studentWindowMin)
+            longest = std::max({longest, check.remaining, check.windowTo - check.elapsed});
+    }
+    return longest;
 }
 
 } // namespace
@@ -44,6 +62,8 @@ LabController::LabController(QObject* parent)
         if (snapshot->speed > 0 && m_pendingRunCommands == 0) // the engine speeds up by itself when it resumes a run
             m_presentation.setSpeed(snapshot->speed);
         handleEnginePause(*snapshot);
+        if (snapshot->guide.currentStep != m_skippedStep || remainingWait(snapshot->guide) <= Duration::zero())
+            stopSkipping();
         Q_EMIT rawSnapshotReceived(snapshot);
         m_presentation.addSnapshot(snapshot);
         updateViews();
@@ -97,7 +117,7 @@ LabController::LabController(QObject* parent)
     connectWorker(&EngineWorker::editsAtStake, [this](quint64 generation) {
         if (generation != m_generation)
             return;
-        Q_EMIT pauseChanged(); // clears the dry run's progress from the banner
+        Q_EMIT pauseChanged(); // clears the dry run's progress from the caption strip
         Q_EMIT retryWouldDiscardEdits();
     });
     connectWorker(&EngineWorker::startingAgain, [this](quint64 generation) {
@@ -132,6 +152,7 @@ void LabController::resetRunState()
     m_presentation.clear();
     m_presentation.setSpeed(m_options.speed);
     m_pause = {};
+    m_skippedStep = -1;
     m_isPaused = m_isAwaitingArrival = m_isRestoringRun = false;
     m_until = lab::RunUntil::Nothing;
 }
@@ -266,6 +287,7 @@ void LabController::perform(const lab::LabCommand& command, QObject* context, st
             postToGui(done);
     });
     stopWaitingBeforeStep();
+    stopSkipping();
     if (lab::changesConfiguration(command))
         Q_EMIT labModified();
 }
@@ -275,6 +297,27 @@ void LabController::setSpeed(double factor)
     m_options.speed = factor;
     if (!m_isPaused)
         run(factor, m_until);
+}
+
+bool LabController::canSkipWait() const
+{
+    constexpr std::chrono::seconds skippableWaitMin{10};
+    return m_snapshot && canControlTime() && !m_isPaused && m_skippedStep < 0 && m_options.speed < skippingSpeed &&
+        remainingWait(m_snapshot->guide) > skippableWaitMin;
+}
+
+void LabController::skipWait()
+{
+    if (!canSkipWait())
+        return;
+    run(skippingSpeed, lab::RunUntil::Nothing);
+    m_skippedStep = m_snapshot->guide.currentStep;
+}
+
+void LabController::stopSkipping()
+{
+    if (std::exchange(m_skippedStep, -1) >= 0 && !m_isPaused)
+        run(m_options.speed, lab::RunUntil::Nothing);
 }
 
 void LabController::setPaused(bool paused) { run(paused ? 0 : m_options.speed, lab::RunUntil::Nothing); }
@@ -287,6 +330,7 @@ void LabController::run(double speed, lab::RunUntil until, bool isSolving)
     }
     const auto now = PresentationQueue::Clock::now();
     m_until = until;
+    m_skippedStep = -1;
     m_isPaused = speed <= 0;
     m_isAwaitingArrival = false;
     m_pause.beforeStep = -1;

@@ -69,6 +69,10 @@ public:
     void afterPendingCommands(QObject* context, std::function<void()> done);
     /// Sets the speed of lab time. Takes effect immediately, or when the current pause ends.
     void setSpeed(double factor);
+    /// Returns true if the current step only waits for a clock, and that wait is long.
+    bool canSkipWait() const;
+    /// Runs lab time faster until the step's timed checks are decided, or the student acts.
+    void skipWait();
     void setPaused(bool paused); ///< Pauses or resumes the lab. Resuming restores the previous speed.
     /// Returns true if lab time is paused: by the user, at an awaited event, or at a pause defined by the exercise.
     bool isPaused() const override { return m_isPaused; }
@@ -175,6 +179,7 @@ private:
     /// Resets the state for a new run and returns the run's generation number.
     quint64 beginOpening();
     void resetRunState();
+    void stopSkipping();
     /// Marks the lab as paused and shows `pauseText`. Sends no command to the engine.
     void enterPausedState(const QString& pauseText);
     /// Resumes the lab if it was paused to wait for the guide to show the next step.
@@ -200,6 +205,7 @@ private:
     lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
     lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.
     bool m_isPaused = false;
+    int m_skippedStep = -1; ///< The index of the step whose wait is being skipped, or -1.
     /// True while a run is restored by replaying it. A pause reported by the next snapshot is then outdated, and is
     /// ignored.
     bool m_isRestoringRun = false;

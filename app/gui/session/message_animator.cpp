@@ -62,7 +62,7 @@ std::optional<MovingGlyph> MessageAnimator::glyphOf(const Event& event)
     if (event.kind == kind::alertPost) {
         const bool firing = event.fieldInteger("firing") > 0;
         auto moving = travelling(event, firing ? Glyph::AlertFiring : Glyph::AlertResolved, LinkLayer::Alert);
-        moving.label = sanitizeText(glyphField(event, "alertname"));
+        moving.label = firing ? sanitizeText(glyphField(event, "alertname")) : GlyphText::tr("resolved");
         return moving;
     }
     if (event.kind == kind::notificationSend) {

@@ -28,12 +28,13 @@
 #include "gui/views/accessibility/announcer.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/step_story_panel.h"
-#include "gui/views/topology/sentence_banner.h"
 #include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/caption_strip.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
+#include "gui/workspace/panes/step_director.h"
 #include "gui/workspace/runs/branch_controller.h"
 #include "gui/workspace/runs/runs_page.h"
 #include "gui/workspace/runs/variations.h"
@@ -64,6 +65,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_left(new QStackedWidget(this))
     , m_guide(new GuidePanel(m_left))
     , m_run(new RunPanes(controller, m_left, this))
+    , m_director(new StepDirector(*m_run))
     , m_branching(new BranchController(controller, *rewind(), bottomPane()))
     , m_variations(new Variations(controller, *m_guide, *panes()))
     , m_header(new LabHeader(controller, *rewind(), this))
@@ -103,10 +105,12 @@ void LabPage::buildLayout()
     auto* canvas = m_run->canvasColumn();
     canvas->insertWidget(0, m_layers);
     canvas->insertWidget(1, m_message);
-    auto* banner = new SentenceBanner(m_controller, *m_run->canvas(), *topology());
+    auto* caption = new CaptionStrip(m_controller, m_run->canvas()->parentWidget());
+    canvas->insertWidget(2, caption);
     m_run->canvas()->addWidget(m_failure);
-    connect(rewind(), &RewindController::moved, banner, [this, banner] { banner->setLive(rewind()->isLive()); });
-    connect(banner, &SentenceBanner::pauseAnnounced, m_announcer, &Announcer::announce);
+    connect(rewind(), &RewindController::moved, caption, [this, caption] { caption->setLive(rewind()->isLive()); });
+    connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
+    connect(caption, &CaptionStrip::focusedButtonRemoved, m_run, &RunPanes::focusCanvas);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -133,6 +137,7 @@ void LabPage::connectLab()
     connect(&m_controller, &LabController::rawSnapshotReceived, rewind(), &RewindController::recordSnapshot);
     connect(&m_controller, &LabController::rawEventsReceived, rewind(), &RewindController::recordEvents);
     connect(&m_controller, &LabController::eventsArrived, rewind(), &RewindController::addEvents);
+    connect(&m_controller, &LabController::eventsArrived, m_director, &StepDirector::addEvents);
     connect(&m_controller, &LabController::messagesMoved, rewind(), &RewindController::showMessages);
     connect(&m_controller, &LabController::refused, m_message, &MessageBar::showMessage);
     connect(&m_controller, &LabController::notice, m_message, &MessageBar::showMessage);
@@ -238,6 +243,10 @@ void LabPage::connectStory()
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
     connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
+    connect(m_guide, &GuidePanel::stepShown, m_director, [this](int step) { // after the panes know the step's evidence
+        if (m_snapshot)
+            m_director->showStep(m_snapshot->guide, step);
+    });
     connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
     connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
 }
@@ -270,7 +279,6 @@ void LabPage::prepareForNewRun()
     m_header->begin(m_lab.title, m_coursePosition);
     m_branching->reset();
     resetRunState();
-    inspector()->forgetPages();
     m_run->focusCanvas();
 }
 
@@ -283,6 +291,7 @@ void LabPage::resetRunState()
     m_guide->clear();
     m_story->clear();
     m_run->clear();
+    m_director->clear();
     m_announcer->clear();
     m_status->begin();
     m_header->resetRunState();

@@ -24,6 +24,7 @@ class LabStatus;
 class LayerBar;
 class MessageBar;
 class PaneNavigator;
+class StepDirector;
 class StepStoryPanel;
 class Variations;
 class NodeCommands;
@@ -131,6 +132,7 @@ private:
     QStackedWidget* m_left; ///< Holds the guide and the cluster-building panel.
     GuidePanel* m_guide;
     RunPanes* m_run;
+    StepDirector* m_director;
     BranchController* m_branching;
     Variations* m_variations;
     LabHeader* m_header;

@@ -12,7 +12,23 @@
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 
+#include <QDesktopServices>
+#include <QUrl>
+
+#include <algorithm>
+
 namespace halab::app {
+
+namespace {
+
+/// Returns the URL of a node's web page, or an invalid URL if a browser cannot reach it.
+QUrl webUrlOf(const lab::Snapshot& snapshot, const QString& name)
+{
+    const auto node = std::ranges::find(snapshot.nodes, name.toStdString(), &lab::NodeView::name);
+    return node == snapshot.nodes.end() ? QUrl() : QUrl(QString::fromStdString(node->webUrl));
+}
+
+} // namespace
 
 NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* page)
     : QObject(page)
@@ -29,6 +45,7 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     connect(&panes, &RunPanes::nodeMenuRequested, this, &NodeCommands::showMenu);
     attach(panes.topology());
     connect(panes.topology(), &TopologyView::stopRequested, this, stop);
+    connect(panes.topology(), &TopologyView::browserRequested, this, &NodeCommands::openInBrowser);
     connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
 }
@@ -54,6 +71,14 @@ void NodeCommands::perform(const lab::LabCommand& command)
     Q_EMIT rejected(tr("You cannot change %1 in the past. Go back to live first.").arg(sanitizeLine(command.node)));
 }
 
+void NodeCommands::openInBrowser(const QString& node)
+{
+    const auto snapshot = m_controller.snapshot();
+    const auto url = snapshot ? webUrlOf(*snapshot, node) : QUrl();
+    if (url.isValid() && !QDesktopServices::openUrl(url))
+        Q_EMIT rejected(tr("No browser could be started. Open %1 yourself.").arg(sanitizeLine(url.toString())));
+}
+
 void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
 {
     m_panes.selectNode(node);
@@ -63,6 +88,11 @@ void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
         : nullptr;
     if (!menu)
         return;
+    if (const auto url = webUrlOf(*snapshot, node); url.isValid()) {
+        menu->addSeparator();
+        menu->addAction(tr("Open %1 in a browser").arg(url.authority()), this, [this, node] { openInBrowser(node); })
+            ->setObjectName(QStringLiteral("openInBrowser"));
+    }
     Q_EMIT nodeMenuAboutToShow(menu, node);
     disableIfViewingPast(*menu);
     menu->setActiveAction(menu->actions().value(0));

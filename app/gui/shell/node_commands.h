@@ -30,6 +30,7 @@ Q_SIGNALS:
     void nodeMenuAboutToShow(QMenu* menu, const QString& node);
 
 private:
+    void openInBrowser(const QString& node);
     void showLinkMenu(const QString& nodeA, const QString& nodeB, const QPoint& globalPosition);
     void showMachineOrZoneMenu(const QString& name, bool isZone, const QPoint& globalPosition);
     QWidget* menuParent() const;

@@ -410,6 +410,16 @@ Result<Silences::Records> Silences::decode(std::string_view bytes)
     return records;
 }
 
+Result<int> Silences::countActiveIn(std::string_view bytes, Time now)
+{
+    auto records = decode(bytes);
+    HALAB_TRY(records);
+    return int(std::ranges::count_if(*records, [&](const auto& entry) {
+        const auto& silence = entry.second.silence();
+        return fromTimestamp(silence.starts_at()) <= now && now < fromTimestamp(silence.ends_at());
+    }));
+}
+
 Status Silences::merge(std::string_view bytes, const std::string& from)
 {
     auto records = decode(bytes);

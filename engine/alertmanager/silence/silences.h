@@ -65,6 +65,9 @@ public:
     /// Ids of the active silences that match, sorted; see ApplicableSilences.
     std::vector<std::string> mutes(const model::Labels& labels) { return m_applicable.mutes(labels); }
 
+    /// Returns the number of silences in the snapshot `bytes` that are active at `now`. Errors: as of load().
+    static Result<int> countActiveIn(std::string_view bytes, Time now);
+
     /// Counts changes.
     std::uint64_t version() const { return m_table.version(); }
 

@@ -67,7 +67,7 @@ Result<HostAlias> parseHostAlias(const std::string& name)
 NodeNameResolver::NodeNameResolver(const std::vector<NodeSpec>& nodes)
 {
     for (const NodeSpec& node : nodes) {
-        m_nodeNames.insert(node.name);
+        m_webPorts.emplace(node.name, node.webPort);
         m_aliases.add({.name = node.name, .aliases = aliasesOf(node), .machine = localhostOf(node)});
     }
 }
@@ -80,7 +80,7 @@ std::vector<std::string> NodeNameResolver::resolve(const NodeSpec& from, const E
     std::vector<std::string> out;
     for (const Endpoint& endpoint : m_aliases.resolve(localhostOf(from), address))
         out.push_back(endpoint.host);
-    if (out.empty() && m_nodeNames.contains(address.host))
+    if (out.empty() && m_webPorts.contains(address.host))
         out.push_back(address.host);
     return out;
 }
@@ -90,6 +90,16 @@ std::vector<std::string> NodeNameResolver::resolve(const NodeSpec& from, const s
     const auto parts = splitHostPort(address);
     const auto port = parts ? parsePortNumber(parts->second) : std::nullopt;
     return resolve(from, Endpoint{.host = parts ? parts->first : address, .port = port.value_or(0)});
+}
+
+std::uint16_t NodeNameResolver::findWrongWebPort(const NodeSpec& from, const std::string& address) const
+{
+    const auto parts = splitHostPort(address);
+    const auto port = parts ? parsePortNumber(parts->second) : std::nullopt;
+    const auto node = parts ? m_webPorts.find(parts->first) : m_webPorts.end();
+    if (!port || node == m_webPorts.end() || *port == node->second)
+        return 0;
+    return m_aliases.resolve(localhostOf(from), Endpoint{.host = node->first, .port = *port}).empty() ? *port : 0;
 }
 
 std::vector<HostAlias> aliasesOf(const NodeSpec& node)

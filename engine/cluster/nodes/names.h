@@ -8,7 +8,7 @@
 #include "host/kernel/aliases.h"
 #include "host/world.h"
 
-#include <set>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -27,9 +27,12 @@ public:
     std::vector<std::string> resolve(const NodeSpec& from, const Endpoint& address) const;
     /// Returns the names of the lab nodes that the node `from` reaches at `address`, given as "host:port".
     std::vector<std::string> resolve(const NodeSpec& from, const std::string& address) const;
+    /// Returns the port in `address` if that names a node directly, and the node does not serve HTTP there. Otherwise
+    /// returns 0.
+    std::uint16_t findWrongWebPort(const NodeSpec& from, const std::string& address) const;
 
 private:
-    std::set<std::string> m_nodeNames;
+    std::map<std::string, std::uint16_t> m_webPorts; ///< By node name.
     kernel::HostAliasTable m_aliases;
 };
 

@@ -71,11 +71,19 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
     ScrapedNodes& all, std::vector<LinkView>& out)
 {
     Names scraped, told;
+    std::map<std::pair<LinkLayer, std::string>, std::uint16_t> wrongPorts; // 0 once any address of the node is right
+    const auto notePort = [&](LinkLayer layer, const std::string& address, const Names& found) {
+        const auto port = names.findWrongWebPort(node, address);
+        for (const auto& name : found)
+            if (const auto [entry, isFirst] = wrongPorts.try_emplace({layer, name}, port); !isFirst && port == 0)
+                entry->second = 0;
+    };
     for (const auto& job : itemsOf(&config, "scrape_configs")) {
         const auto* jobName = job.find("job_name");
         for (const auto& address : addressesOf(job, node, folder)) {
             const auto found = names.resolve(node, address);
             add(found, scraped);
+            notePort(LinkLayer::Scrape, address, found);
             for (const auto& name : found) {
                 all[name].jobs.insert(jobName ? jobName->scalar : std::string());
                 if (!kernel::HostAliasTable::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
@@ -84,8 +92,11 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
         }
     }
     for (const auto& managers : itemsOf(config.find("alerting"), "alertmanagers"))
-        for (const auto& address : addressesOf(managers, node, folder))
-            add(names.resolve(node, address), told);
+        for (const auto& address : addressesOf(managers, node, folder)) {
+            const auto found = names.resolve(node, address);
+            add(found, told);
+            notePort(LinkLayer::Alert, address, found);
+        }
     Names stores;
     for (const auto& write : itemsOf(&config, "remote_write"))
         if (const auto* address = write.find("url"))
@@ -95,6 +106,8 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
     addLinks(node.name, stores, LinkLayer::Write, out);
     addLinks(node.name, scraped, LinkLayer::Scrape, out);
     addLinks(node.name, told, LinkLayer::Alert, out);
+    for (auto i = firstLink; i < out.size(); ++i)
+        out[i].wrongPort = wrongPorts[{out[i].layer, out[i].to}];
     const auto* global = config.find("global");
     if (const auto* labels = global ? global->find("external_labels") : nullptr)
         for (auto i = firstLink; i < out.size(); ++i)

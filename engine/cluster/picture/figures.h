@@ -91,8 +91,8 @@ Box dotBox(const DiagramScene& scene, const std::string& card, std::size_t dot);
 void addJobCardContent(const DiagramScene& scene, const NodeView& card, const std::string& selected, Figures& out);
 
 enum class LinkVisibility { Hidden, Separate, InBundle };
-/// Decides whether a link is hidden, drawn as its own line, or merged with other links into a bundle. Scrape links
-/// between servers are normally hidden to avoid clutter; a fault, hovering or selection can reveal them. A link leaves
+/// Decides whether a link is hidden, drawn as its own line, or merged with other links into a bundle. Scrapes of an
+/// Alertmanager are normally hidden to avoid clutter; a fault, hovering or selection can reveal them. A link leaves
 /// its bundle if it is faulty or highlighted by `focus`. A cut does not count as a fault if the machine or zone is
 /// already drawn as cut off.
 LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus);

@@ -56,6 +56,15 @@ void addLineWithArrowhead(Figure line, bool hasArrowhead, Figures& out)
     out.push_back(std::move(line));
 }
 
+void addDeadEndLine(const LinkView& link, Polyline path, Figures& out)
+{
+    auto line = lineFigure(link.layer, std::move(path), false);
+    line.color = DiagramColor::Pending;
+    line.stroke = Figure::Stroke::Dotted;
+    line.opacity = strongOpacity;
+    addLineWithArrowhead(std::move(line), true, out);
+}
+
 void addBundleLines(const DiagramScene& scene, std::size_t bundleIndex, const DiagramFocus& focus, Figures& out)
 {
     const auto& plan = scene.plan;
@@ -129,7 +138,8 @@ LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, con
         return LinkVisibility::Hidden;
     const bool isLarge = !plan.bundles.empty();
     const bool isShownByFrame = isLarge && link.cut && plan.cutOffFrameOf(link.from) != plan.cutOffFrameOf(link.to);
-    const bool isNotable = ((link.cut || link.degraded) && !isShownByFrame) || isSelected(link, focus);
+    const bool isNotable =
+        ((link.cut || link.degraded) && !isShownByFrame) || !link.deadEnd.empty() || isSelected(link, focus);
     if (plan.bundleOf(link))
         return isNotable || touches(link, focusedCard(focus)) ? LinkVisibility::Separate : LinkVisibility::InBundle;
     if (link.layer != LinkLayer::Scrape || target->kind == NodeKind::Target ||
@@ -138,7 +148,8 @@ LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, con
     if (link.cut && plan.bundleOf({.from = link.from, .to = link.to, .layer = LinkLayer::Alert}))
         return LinkVisibility::Hidden; // their alert link already shows the cut
     // In a large diagram, scrapes between servers would hide the node's other links.
-    return isNotable || (!isLarge && (touches(link, focusedCard(focus)) || !isAlive(*target)))
+    const bool watchesPeer = source->kind == target->kind;
+    return isNotable || (!isLarge && (watchesPeer || touches(link, focusedCard(focus)) || !isAlive(*target)))
         ? LinkVisibility::Separate
         : LinkVisibility::Hidden;
 }
@@ -167,6 +178,8 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     const bool isGossip = link.layer == LinkLayer::Gossip, isLarge = !plan.bundles.empty();
     // Old recordings and observed clusters provide only member counts.
     const bool areAlone = isGossip && source.members < 2 && target.members < 2;
+    if (!link.cut && !link.deadEnd.empty())
+        return addDeadEndLine(link, std::move(path), out);
     if (!link.cut && (link.areNotPeers || areAlone))
         return;
     if (isGossip && link.to < link.from) // aligns the dashes of both directions
@@ -178,7 +191,8 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     else if (link.degraded && isLarge)
         line.color = DiagramColor::Pending;
     const bool standsOut = isLarge && (link.cut || link.degraded || (works && touches(link, focusedCard(focus))));
-    line.opacity = (works && isActive) || standsOut ? strongOpacity : focus.idleOpacity;
+    const bool watchesPeer = works && source.kind == target.kind;
+    line.opacity = (works && isActive) || watchesPeer || standsOut ? strongOpacity : focus.idleOpacity;
     if (!focus.hovered.empty() && !touches(link, focus.hovered))
         line.opacity = faintOpacity;
     if (isSelected(link, focus)) {

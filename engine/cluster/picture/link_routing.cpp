@@ -287,6 +287,8 @@ Polyline routeLink(const DiagramLayout& layout, const LinkView& link)
     double offset = link.layer == LinkLayer::Scrape ? layerOffset : -layerOffset;
     if (link.layer == LinkLayer::Gossip) // both directions share one line
         offset = 0;
+    else if (from->second.column == to->second.column && from->second.card.y > to->second.card.y)
+        offset = -offset; // two servers that scrape each other get two lines
     return from->second.column == to->second.column ? routeWithinColumn(layout, from->second, to->second, offset)
                                                     : routeAcrossColumns(layout, from->second, to->second, offset);
 }

@@ -89,7 +89,8 @@ std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<Nod
                 .zone = machine.zone,
                 .isOff = machine.isOff,
                 .isCutOff = machine.isCutOff,
-                .isCordoned = machine.isCordoned});
+                .isCordoned = machine.isCordoned,
+                .isKubernetesNode = std::ranges::count(nodes, NodeKind::Kubernetes, &NodeView::kind) > 0});
     return framed;
 }
 

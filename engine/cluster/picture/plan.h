@@ -44,6 +44,7 @@ struct DiagramFrame {
     bool isZone = false;
     std::string zone = {}; ///< For a machine's frame, the name of the zone that contains the machine.
     bool isOff = false, isCutOff = false, isCordoned = false;
+    bool isKubernetesNode = false; ///< True for a machine of a lab with a control plane.
 
     bool operator==(const DiagramFrame&) const = default;
 };

@@ -314,6 +314,9 @@ Snapshot LabSession::snapshot()
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
     }
+    for (auto& link : out.links)
+        if (link.wrongPort != 0 && !out.guide.awaitsDiagnosis())
+            link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
 }

@@ -1,6 +1,7 @@
 #include "lab/live/session_view.h"
 
 #include "alertmanager/defaults.h"
+#include "alertmanager/silence/silences.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/rfc3339.h"
@@ -10,6 +11,7 @@
 #include "explain/group_history.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
+#include "lab/words/join_attempts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -178,6 +180,24 @@ const Event* findLastDecisionAfter(
     return nullptr;
 }
 
+/// Returns the number of active silences in an Alertmanager's snapshot file, or NodeView::unknown if it is damaged.
+int countSilencesOnDisk(const Fleet::NodeSlot& slot, Time now)
+{
+    constexpr std::string_view flag = "--storage.path=";
+    std::string folder = "data";
+    for (const auto& argument : slot.spec->arguments)
+        if (argument.starts_with(flag))
+            folder = argument.substr(flag.size());
+    const auto bytes = slot.host->disk().read(folder + "/silences");
+    return bytes ? alertmanager::Silences::countActiveIn(*bytes, now).value_or(NodeView::unknown) : 0;
+}
+
+bool servesTls(const NodeSpec& node)
+{
+    return std::ranges::any_of(
+        node.files, [](const auto& file) { return file.second.find("tls_server_config") != std::string::npos; });
+}
+
 } // namespace
 
 SessionView::SessionView(World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet,
@@ -205,6 +225,13 @@ void SessionView::onEvent(const Event& event)
     }
     m_deliveries.onEvent(event);
     m_judge.onEvent(event);
+    if (event.kind == kind::nodeStarted)
+        std::erase_if(m_failedJoins, [&](const auto& entry) { return entry.first.first == event.node; });
+    if (const auto address = event.kind == kind::memberJoined ? event.fieldText("address") : ""; !address.empty())
+        m_failedJoins.erase({event.node, address.substr(0, address.rfind(':'))});
+    if (m_exercise.showsInAnyStep(&TopologyDisplayOptions::joins))
+        for (const auto& address : findFailedJoins(event))
+            ++m_failedJoins[{event.node, address}];
     if (event.kind == kind::nodeStarted || (event.kind == kind::configReloaded && event.fieldBool("ok")))
         rebuildLinksFrom(event.node);
 }
@@ -256,6 +283,7 @@ Snapshot SessionView::snapshot()
             controller->annotateNodeView(node);
     out.links = m_links;
     markUnpeeredLinks(out);
+    markFailedJoins(out);
     addGuests(out);
     for (auto& link : out.links) {
         fillLinkFaults(link);
@@ -300,7 +328,7 @@ std::string SessionView::lifecycleText(const Fleet::NodeSlot& slot) const
         return I18n::tr("its machine is off");
     switch (slot.state) {
     case NodeState::Starting:
-        return slot.isReplayingWal ? I18n::tr("replays its log") : I18n::tr("starting");
+        return slot.isReplayingWal ? I18n::tr("WAL replay") : I18n::tr("starting");
     case NodeState::Stopping:
         return I18n::tr("stopping");
     case NodeState::Stopped:
@@ -349,6 +377,8 @@ void SessionView::fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const
             continue;
         out.address = port.published != 0 ? "127.0.0.1:" + std::to_string(port.published) : port.actual.toString();
         out.addressNote = port.note;
+        if (m_fleet.isUp(slot.spec->name))
+            out.webUrl = (servesTls(*slot.spec) ? "https://" : "http://") + out.address + webPathOf(*slot.spec) + "/";
         return;
     }
 }
@@ -373,6 +403,8 @@ NodeView SessionView::nodeView(const Fleet::NodeSlot& slot)
     fillAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
     countNotifications(m_events, out);
+    if (out.kind == NodeKind::Alertmanager && m_exercise.showsInAnyStep(&TopologyDisplayOptions::disk))
+        out.silencesOnDisk = countSilencesOnDisk(slot, m_world.now());
     if (slot.state != NodeState::Running) {
         out.stateText = lifecycleText(slot);
         return out;
@@ -450,6 +482,19 @@ void SessionView::markUnpeeredLinks(Snapshot& out) const
     for (auto& link : out.links)
         link.areNotPeers = link.layer == LinkLayer::Gossip && !peerings.contains({link.from, link.to}) &&
             !peerings.contains({link.to, link.from});
+}
+
+/// Marks the gossip links along which a running Alertmanager has tried in vain to join one that is down.
+void SessionView::markFailedJoins(Snapshot& out) const
+{
+    for (auto& link : out.links) {
+        const auto peer = std::ranges::find(out.nodes, link.to, &NodeView::name);
+        if (link.layer != LinkLayer::Gossip || peer == out.nodes.end() || !m_fleet.isUp(link.from) ||
+            m_fleet.isUp(link.to))
+            continue;
+        if (const auto failed = m_failedJoins.find({link.from, peer->ownAddress}); failed != m_failedJoins.end())
+            link.deadEnd = I18n::tr("%n join failed|%n joins failed", nullptr, failed->second);
+    }
 }
 
 /// Adds a node for each external Alertmanager that joined by gossip, with links from the nodes that list it as a peer.

@@ -54,6 +54,7 @@ private:
     void rebuildLinksFrom(const std::string& node);
     void fillLinkFaults(LinkView& link) const;
     void markUnpeeredLinks(Snapshot& out) const;
+    void markFailedJoins(Snapshot& out) const;
     void addGuests(Snapshot& out) const;
 
     NodeView nodeView(const Fleet::NodeSlot& slot);
@@ -87,6 +88,9 @@ private:
     };
     /// The cached number of healthy targets of each Prometheus, keyed by node name.
     std::map<std::string, TargetsUp> m_targetsUp;
+    /// The number of failed attempts to join, by Alertmanager and the IP address that it asked. A count restarts with
+    /// the Alertmanager, and when a peer joins it.
+    std::map<std::pair<std::string, std::string>, int> m_failedJoins;
     Traffic m_traffic;
     NewestAlert m_newestAlert;
     explain::NotificationClassifier m_judge;

@@ -171,10 +171,24 @@ void readEvidence(const yaml::Node& step, MapReader& fields, Step& out, Reading&
         return;
     }
     std::string keyword;
-    fields.choice("evidence", keyword, {"story", "samples", "pods", "charts"});
+    fields.choice("evidence", keyword, {"story", "samples", "pods", "charts", "resends"});
     using enum StepEvidence;
-    if (!keyword.empty())
-        out.evidence = keyword == "samples" ? Samples : keyword == "pods" ? Pods : keyword == "charts" ? Charts : Story;
+    for (const auto& [name, evidence] :
+        {std::pair{"story", Story}, {"samples", Samples}, {"pods", Pods}, {"charts", Charts}, {"resends", Resends}})
+        if (keyword == name)
+            out.evidence = evidence;
+}
+
+StepStage readStage(MapReader& fields)
+{
+    StepStage stage;
+    fields.choice("page", stage.page,
+        {"groups", "sent", "targets", "rules", "alerts", "silences", "cluster", "nflog", "notifications", "expression",
+            "config", "log"});
+    std::string height;
+    fields.choice("pane", height, {"low", "normal", "tall"});
+    stage.paneHeight = height == "low" ? PaneHeight::Low : height == "tall" ? PaneHeight::Tall : PaneHeight::Normal;
+    return stage;
 }
 
 void step(const yaml::Node& node, Step& out, Reading& reading)
@@ -195,6 +209,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     fields.string("production", out.production);
     out.picture = picture(fields, reading);
     readEvidence(node, fields, out, reading);
+    out.stage = readStage(fields);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");
@@ -282,11 +297,16 @@ std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& readin
         .notificationLog = take("log"),
         .silences = take("silences"),
         .phone = take("phone"),
-        .heartbeat = take("heartbeat")};
+        .heartbeat = take("heartbeat"),
+        .groupKeys = take("keys"),
+        .disk = take("disk"),
+        .joins = take("joins")};
+    out.notificationLog = out.notificationLog || out.groupKeys;
+    out.silences = out.silences || out.disk;
     out.phone = out.phone || out.heartbeat;
     for (const auto& name : names)
         reading.complain(*fields.optional("picture"),
-            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat");
+            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat, keys, disk, joins");
     return out;
 }
 

@@ -49,6 +49,7 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.flag("no_volume", !node.hasVolume);
     fields.flag("may_share_machine", node.mayShareMachine);
     fields.text("trouble", node.receiverFault);
+    fields.integer("silences_on_disk", node.silencesOnDisk, NodeView::unknown);
     if (node.pod) {
         fields.text("statefulset", node.pod->statefulSet);
         fields.text("pod_status", node.pod->status);
@@ -100,6 +101,7 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.hasVolume = !in.flag("no_volume");
     out.mayShareMachine = in.flag("may_share_machine");
     out.receiverFault = in.text("trouble");
+    out.silencesOnDisk = in.smallInteger("silences_on_disk", NodeView::unknown);
     if (in.has("pod_status"))
         out.pod = PodView{.statefulSet = in.text("statefulset"),
             .status = in.text("pod_status"),
@@ -125,6 +127,7 @@ void write(json::Writer& out, Time start, const LinkView& link)
     fields.text("receivers", link.receivers);
     fields.integer("addresses", link.addressCount, 1);
     fields.text("blocked", link.blockedTraffic);
+    fields.text("dead_end", link.deadEnd);
     out.endObject();
 }
 
@@ -146,6 +149,7 @@ LinkView readLink(const json::Value& value, FieldReader& line)
     out.receivers = in.text("receivers");
     out.addressCount = std::clamp(in.smallInteger("addresses", 1), 1, LinkView::addressesMax);
     out.blockedTraffic = in.text("blocked");
+    out.deadEnd = in.text("dead_end");
     if (!in.isValid() || layer == linkLayerNames.end())
         line.invalidate();
     return out;

@@ -11,7 +11,7 @@ namespace halab::lab {
 
 Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& evidence, Record record)
     : m_exercise(exercise), m_options(std::move(options)), m_evidence(evidence), m_record(std::move(record)),
-      m_narrated(exercise.narration.size(), false), m_diary(exercise.steps.size())
+      m_narrator(exercise.narration), m_diary(exercise.steps.size())
 {
     for (const auto& check : exercise.ready) {
         if (applies(check))
@@ -70,23 +70,8 @@ void Runner::noteNarration(const Event& event)
     if (m_moves && !m_finished)
         m_moves->onEvent(event);
     noteTrial(event);
-    if (undoesCommand(event, m_narratedEvent))
-        withdrawNarration();
-    for (std::size_t i = 0; i < m_narrated.size(); ++i) {
-        const auto& narration = m_exercise.narration[i];
-        if (!m_ready || (m_narrated[i] && narration.once) || !fits(event, narration.on, m_evidence))
-            continue;
-        if (narration.when && narration.when->evaluate({}, m_evidence).truth != Truth::True)
-            continue;
-        auto sentence = fillPlaceholders(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
-        if (!sentence.isComplete)
-            continue; // it was written for another situation
-        m_narrated[i] = true;
-        m_said = &narration;
-        m_narratedEvent = event;
-        m_narration = std::move(sentence.text);
-        ++m_narrationNumber;
-    }
+    if (m_ready)
+        m_said = m_narrator.onEvent(event, m_evidence);
 }
 
 void Runner::noteSecret(const Event& event)
@@ -127,15 +112,7 @@ void Runner::update()
     finishIfDone();
     // It was written for a step that goes well: “Now you can stop the next app.”
     if (m_current >= 0 && m_steps[static_cast<std::size_t>(m_current)].attempt.phase() == StepAttempt::Phase::Failed)
-        withdrawNarration();
-}
-
-void Runner::withdrawNarration()
-{
-    if (m_narration.empty())
-        return;
-    m_narration.clear();
-    ++m_narrationNumber;
+        m_narrator.withdraw();
 }
 
 std::string Runner::whoStarts() const

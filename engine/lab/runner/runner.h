@@ -11,6 +11,7 @@
 #include "exercise/guide_view.h"
 #include "lab/runner/step_log.h"
 #include "lab/runner/challenge_tracker.h"
+#include "lab/runner/narrator.h"
 #include "lab/runner/runner_command.h"
 #include "lab/runner/round_tracker.h"
 #include "lab/runner/step_attempt.h"
@@ -44,7 +45,7 @@ public:
     void noteNarration(const Event& event);
     /// What the exercise had to say to this event, which was noted last; null: nothing.
     const Narration* narrationAt(EventId event) const { return event == m_newest ? m_said : nullptr; }
-    const std::string& narration() const { return m_narration; } ///< the last sentence, with its names
+    const std::string& narration() const { return m_narrator.latest(); } ///< the last sentence, with its names
     const Evidence& evidence() const { return m_evidence; }
     /// One that the student is not told of until the end.
     void noteSecret(const Event& event);
@@ -110,7 +111,6 @@ private:
     void tell(const RunnerCommand& order) const;
     void beginSolving();
     void updateTruths();
-    void withdrawNarration();
     void hear(std::size_t step, const Judge& judge);
     std::vector<Obstacle> obstacles() const;
     std::vector<Obstacle> missedNodes() const;
@@ -158,10 +158,7 @@ private:
     std::vector<Judge> m_readyJudges, m_invariants;
     std::vector<Time> m_brokenSince; ///< of the invariants
     std::vector<Progress> m_steps;
-    std::vector<bool> m_narrated;
-    std::string m_narration;
-    std::uint64_t m_narrationNumber = 0;
-    Event m_narratedEvent; ///< that it speaks of
+    Narrator m_narrator;
     const Narration* m_said = nullptr; ///< to the newest event
     bool m_isSettled = false; ///< all that has to be ready was so at once
     bool m_ready = false, m_finished = false, m_readyLate = false;

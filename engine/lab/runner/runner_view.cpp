@@ -9,6 +9,7 @@
 #include "exercise/vocabulary.h"
 #include "check/lab_linter.h"
 #include "lab/runner/step_forms.h"
+#include "lab/runner/step_stage.h"
 
 #include <algorithm>
 #include <iterator>
@@ -16,16 +17,6 @@
 namespace halab::lab {
 
 namespace runner_view_detail {
-
-/// Returns the evidence of a step that names none. A step about notifications or gossip gets the story.
-StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOptions& picture)
-{
-    if (picture.phone || picture.notificationLog || picture.silences)
-        return StepEvidence::Story;
-    if (std::ranges::count(exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind) > 0)
-        return StepEvidence::Pods;
-    return picture.samples ? StepEvidence::Samples : StepEvidence::Story;
-}
 
 /// The lab's seed orders them: a right answer is not known by its place.
 std::vector<std::string> shuffled(std::vector<std::string> choices, const std::string& question, std::uint64_t seed)
@@ -174,10 +165,8 @@ StepView Runner::stepView(std::size_t index) const
     out.takeaway = progress.takeaway;
     out.continuesCount = continuesPredictedCount(m_exercise, index);
     out.kind = progress.step->kind;
-    out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
-    out.topologyOptions.evidence =
-        progress.step->evidence.value_or(runner_view_detail::defaultEvidence(m_exercise, out.topologyOptions));
-    out.topologyOptions.evidenceSubject = progress.step->evidenceSubject;
+    out.topologyOptions = findStepDisplay(*progress.step, m_exercise);
+    out.stage = findStepStage(*progress.step, m_evidence);
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     out.tryCommand = fillText(progress.step->tryCommand, {}, m_evidence);
@@ -272,8 +261,8 @@ GuideView Runner::view() const
     out.ready = m_ready;
     out.finished = m_finished;
     out.verdict = m_verdict;
-    out.narration = m_narration;
-    out.narrationNumber = m_narrationNumber;
+    out.narration = m_narrator.current(m_evidence);
+    out.narrationNumber = m_narrator.number();
     if (m_finished) {
         out.finishText = finishText();
         for (const auto& fork : m_exercise.forks)

@@ -5,6 +5,7 @@
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "lab/words/join_attempts.h"
 
 #include <algorithm>
 #include <ranges>
@@ -52,6 +53,7 @@ const std::map<std::string_view, StoryBuilder::Handler>& StoryBuilder::handlers(
         {kind::machineUncordoned, &S::onKubernetesEvent},
         {kind::memberFailed, &S::onPeerFailed},
         {kind::memberJoined, &S::onPeerJoined},
+        {kind::log, &S::onLog},
         {kind::targetDown, &S::onTargetHealthChanged},
         {kind::targetUp, &S::onTargetHealthChanged},
         {kind::scrapeOk, &S::onScrape},
@@ -108,6 +110,8 @@ void StoryBuilder::clear()
     m_openBlocks.clear();
     m_ticks.clear();
     m_scrapes.clear();
+    m_posts.clear();
+    m_failedJoins.clear();
     m_steps.clear();
     m_deliveries.clear();
     m_eventContext = {};
@@ -376,6 +380,15 @@ void StoryBuilder::onPeerJoined(const Event& event)
 {
     if (m_lostPeers.erase(nodeKey(event, event.fieldText("member"))) > 0)
         appendBlock(event, StoryBlock::Kind::LostPeer);
+}
+
+void StoryBuilder::onLog(const Event& event)
+{
+    if (findFailedJoins(event).empty())
+        return;
+    auto& tick = appendTick(m_failedJoins, event, StoryBlock::Kind::FailedJoin);
+    tick.isFailed = true;
+    tick.text = I18n::tr("join failed");
 }
 
 } // namespace halab::lab

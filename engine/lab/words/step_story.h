@@ -3,6 +3,7 @@
 // Condenses the trace into the story of a run: what was done to the nodes, which alerts resulted, and who was notified.
 // Used by the GUI, the projector and the report. A flush that repeats the previous one appears only as a tick.
 
+#include "exercise/step_display.h"
 #include "explain/delivery_tracker.h"
 #include "host/trace.h"
 #include "lab/words/story_block.h"
@@ -57,8 +58,10 @@ public:
     /// open.
     std::vector<StoryBlock> blocks(Time since = zeroTime, Time until = Time::max()) const;
     /// Arranges the timeline entries of `period` in rows. Each of `nodes` gets a row, in that order. Links and other
-    /// nodes get a row only if they have entries. Scrapes are included only if there are no alerts.
-    std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
+    /// nodes get a row only if they have entries. Scrapes are included only if there are no alerts. Posts and failed
+    /// joins are included only if `display` asks for them.
+    std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until,
+        const TopologyDisplayOptions& display = {}) const;
     /// Chooses the time range of an exercise step's timeline. The range covers the step's effects and their causes, and
     /// leaves out most idle time. If the step is repeated in several rounds, the range covers the last round.
     /// `passedAt` is zeroTime until the step passes.
@@ -102,6 +105,7 @@ private:
     void onLinkChanged(const Event& event);
     void onPeerFailed(const Event& event);
     void onPeerJoined(const Event& event);
+    void onLog(const Event& event);
     void onTargetHealthChanged(const Event& event);
     void onScrape(const Event& event);
     void onAlertStateChanged(const Event& event);
@@ -142,7 +146,7 @@ private:
     EventId m_firstEvent = 0; ///< The first event of the run; used to detect a new run.
     std::list<StoryBlock> m_blocks;
     std::vector<StoryBlock*> m_openBlocks;
-    std::deque<StoryBlock> m_ticks, m_scrapes;
+    std::deque<StoryBlock> m_ticks, m_scrapes, m_posts, m_failedJoins;
     std::vector<Step> m_steps;
     explain::DeliveryTracker m_deliveries;
     /// The group, delivery and attempt in m_deliveries to which the current event belongs.

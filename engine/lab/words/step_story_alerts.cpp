@@ -120,6 +120,13 @@ void StoryBuilder::onAlertStateChanged(const Event& event)
 
 void StoryBuilder::onAlertPosted(const Event& event)
 {
+    const bool isFirstOfBatch = m_posts.empty() || m_posts.back().node != event.node || m_posts.back().from != event.at;
+    if (event.kind == kind::alertPost && isFirstOfBatch) { // one tick stands for the copies to all Alertmanagers
+        auto& tick = appendTick(m_posts, event, StoryBlock::Kind::Post);
+        tick.isResolved = event.fieldInteger("firing") == 0;
+        tick.text = formatText(tick.isResolved ? I18n::tr("sends %1 as “resolved”") : I18n::tr("sends %1", "an alert"),
+            {event.fieldText("alertname")});
+    }
     m_recentPosts.push_back(event);
     if (m_recentPosts.size() > recentPostsMax)
         m_recentPosts.pop_front();
@@ -147,12 +154,12 @@ void StoryBuilder::onAlertReceived(const Event& event)
     if (firing && post->at - firing->from > firstPostWindow && !findBlock(post->id)) {
         auto& resend = appendBlock(*post, StoryBlock::Kind::Resent);
         resend.subjectKey = firing->subjectKey;
-        resend.text = formatText(I18n::tr("sends the alert again: %1 gets it"), {event.node});
-        resend.brief = I18n::tr("sent again", "an alert");
+        resend.text = formatText(I18n::tr("resends %1, and %2 gets it"), {event.fieldText("alertname"), event.node});
+        resend.brief = formatText(I18n::tr("resends %1", "an alert"), {event.fieldText("alertname")});
     }
     auto& block = appendBlock(event, StoryBlock::Kind::AlertArrival);
     block.text = formatText(I18n::tr("new alert: %1"), {alertLabel(event)});
-    block.brief = I18n::tr("new alert");
+    block.brief = formatText(I18n::tr("gets %1", "an alert"), {event.fieldText("alertname")});
 }
 
 } // namespace halab::lab

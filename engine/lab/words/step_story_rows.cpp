@@ -180,8 +180,8 @@ std::vector<StoryBlock> StoryBuilder::blocks(Time since, Time until) const
     return out;
 }
 
-std::vector<StoryRow> StoryBuilder::rows(
-    const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const
+std::vector<StoryRow> StoryBuilder::rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until,
+    const TopologyDisplayOptions& display) const
 {
     auto shown = blocks(period.from, until);
     std::erase_if(shown, [&](const StoryBlock& block) { return block.from > period.to; });
@@ -189,8 +189,12 @@ std::vector<StoryRow> StoryBuilder::rows(
         return block.from >= period.from && block.from <= std::min(period.to, until);
     };
     std::ranges::copy_if(m_ticks, std::back_inserter(shown), isWithin);
-    if (std::ranges::none_of(
-            shown, [](const StoryBlock& block) { return isAlertBlock(block.kind) || isGroupBlock(block.kind); })) {
+    if (display.evidence == StepEvidence::Resends)
+        std::ranges::copy_if(m_posts, std::back_inserter(shown), isWithin);
+    if (display.joins) {
+        std::ranges::copy_if(m_failedJoins, std::back_inserter(shown), isWithin);
+    } else if (std::ranges::none_of(shown,
+                   [](const StoryBlock& block) { return isAlertBlock(block.kind) || isGroupBlock(block.kind); })) {
         std::erase_if(shown, [](const StoryBlock& block) { // the scrape ticks show the same
             return block.kind == BlockKind::TargetDown || block.kind == BlockKind::TargetUp;
         });

@@ -189,7 +189,7 @@ bool hasDuration(StoryBlock::Kind kind)
 bool isTick(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return kind == Flush || kind == FailedRetry || kind == Scrape;
+    return kind == Flush || kind == FailedRetry || kind == Scrape || kind == Post || kind == FailedJoin;
 }
 
 } // namespace halab::lab

@@ -47,6 +47,8 @@ struct StoryBlock {
         Silence,
         RemoteWrite, ///< Remote write stalled, resumed or lost samples, or a replica was elected.
         Scrape,
+        Post, ///< A Prometheus sends alerts, for the first time or again.
+        FailedJoin, ///< An Alertmanager asks at an address for its peers, and gets no answer.
     };
 
     Kind kind = Kind::Changed;
@@ -113,8 +115,8 @@ bool isAlertBlock(StoryBlock::Kind kind);
 bool isWait(StoryBlock::Kind kind);
 /// Returns true if timeline entries of this kind cover a period of time, as a wait or an outage does.
 bool hasDuration(StoryBlock::Kind kind);
-/// Returns true for the kinds of timeline entries that are routine and timer-driven: flushes, failed retries and
-/// scrapes.
+/// Returns true for the kinds of timeline entries that are routine and timer-driven: flushes, failed retries,
+/// scrapes, posts and failed joins.
 bool isTick(StoryBlock::Kind kind);
 
 } // namespace halab::lab

@@ -376,6 +376,12 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
                                            : tr("In use since %1.").arg(labTime(nodeState.loadedAt, m_labStartedAt))};
 }
 
+bool ConfigurationPage::isApplied() const
+{
+    const auto state = m_nodeStates.value(QString::fromStdString(m_node.name));
+    return !state.draft.hasUnsentFiles() && !state.draft.hasUnsentFlags() && !state.needsRestart && !state.needsReload;
+}
+
 QString ConfigurationPage::statusText() const { return m_statusLabel->text().remove(QChar(0x200b)); }
 
 /// Enables or disables `button`. Before disabling a focused button, emits focusedButtonRemoved() to have the focus

@@ -55,6 +55,8 @@ public:
 
     /// Returns the commands for all edits not yet sent to their nodes. These edits would be lost if the lab closed.
     std::vector<lab::LabCommand> unsentCommands() const;
+    /// Returns true if the displayed node has loaded all edits of its files and flags.
+    bool isApplied() const;
     /// Sends all unsent edits to their nodes, which load them at their next reload or start.
     void sendAllEdits();
     /// Performs a command that the student triggered anywhere in the GUI. Before a start, restart or reload, sends the

@@ -256,9 +256,19 @@ Card buildFlushCard(const FlushContext& context, const std::string& integration)
     return card;
 }
 
+/// Returns true if the group's current flush has the same alerts as the one before it.
+bool repeatsPreviousFlush(const explain::GroupDeliveryState& group)
+{
+    const auto isUnchanged = [&](const char* field) {
+        return group.flush->fieldText(field) == group.previous->flush->fieldText(field);
+    };
+    return group.flush && group.previous && group.previous->flush && isUnchanged("fingerprints") &&
+        isUnchanged("firing");
+}
+
 /// Returns the inspector cards of one alert group: one card per integration, for the current flush. Until Alertmanager
 /// has decided whether that flush notifies, a card for the previous flush comes first, so that the last decision stays
-/// visible.
+/// visible. A flush that only repeats the previous one gets no card before its decision.
 QList<Card> buildCardsForGroup(const FlushContext& context)
 {
     const auto& group = context.group;
@@ -271,11 +281,12 @@ QList<Card> buildCardsForGroup(const FlushContext& context)
     for (const auto& name : integrations) {
         const auto current = group.deliveries.find(name);
         const auto* delivery = current == group.deliveries.end() ? nullptr : &current->second;
+        const auto cardCount = cards.size();
         if (group.previous && !(delivery && delivery->decision))
             if (const auto last = group.previous->deliveries.find(name); last != group.previous->deliveries.end())
                 cards << buildFlushCard(
                     {context.member, *group.previous, &last->second, context.now, context.start, context.isDown}, name);
-        if (delivery)
+        if (delivery && (cards.size() == cardCount || !delivery->attempts.empty() || !repeatsPreviousFlush(group)))
             cards << buildFlushCard(
                 {context.member, group, delivery, context.now, context.start, context.isDown}, name);
     }

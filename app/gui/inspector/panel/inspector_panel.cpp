@@ -191,6 +191,25 @@ void InspectorPanel::setNode(const QString& node)
     showSubject();
 }
 
+void InspectorPanel::setStage(const lab::StepStage& stage)
+{
+    m_stage = stage;
+    m_lastPage.clear();
+    if (isVisible())
+        return;
+    {
+        const QSignalBlocker blocker(m_tabs);
+        m_tabs->setTabs({});
+    }
+    showSubject();
+}
+
+QString InspectorPanel::stagePage() const
+{
+    const auto kind = subject();
+    return kind && m_stage.appliesTo(*kind) ? QString::fromStdString(m_stage.page) : QString();
+}
+
 void InspectorPanel::showSubject()
 {
     m_currentPage = nullptr;
@@ -207,7 +226,7 @@ void InspectorPanel::showSubject()
     {
         const QSignalBlocker blocker(m_tabs);
         m_tabs->setTabs(tabs);
-        if (const auto last = m_lastPage.value(subject()); m_tabs->button(last))
+        if (const auto last = m_lastPage.value(subject(), stagePage()); m_tabs->button(last))
             m_tabs->setCurrent(last);
     }
     showHeader();
@@ -239,19 +258,12 @@ void InspectorPanel::showHeader()
     if (!node)
         return; // A guest node that has left.
     m_header->showNode(*node, *subject());
-    const auto& guide = m_snapshot->guide;
-    const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
-        ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)
-        : QString();
-    QString mentionedPage; // The page that the step's text names, as in “Open *Configuration*”.
     for (const auto& entry : inspectorPages()) {
-        if (mentionedPage.isEmpty() && pageAppliesTo(entry, subject()) && text.contains(u'*' + entry.title + u'*'))
-            mentionedPage = entry.id;
         const int count = entry.badgeCount && pageAppliesTo(entry, subject()) ? entry.badgeCount(*node) : 0;
         if (entry.badgeCount && pageAppliesTo(entry, subject()))
             m_tabs->setTitle(entry.id, count > 0 ? QStringLiteral("%1 %2").arg(entry.title).arg(count) : entry.title);
     }
-    m_tabs->setWanted(mentionedPage);
+    m_tabs->setWanted(stagePage());
 }
 
 void InspectorPanel::showPage(const QString& id)

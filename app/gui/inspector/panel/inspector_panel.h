@@ -41,8 +41,9 @@ public:
     void showPast(const PastMomentPtr& moment);
     /// Switches to the page with details about `event`, if the inspected node has one.
     void showPageOf(const Event& event);
-    /// Forgets which page was last open for each kind of node. An editor left open would shrink the next lab's picture.
-    void forgetPages() { m_lastPage.clear(); }
+    /// Sets the page that opens for a node, until the user chooses another. Forgets the user's earlier choices, because
+    /// an editor left open would shrink the picture of the next step.
+    void setStage(const lab::StepStage& stage);
     void clear();
     void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.
@@ -82,6 +83,8 @@ private:
     /// node, or for the cluster.
     void showSubject();
     void showPage(const QString& id);
+    /// Returns the ID of the page that the step names for the inspected node, or an empty string.
+    QString stagePage() const;
     void showHeader();
     void refresh();
     void refreshSoon();
@@ -102,6 +105,7 @@ private:
     const Page* m_currentPage = nullptr;
     /// The ID of the inspector page that was last viewed, for each node kind and for the whole cluster.
     QMap<InspectorSubject, QString> m_lastPage;
+    lab::StepStage m_stage;
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
     /// The lab's state at the earlier point in time that is being shown. nullptr while the live state is shown.
     PastMomentPtr m_past;

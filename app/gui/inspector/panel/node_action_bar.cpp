@@ -4,7 +4,6 @@
 #include "cluster/nodes/faults.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/widget_factories.h"
 
 #include <QPushButton>
@@ -14,7 +13,13 @@
 
 namespace halab::app {
 
-static constexpr int actionButtonGap = 4;
+namespace {
+
+constexpr int actionButtonGap = 3;
+
+QString labelOfFault(const lab::FaultDefinition& fault) { return sanitizeText(I18n::tr(fault.label.data())); }
+
+} // namespace
 
 Symbol faultSymbol(std::string_view fault)
 {
@@ -50,16 +55,15 @@ NodeActionBar::NodeActionBar(QWidget* parent)
     : QWidget(parent)
     , m_inspectButton(new QPushButton(tr("Inspect"), this))
 {
-    new FlowLayout(this, actionButtonGap, actionButtonGap); // Wraps if the labels are long.
     addSlot("stop", "start");
     addSlot("kill", {});
     addSlot("pause", "resume");
     addSlot("restart", {});
     m_inspectButton->setObjectName(QStringLiteral("inspect"));
-    layout()->addWidget(m_inspectButton);
+    m_inspectButton->setProperty("kind", "action");
     connect(m_inspectButton, &QPushButton::clicked, this, &NodeActionBar::inspectRequested);
     m_menuButton = makeIconButton(this, "moreActions", tr("All actions for this node"), QStringLiteral("M"));
-    layout()->addWidget(m_menuButton);
+    m_menuButton->setProperty("kind", "action");
     connect(m_menuButton, &QToolButton::clicked, this,
         [this] { Q_EMIT menuRequested(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height()))); });
     connect(&Theme::instance(), &Theme::changed, this, &NodeActionBar::applyTheme);
@@ -73,19 +77,10 @@ void NodeActionBar::addSlot(std::string_view primary, std::string_view alternati
     m_slots.append({.button = button,
         .primary = lab::faultNamed(primary),
         .alternative = alternative.empty() ? nullptr : lab::faultNamed(alternative),
-        .current = nullptr});
+        .current = lab::faultNamed(primary)});
     connect(button, &QPushButton::clicked, this,
         [this, index] { Q_EMIT actionTriggered(std::string(m_slots[index].current->keyword)); });
-    assignAction(m_slots.back(), m_slots.back().primary);
-    layout()->addWidget(button);
-}
-
-void NodeActionBar::assignAction(ActionSlot& slot, const lab::FaultDefinition* fault)
-{
-    if (std::exchange(slot.current, fault) == fault)
-        return;
-    slot.button->setText(sanitizeLabel(sanitizeText(I18n::tr(fault->label.data()))));
-    slot.button->setObjectName(QStringLiteral("verb:") + sanitizeText(fault->label));
+    button->setProperty("kind", "action");
 }
 
 void NodeActionBar::showNode(const QString& node, lab::NodeState state, bool isPod)
@@ -98,15 +93,73 @@ void NodeActionBar::showNode(const QString& node, lab::NodeState state, bool isP
     updateButtons();
 }
 
-void NodeActionBar::setInspectVisible(bool isVisible) { m_inspectButton->setVisible(isVisible); }
-
-int NodeActionBar::singleRowWidth() const
+void NodeActionBar::setInspectVisible(bool isVisible)
 {
-    int width = 1 - actionButtonGap;
-    for (int i = 0; i < layout()->count(); ++i)
-        if (const auto* item = layout()->itemAt(i); !item->isEmpty())
-            width += item->sizeHint().width() + actionButtonGap;
-    return width;
+    m_inspectButton->setVisible(isVisible);
+    placeButtons();
+}
+
+void NodeActionBar::setCompact(bool isCompact)
+{
+    if (std::exchange(m_isCompact, isCompact) != isCompact)
+        applyTheme();
+}
+
+int NodeActionBar::widthFor(const QString& label) const
+{
+    const int padding = m_isCompact ? Theme::letter() * 3 / 4 : Theme::letter() * 3 / 2;
+    return std::max(QFontMetrics(m_inspectButton->font()).horizontalAdvance(label) + padding, buttonHeight());
+}
+
+int NodeActionBar::labelledWidth(const ActionSlot& slot) const
+{
+    return std::max(
+        widthFor(labelOfFault(*slot.primary)), slot.alternative ? widthFor(labelOfFault(*slot.alternative)) : 0);
+}
+
+int NodeActionBar::buttonHeight() const { return m_isCompact ? height() : Theme::target(Theme::letter() * 7 / 3); }
+
+QSize NodeActionBar::sizeHint() const
+{
+    int width =
+        buttonHeight() + (m_inspectButton->isHidden() ? 0 : widthFor(m_inspectButton->text()) + actionButtonGap);
+    for (const auto& slot : m_slots)
+        width += labelledWidth(slot) + actionButtonGap;
+    return {width, buttonHeight()};
+}
+
+void NodeActionBar::resizeEvent(QResizeEvent* /*event*/) { placeButtons(); }
+
+void NodeActionBar::placeButtons()
+{
+    const int side = buttonHeight();
+    int excess = sizeHint().width() - width();
+    std::vector<int> widths;
+    for (const auto& slot : std::as_const(m_slots))
+        widths.push_back(labelledWidth(slot));
+    const auto labelledWidths = widths;
+    for (const int shrunk : {side, -actionButtonGap}) // first to an icon, then to nothing
+        for (auto i = widths.size() - 1; i > 0 && excess > 0; --i)
+            excess -= std::exchange(widths[i], shrunk) - shrunk;
+    const auto shownCount = int(std::ranges::count_if(widths, [](int width) { return width > 0; }));
+    int x = 0;
+    const auto place = [&](QWidget* button, int width) {
+        button->setGeometry(x, 0, width, side);
+        x += width + actionButtonGap;
+    };
+    for (std::size_t i = 0; i < widths.size(); ++i) {
+        const auto& slot = m_slots[qsizetype(i)];
+        const bool isLabelled = widths[i] == labelledWidths[i];
+        slot.button->setText(isLabelled ? sanitizeLabel(labelOfFault(*slot.current)) : QString());
+        slot.button->setIcon(
+            isLabelled ? QIcon() : symbolIcon(faultSymbol(slot.current->keyword), Theme::instance().colors().text));
+        slot.button->setVisible(widths[i] > 0);
+        if (widths[i] > 0)
+            place(slot.button, widths[i] + std::max(0, -excess) / shownCount);
+    }
+    if (!m_inspectButton->isHidden())
+        place(m_inspectButton, widthFor(m_inspectButton->text()));
+    place(m_menuButton, side);
 }
 
 void NodeActionBar::setRules(const lab::MoveRules& rules)
@@ -133,38 +186,23 @@ void NodeActionBar::updateButtons()
         const bool isPossible = !m_isPast && isAllowed && fault->isPossibleIn(m_state);
         if (window()->focusWidget() == slot.button && (fault != slot.current || !isPossible))
             m_menuButton->setFocus(Qt::OtherFocusReason);
-        assignAction(slot, fault);
+        slot.current = fault;
+        slot.button->setObjectName(QStringLiteral("verb:") + sanitizeText(fault->label));
         slot.button->setEnabled(isPossible);
-        slot.button->setAccessibleName(
-            QStringLiteral("%1 %2").arg(sanitizeText(I18n::tr(fault->label.data())), m_node));
+        slot.button->setAccessibleName(QStringLiteral("%1 %2").arg(labelOfFault(*fault), m_node));
         slot.button->setToolTip(m_isPast ? tr("Go back to live first")
                 : !isAllowed             ? tr("This challenge does not allow that.")
                                          : sanitizeText(I18n::tr(fault->tooltip.data())));
     }
-}
-
-/// Makes each button wide enough for both of its labels, so that its neighbours don't move.
-void NodeActionBar::updateButtonWidths()
-{
-    for (const auto& slot : m_slots) {
-        const auto text = slot.button->text();
-        slot.button->setMinimumWidth(0);
-        int width = slot.button->sizeHint().width();
-        for (const auto* fault : {slot.primary, slot.alternative}) {
-            if (!fault)
-                continue;
-            slot.button->setText(sanitizeLabel(sanitizeText(I18n::tr(fault->label.data()))));
-            width = std::max(width, slot.button->sizeHint().width());
-        }
-        slot.button->setText(text);
-        slot.button->setMinimumWidth(width);
-    }
+    placeButtons();
 }
 
 void NodeActionBar::applyTheme()
 {
     m_menuButton->setIcon(symbolIcon(Symbol::More, Theme::instance().colors().text));
-    updateButtonWidths();
+    for (auto* button : findChildren<QPushButton*>())
+        button->setFont(Theme::font(m_isCompact ? 0.88 : 1, QFont::DemiBold));
+    placeButtons();
 }
 
 } // namespace halab::app

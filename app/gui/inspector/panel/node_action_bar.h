@@ -1,6 +1,6 @@
 #pragma once
 
-// The buttons for common node actions, shown beside a node's card. The node's menu has the same actions and more.
+// The buttons for common node actions, shown at a node's card. The node's menu has the same actions and more.
 
 #include "cluster/nodes/faults.h"
 #include "exercise/move_rules.h"
@@ -20,7 +20,7 @@ Symbol faultSymbol(std::string_view fault);
 
 /// The buttons Stop, Kill, Pause and Restart, and "…" for the full menu. They keep their positions in every node state,
 /// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause. A pod has Delete pod
-/// instead of Restart.
+/// instead of Restart. If the row is too narrow, the last buttons show only their icons, and then disappear.
 class NodeActionBar : public QWidget {
     Q_OBJECT
 
@@ -34,12 +34,17 @@ public:
     void setRules(const lab::MoveRules& rules);
     /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.
     void setInspectVisible(bool isVisible);
-    int singleRowWidth() const;
+    /// Uses the small buttons that fit into the footer of a card.
+    void setCompact(bool isCompact);
+    QSize sizeHint() const override;
 
 Q_SIGNALS:
     void inspectRequested();
     void actionTriggered(const std::string& fault);
     void menuRequested(const QPoint& globalPosition);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     /// One button and the one or two actions that it can perform.
@@ -54,8 +59,11 @@ private:
 
     void addSlot(std::string_view primary, std::string_view alternative);
     void updateButtons();
-    static void assignAction(ActionSlot& slot, const lab::FaultDefinition* fault);
-    void updateButtonWidths();
+    /// Returns the width of a button that fits both of its labels, so that its neighbours don't move.
+    int labelledWidth(const ActionSlot& slot) const;
+    int widthFor(const QString& label) const;
+    int buttonHeight() const;
+    void placeButtons();
     void applyTheme();
 
     QList<ActionSlot> m_slots;
@@ -64,7 +72,7 @@ private:
     QString m_node;
     lab::MoveRules m_rules;
     lab::NodeState m_state = lab::NodeState::Stopped;
-    bool m_isPast = false;
+    bool m_isPast = false, m_isCompact = false;
 };
 
 } // namespace halab::app

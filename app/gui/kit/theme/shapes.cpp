@@ -110,7 +110,7 @@ void drawGlyph(QPainter& painter, const QPointF& at, qreal size, Glyph glyph)
         painter.drawPolygon(QPolygonF{{0, -r}, {r, 0}, {0, r}, {-r, 0}});
     };
     const auto triangle = [&](bool filled) {
-        painter.setPen(QPen(colors.alert, 1.6));
+        painter.setPen(QPen(filled ? colors.alert : colors.ok, 1.6));
         painter.setBrush(filled ? colors.alert : colors.panel);
         painter.drawPolygon(QPolygonF{{0, -r}, {r, r * 0.8}, {-r, r * 0.8}});
     };
@@ -147,9 +147,10 @@ void drawGlyph(QPainter& painter, const QPointF& at, qreal size, Glyph glyph)
         triangle(false);
         break;
     case Glyph::Silence:
-        diamond(colors.gossip);
-        painter.setPen(QPen(colors.panel, 1.6));
-        painter.drawLine(QPointF(-r * 0.35, r * 0.35), QPointF(r * 0.35, -r * 0.35));
+        painter.setPen(QPen(colors.gossip, 1.8));
+        painter.setBrush(colors.panel);
+        painter.drawEllipse(QPointF(), r * 0.78, r * 0.78);
+        painter.drawLine(QPointF(-r * 0.52, r * 0.52), QPointF(r * 0.52, -r * 0.52));
         break;
     case Glyph::LogEntry:
         diamond(colors.gossip);

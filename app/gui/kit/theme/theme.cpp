@@ -19,7 +19,7 @@ Palette lightPalette()
     return {
         .window = QColor("#F3F5F8"), .panel = QColor("#FFFFFF"), .canvas = QColor("#F8FAFC"), .hairline = QColor("#DDE3EA"),
         .text = QColor("#1B2430"), .muted = QColor("#5B6776"), .accent = QColor("#064171"), .accentSoft = QColor("#E6EEF7"),
-        .onAccent = QColor("#FFFFFF"), .accentText = QColor("#064171"), .banner = QColor("#064171"), .scrape = QColor("#696F7C"), .alert = QColor("#A8121B"), .gossip = QColor("#064171"),
+        .onAccent = QColor("#FFFFFF"), .accentText = QColor("#064171"), .scrape = QColor("#696F7C"), .alert = QColor("#A8121B"), .gossip = QColor("#064171"),
         .notification = QColor("#AA35BF"), .ok = QColor("#047D4C"), .pending = QColor("#906C05"),
         .syntax = {.function = QColor("#0B5CAD"), .aggregation = QColor("#7A2E8E"), .keyword = QColor("#7A2E8E"), .metric = QColor("#1B2430"),
             .label = QColor("#8A4B08"), .string = QColor("#0A6B41"), .number = QColor("#A0360D"), .sign = QColor("#46525F"),
@@ -33,7 +33,7 @@ Palette darkPalette()
     return {
         .window = QColor("#12161B"), .panel = QColor("#1B2026"), .canvas = QColor("#14181D"), .hairline = QColor("#2C343D"),
         .text = QColor("#E7ECF2"), .muted = QColor("#A3AFBC"), .accent = QColor("#0E86F8"), .accentSoft = QColor("#1A2E44"),
-        .onAccent = QColor("#07121E"), .accentText = QColor("#5AAEFF"), .banner = QColor("#17324D"), .scrape = QColor("#838B92"), .alert = QColor("#EB683F"), .gossip = QColor("#0E86F8"),
+        .onAccent = QColor("#07121E"), .accentText = QColor("#5AAEFF"), .scrape = QColor("#838B92"), .alert = QColor("#EB683F"), .gossip = QColor("#0E86F8"),
         .notification = QColor("#E7B5F1"), .ok = QColor("#21D993"), .pending = QColor("#F0AF0D"),
         .syntax = {.function = QColor("#74B8FF"), .aggregation = QColor("#D9A6F5"), .keyword = QColor("#D9A6F5"), .metric = QColor("#E7ECF2"),
             .label = QColor("#F0B36A"), .string = QColor("#7FDDA8"), .number = QColor("#F79C7C"), .sign = QColor("#B9C4CF"),
@@ -52,7 +52,6 @@ Palette strongPalette(bool dark)
     colors.muted = dark ? QColor("#E4E4E4") : QColor("#262626");
     colors.accent = colors.accentText = dark ? QColor("#FFD83D") : QColor("#002F8C");
     colors.accentSoft = dark ? QColor("#33290A") : QColor("#E3ECFF");
-    colors.banner = dark ? QColor("#33290A") : QColor("#002F8C");
     colors.onAccent = ground;
     colors.scrape = colors.muted;
     colors.alert = dark ? QColor("#FFA48C") : QColor("#8A1500");
@@ -72,7 +71,7 @@ Palette projectorPalette()
     palette.hairline = QColor("#8C99A8");
     palette.text = QColor("#000000");
     palette.muted = QColor("#2F3B48");
-    palette.accent = palette.accentText = palette.banner = QColor("#00396B");
+    palette.accent = palette.accentText = QColor("#00396B");
     palette.accentSoft = QColor("#D3E5F8");
     palette.scrape = QColor("#454C57");
     palette.alert = QColor("#8F1D00");
@@ -418,9 +417,11 @@ QLineEdit[state="wrong"], QLineEdit[state="wrong"]:focus { border-color: @alert;
 QToolButton[kind="inside"] { border: none; border-radius: 5px; background: transparent; padding: 0px; min-height: 10px; }
 QToolButton[kind="inside"]:hover { background: @soft; }
 QFrame#pauseBar { background: @soft; border-top: 2px solid @accent; }
-QFrame#sentenceBanner QLabel { color: #FFFFFF; }
-QPushButton[kind="banner"] { background: #FFFFFF; color: #064171; border-color: #FFFFFF; font-weight: 600; }
-QPushButton[kind="banner"]:focus { border: 2px solid @accent; }
+QFrame[card="footer"] { background: @panel; border: none; border-radius: 6px; }
+QPushButton[kind="action"], QToolButton[kind="action"] { padding: 0; min-height: 0; min-width: 0; border-radius: 6px; border-color: @muted; }
+QPushButton[kind="action"]:hover, QToolButton[kind="action"]:hover { background: @soft; }
+QPushButton[kind="action"]:disabled { border-color: @line; }
+QPushButton[kind="action"]:focus, QToolButton[kind="action"]:focus { padding: 0; border-color: @accent; }
 )");
     if (m_accessibility.largeTargets) // with padding and border 44 pixels
         sheet += QStringLiteral(R"(

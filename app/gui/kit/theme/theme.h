@@ -23,7 +23,6 @@ struct Palette {
     // surfaces
     QColor window, panel, canvas, hairline, text, muted, accent, accentSoft, onAccent;
     QColor accentText; ///< words in the accent's colour, also on accentSoft
-    QColor banner; ///< what lies over the picture and says in white what happens
     // meanings
     QColor scrape, alert, gossip, notification, ok, pending;
     SyntaxPalette syntax;

@@ -49,8 +49,8 @@ LaneItem podBand(ContainerPhase phase, bool isReady)
 void PodHistory::add(const Event& event)
 {
     constexpr std::size_t eventsMax = 4096;
-    constexpr std::array<std::string_view, 5> podKinds{
-        kind::machineCordoned, kind::podReady, kind::podUnready, kind::probeFailed, kind::statefulSetStatus};
+    constexpr std::array<std::string_view, 6> podKinds{kind::machineCordoned, kind::evictionRefused, kind::podReady,
+        kind::podUnready, kind::probeFailed, kind::statefulSetStatus};
     if (containerPhaseAfter(event) || std::ranges::count(podKinds, event.kind) > 0)
         m_events.push_back(event);
     if (m_events.size() > eventsMax)
@@ -65,9 +65,16 @@ Lane PodHistory::podLane(const lab::NodeView& node, const lab::PodView& pod, Tim
         .node = node.name};
     auto phase = ContainerPhase::Down;
     bool isReady = false;
+    std::vector<LaneItem> refusals;
     for (const auto& event : m_events) {
         if (event.node != node.name || event.at > now)
             continue;
+        if (event.kind == kind::evictionRefused)
+            refusals.push_back({.from = event.at,
+                .colorName = QStringLiteral("pending"),
+                .icon = Symbol::Warning,
+                .labels = {tr("eviction refused"), tr("refused", "an eviction")},
+                .isDecisive = true});
         if (event.kind == kind::probeFailed && event.fieldText("probe") != "readinessProbe")
             lane.samples.push_back({.at = event.at, .style = LaneSample::Style::Failure});
         phase = containerPhaseAfter(event).value_or(phase);
@@ -81,6 +88,7 @@ Lane PodHistory::podLane(const lab::NodeView& node, const lab::PodView& pod, Tim
         band.to = now;
         lane.items.push_back(std::move(band));
     }
+    lane.items.insert(lane.items.end(), refusals.begin(), refusals.end());
     return lane;
 }
 

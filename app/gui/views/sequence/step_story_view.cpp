@@ -20,6 +20,16 @@ bool isOffTopic(const lab::StoryBlock& block, const lab::TopologyDisplayOptions&
         block.labels.find(display.evidenceSubject) == std::string::npos;
 }
 
+/// Labels a reminder like any other notification. Its name would tell a student the cause that they are looking for.
+void hideReminder(lab::StoryBlock& block)
+{
+    if (!block.isReminder)
+        return;
+    if (block.kind == lab::StoryBlock::Kind::Received)
+        block.brief = explain::notificationKindText(explain::NotificationKind::Firing);
+    block.text = block.brief;
+}
+
 } // namespace
 
 StepStoryView::StepStoryView(const lab::StoryBuilder& reader, QWidget* parent)
@@ -45,6 +55,7 @@ void StepStoryView::showPart(const StoryPart& part, const lab::Snapshot& snapsho
     m_part = part;
     m_labStartTime = snapshot.startedAt;
     m_nodes = nodesInOrder(snapshot);
+    m_hidesReminders = snapshot.hidesCause();
     m_period = m_reader.period(part.from, part.passedAt, part.until);
     timeScrollBar->setPageStep(int((m_period.to - m_period.from) / scrollUnit));
     timeScrollBar->setSingleStep(timeScrollBar->pageStep() / 10);
@@ -73,10 +84,13 @@ void StepStoryView::loadRows()
     const Time from =
         scrollBar->value() == scrollBar->maximum() ? m_period.from : m_labStartTime + scrollBar->value() * scrollUnit;
     Lanes out{.labStart = m_labStartTime, .from = from, .to = from + (m_period.to - m_period.from)};
-    auto rows = m_reader.rows(m_nodes, {.from = from, .to = out.to}, m_part.until);
+    auto rows = m_reader.rows(m_nodes, {.from = from, .to = out.to}, m_part.until, m_part.display);
     if (horizontalScrollBar()->value() == horizontalScrollBar()->maximum()) // earlier steps are shown in full
         for (auto& row : rows)
             std::erase_if(row.blocks, [&](const auto& block) { return isOffTopic(block, m_part.display); });
+    if (m_hidesReminders)
+        for (auto& row : rows)
+            std::ranges::for_each(row.blocks, hideReminder);
     for (const auto& row : rows)
         out.rows.push_back(makeStoryLane(row, from, m_part.until));
     const auto& steps = m_reader.steps();

@@ -42,6 +42,7 @@ private:
     std::vector<std::string> m_nodes;
     EventId m_newestEvent = 0;
     EventId m_newestEventAtScroll = 0; ///< The value of m_newestEvent when the user last scrolled vertically.
+    bool m_hidesReminders = false;
 };
 
 } // namespace halab::app

@@ -48,6 +48,10 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
     case StoryBlockKind::Resent:
     case StoryBlockKind::AlertArrival:
         return {"alert", Glyph::AlertFiring};
+    case StoryBlockKind::Post:
+        return block.isResolved ? StoryBlockStyle{"ok", Glyph::AlertResolved}
+                                : StoryBlockStyle{"alert", Glyph::AlertFiring};
+    case StoryBlockKind::FailedJoin:
     case StoryBlockKind::Failed:
     case StoryBlockKind::Undelivered:
     case StoryBlockKind::TargetDown:

@@ -151,7 +151,8 @@ CardToken AlertHistory::describe(const State& state, Time moment)
             .colorName = QLatin1String(state.isResolved ? "ok" : color),
             .waitFraction = waitFraction,
             .hasLogEntry = state.hasLogEntry,
-            .isResolved = state.isResolved};
+            .isResolved = state.isResolved,
+            .isFiring = !state.isResolved && state.phase != Phase::Pending};
     };
     const auto idle = [&] { return token(tr("waits for its group"), "alert"); };
     const double waited = isZero(state.waitStart) ? 0 : seconds(moment - state.waitStart);

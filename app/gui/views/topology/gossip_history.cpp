@@ -2,6 +2,7 @@
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <iterator>
@@ -92,7 +93,8 @@ void GossipHistory::addLogEntry(const Event& event)
                 .state = isResolved ? StoredRecord::State::Resolved : StoredRecord::State::Active,
                 .isLocal = event.kind != kind::nflogMerged,
                 .peer = event.fieldText("from"),
-                .at = event.at}});
+                .at = event.at,
+                .groupKey = lab::formatGroupLabels(group)}});
 }
 
 void GossipHistory::addSilence(const Event& event)
@@ -152,6 +154,8 @@ StoredRecords GossipHistory::notificationLog(const std::string& node, Time momen
         out.newest = withNewFlagAt(entries.front()->record, moment);
         out.otherCount = int(entries.size()) - 1;
     }
+    if (entries.size() > 1)
+        out.previous = withNewFlagAt(entries[1]->record, moment);
     return out;
 }
 
@@ -179,6 +183,20 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     if (moment - changes.front()->at >= recentHighlightDuration) // before that, the node's own count may be stale
         count = std::max(count, node.silencesActive);
     return {.newest = record, .otherCount = active == changes.end() ? count : count - 1, .isComplete = isResponding};
+}
+
+std::optional<StoredRecord> GossipHistory::recentArrival(const std::string& node, bool isSilence, Time moment) const
+{
+    const auto member = m_members.find(node);
+    if (member == m_members.end())
+        return std::nullopt;
+    const auto* last = lastAtOrBefore(isSilence ? member->second.silences : member->second.log, moment);
+    if (!last || last->record.isLocal || moment - last->at >= gossipNoteDuration)
+        return std::nullopt;
+    auto record = last->record;
+    if (last->ends <= last->at)
+        record.state = StoredRecord::State::Expired;
+    return record;
 }
 
 std::vector<LostGossip> GossipHistory::lostGossip(Time moment) const

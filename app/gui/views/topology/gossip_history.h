@@ -27,6 +27,8 @@ public:
     /// Summarizes a node's silences at the time `moment`: one silence to display, and the number of other active
     /// silences. The trace doesn't show every silence, so that number also takes `node.silencesActive` into account.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
+    /// Returns the latest silence or log entry of `node`, if it arrived by gossip less than gossipNoteDuration ago.
+    std::optional<StoredRecord> recentArrival(const std::string& node, bool isSilence, Time moment) const;
     /// Returns one entry for each link direction that is cut at `moment` and has dropped gossip. The entry describes
     /// only the last loss.
     std::vector<LostGossip> lostGossip(Time moment) const;

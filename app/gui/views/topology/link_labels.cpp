@@ -57,7 +57,7 @@ static std::vector<QPointF> linePoints(const lab::picture::Figures& figures)
 
 /// Places the labels of faulty links. A fault affects all traffic between two nodes, so each pair gets one label. A cut
 /// takes precedence over other faults.
-void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
+void LinkLabels::placeFaultLabels(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
 {
     m_linkLabels.clear();
     const auto currentFocus = m_topology.focus();
@@ -65,7 +65,7 @@ void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<l
     for (const bool isCut : {true, false})
         for (const auto* links : {&m_topology.plan().links, &missingLinks, &m_topology.plan().missingLinks})
             for (const auto& link : *links) {
-                if (!(isCut ? link.cut : link.degraded))
+                if (!(isCut ? link.cut : link.degraded || !link.deadEnd.empty()))
                     continue;
                 const auto line = m_topology.lineOf(link);
                 const auto isSame = [&](const lab::LinkView& other) { return connectsSameNodes(other, line); };
@@ -97,7 +97,7 @@ void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& pla
     const auto path = toPainterPath(m_topology.routeOf(link));
     if (path.isEmpty())
         return;
-    const auto faultText = showsText ? sanitizeLine(link.fault) : QString();
+    const auto faultText = showsText ? sanitizeLine(link.fault.empty() ? link.deadEnd : link.fault) : QString();
     QStringList lines{faultText.section(QStringLiteral(", "), 0, 0), faultText.section(QStringLiteral(", "), 1)};
     lines.removeAll(QString());
     const auto lost = std::ranges::find_if(m_topology.state().lostGossip,
@@ -162,28 +162,19 @@ void LinkLabels::paintFaultLabel(QPainter& painter, const LinkLabel& label) cons
     }
 }
 
-/// Paints the label "gossip" next to the dashed line between the first two Alertmanagers. Paints nothing if the diagram
-/// has fault labels, which may need that space, or if it has bundled links, machines or zones.
-void LinkLabels::paintGossipLabel(QPainter& painter, const lab::picture::Figures& figures) const
+void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
 {
-    const auto line = std::ranges::find_if(figures, [&](const lab::picture::Figure& figure) {
-        return figure.color == lab::picture::DiagramColor::Gossip && figure.box.width < 1 &&
-            figure.box.height >= 2.5 * m_topology.scene().em;
-    });
-    if (line == figures.end() || !m_linkLabels.empty() || !m_topology.plan().bundles.empty() ||
-        !m_topology.plan().frames.empty())
-        return;
-    const auto& theme = Theme::instance();
-    painter.setFont(m_topology.cardStyle().font(0.92));
-    painter.setPen(theme.readable(theme.colors().gossip, theme.colors().canvas));
-    painter.drawText(
-        QPointF(line->box.x + m_topology.scene().em * 0.6, line->box.bottom() - m_topology.scene().em * 0.7),
-        TopologyView::tr("gossip"));
+    placeFaultLabels(figures, missingLinks);
+    std::vector<QRectF> occupied;
+    for (const auto& label : m_linkLabels)
+        occupied.insert(occupied.end(), {label.placement.marker, label.placement.textBox});
+    m_notes = placeLinkNotes(m_topology, std::move(occupied));
 }
 
-void LinkLabels::paint(QPainter& painter, const lab::picture::Figures& figures) const
+void LinkLabels::paint(QPainter& painter) const
 {
-    paintGossipLabel(painter, figures);
+    for (const auto& note : m_notes)
+        paintLinkNote(painter, m_topology, note);
     for (const auto& label : m_linkLabels)
         paintFaultLabel(painter, label);
 }

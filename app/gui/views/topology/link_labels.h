@@ -2,6 +2,7 @@
 
 #include "cluster/picture/figures.h"
 #include "gui/views/topology/link_label_placer.h"
+#include "gui/views/topology/link_notes.h"
 
 #include <QPainter>
 #include <QStringList>
@@ -28,16 +29,18 @@ public:
 
     /// Places the labels clear of the lines in `figures`. `missingLinks` are labelled like cut links.
     void place(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks);
-    void paint(QPainter& painter, const lab::picture::Figures& figures) const;
+    void paint(QPainter& painter) const;
     const std::vector<LinkLabel>& labels() const { return m_linkLabels; }
+    const std::vector<PlacedLinkNote>& notes() const { return m_notes; }
 
 private:
+    void placeFaultLabels(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks);
     void placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText);
     void paintFaultLabel(QPainter& painter, const LinkLabel& label) const;
-    void paintGossipLabel(QPainter& painter, const lab::picture::Figures& figures) const;
 
     const TopologyView& m_topology;
     std::vector<LinkLabel> m_linkLabels;
+    std::vector<PlacedLinkNote> m_notes;
 };
 
 } // namespace halab::app

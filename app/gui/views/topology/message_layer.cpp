@@ -111,10 +111,11 @@ PlacedMessage MessageLayer::placeMessage(const MovingGlyph& message, std::vector
         if (coversCard(out.labelBox))
             out.labelBox = {};
     } else if (!message.label.isEmpty() &&
-        (isNamed || message.layer == lab::LinkLayer::Alert || carriesDisplayedState(message))) {
+        (isNamed || message.layer == lab::LinkLayer::Alert || message.layer == lab::LinkLayer::Gossip)) {
         const qreal labelWidth = metrics.horizontalAdvance(message.label) + 2;
-        const QRectF label(out.at.x() - labelWidth / 2, out.at.y() - (isNamed ? 16 : 12) - metrics.height(), labelWidth,
-            metrics.height());
+        QRectF label(out.at.x() - labelWidth / 2, out.at.y() - radius - metrics.height(), labelWidth, metrics.height());
+        if (message.layer == lab::LinkLayer::Gossip) // its link is vertical, and has its name on the right
+            label.moveCenter(out.at - QPointF(radius + labelWidth / 2, 0));
         const auto covers = [&](const QRectF& other) { return other.intersects(label); };
         if (!coversCard(label) && std::ranges::none_of(occupied, covers))
             out.labelBox = label;
@@ -163,7 +164,7 @@ void MessageLayer::paintMessage(QPainter& painter, const PlacedMessage& message)
     const auto text = glyph.count > 1 ? QStringLiteral("×%1").arg(glyph.count) : glyph.label;
     painter.setFont(m_topology.cardStyle().font(0.88, QFont::DemiBold));
     paintTextHalo(painter, message.labelBox, text);
-    painter.setPen(glyph.layer == lab::LinkLayer::Alert ? colors.alert : colors.text);
+    painter.setPen(glyph.glyph == Glyph::AlertFiring ? colors.alert : colors.text);
     painter.drawText(message.labelBox, Qt::AlignCenter, text);
 }
 

@@ -63,9 +63,10 @@ QSizeF minimumCardSize(const std::vector<lab::NodeView>& nodes, const NodeCardSt
     if (style.kind == NodeCardStyle::Kind::Large)
         return {cardTextWidth(nodes, style) + 2 * style.padding(), 1.1 * style.padding() + 3 * name + style.em() * 0.4};
     const bool isLow = style.kind == NodeCardStyle::Kind::Compact;
+    const qreal paddingShare = style.hasFooters ? 0.7 : 1;
     const qreal role = isLow ? 0 : QFontMetricsF(style.roleFont()).height() + 2;
     return {cardTextWidth(nodes, style) + 2 * style.padding(),
-        2 * style.padding() * (isLow ? 0.4 : 1) + name + role + style.em() * (isLow ? 0.15 : 0.45) +
+        2 * style.padding() * (isLow ? 0.4 : paddingShare) + name + role + style.em() * (isLow ? 0.15 : 0.45) +
             style.pillHeight()};
 }
 
@@ -74,9 +75,10 @@ QSizeF targetSizeFor(const NodeCardStyle& style)
     return (style.kind == NodeCardStyle::Kind::Large ? QSizeF(5.4, 6.2) : QSizeF(6, 5.6)) * style.em();
 }
 
-NodeCardStyle cardStyleWith(const lab::picture::DiagramPlan& plan, NodeCardStyle::Kind kind, const CardDensity& density)
+NodeCardStyle cardStyleWith(
+    const lab::picture::DiagramPlan& plan, NodeCardStyle::Kind kind, const CardDensity& density, CardUse use)
 {
-    auto style = smallestCardStyle(plan.nodes, kind, density.fontScale);
+    auto style = smallestCardStyle(plan, kind, density.fontScale, use);
     style.columnGap = density.gap;
     style.rowGap = std::max(density.gap / 2, style.em() * 0.9);
     return style;
@@ -84,9 +86,9 @@ NodeCardStyle cardStyleWith(const lab::picture::DiagramPlan& plan, NodeCardStyle
 
 /// Returns the style for `kind` and `density`, or std::nullopt if the cards don't fit.
 std::optional<NodeCardStyle> tryCardStyle(const lab::picture::DiagramPlan& plan, const QSizeF& available,
-    NodeCardStyle::Kind kind, const CardDensity& density)
+    NodeCardStyle::Kind kind, const CardDensity& density, CardUse use)
 {
-    auto style = cardStyleWith(plan, kind, density);
+    auto style = cardStyleWith(plan, kind, density, use);
     const auto spare = spareWidth(plan, measureTopology(plan, style, available), available);
     if (!spare)
         return std::nullopt;
@@ -108,6 +110,14 @@ lab::picture::DiagramMetrics::Card measureCard(
 {
     constexpr qreal circleDiameter = 3.5, heightScaleMin = 0.72, chipMargin = 30;
     const auto* job = plan.jobOf(node.name);
+    if (!job && node.kind == lab::NodeKind::Target && style.hasFooters) {
+        constexpr qreal widthMinEm = 9.2; // fits an address, and two buttons
+        const QFontMetricsF name(style.nameFont());
+        const qreal width =
+            name.horizontalAdvance(sanitizeLine(node.shownName())) + name.height() + 3 * style.padding();
+        return {.size = {std::max(width, widthMinEm * style.em()),
+                    name.height() + QFontMetricsF(style.roleFont()).height() + style.padding() + style.footerHeight()}};
+    }
     if (!job && node.kind == lab::NodeKind::Target) {
         const QFontMetricsF name(style.targetFont());
         const qreal height =
@@ -119,7 +129,7 @@ lab::picture::DiagramMetrics::Card measureCard(
     if (!job && style.kind == NodeCardStyle::Kind::Icon)
         return {.size = {style.cardSize.width(), style.cardSize.height()}, .anchorSize = style.iconSize()};
     auto size = job ? jobCardSize(*job, style.em(), paintedTextWidth)
-                    : lab::picture::Size{style.cardSize.width(), style.cardSize.height()};
+                    : lab::picture::Size{style.cardSize.width(), style.cardSize.height() + style.footerHeight()};
     if (const auto marks = sanitizeLine(lab::picture::nodeTagsText(node)); !marks.isEmpty()) {
         size.width = std::max(size.width, QFontMetricsF(style.chipFont()).horizontalAdvance(marks) + chipMargin);
         size.height += !job && style.kind == NodeCardStyle::Kind::Compact ? style.em() * 0.7 : 0;
@@ -142,13 +152,15 @@ QFont NodeCardStyle::chipFont() const { return font(0.78, QFont::DemiBold); }
 qreal NodeCardStyle::em() const { return fontScale * Theme::letter(); }
 qreal NodeCardStyle::pillHeight() const { return em() * (kind == Kind::Compact ? 1.5 : 1.75); }
 
-NodeCardStyle smallestCardStyle(const std::vector<lab::NodeView>& nodes, NodeCardStyle::Kind kind, qreal fontScale)
+NodeCardStyle smallestCardStyle(
+    const lab::picture::DiagramPlan& plan, NodeCardStyle::Kind kind, qreal fontScale, CardUse use)
 {
     NodeCardStyle style;
     style.kind = kind;
     style.fontScale = fontScale;
+    style.hasFooters = use == CardUse::Control && kind != NodeCardStyle::Kind::Icon && plan.bundles.empty();
     style.targetSize = targetSizeFor(style);
-    style.cardSize = minimumCardSize(nodes, style);
+    style.cardSize = minimumCardSize(plan.nodes, style);
     return style;
 }
 
@@ -189,19 +201,23 @@ std::optional<qreal> spareWidth(
     return std::max(0.0, available.width() - minimumSize.width);
 }
 
-NodeCardStyle chooseCardStyle(
-    const lab::picture::DiagramPlan& plan, const QSizeF& available, bool isPreview, bool isProjector)
+NodeCardStyle chooseCardStyle(const lab::picture::DiagramPlan& plan, const QSizeF& available, CardUse use)
 {
     using Kind = NodeCardStyle::Kind;
     for (const auto& density : projectorDensities)
-        if (const auto style = isProjector ? tryCardStyle(plan, available, Kind::Large, density) : std::nullopt)
-            return *style;
-    for (const auto kind : {Kind::Full, Kind::Compact, Kind::Icon})
+        if (use == CardUse::Projector)
+            if (const auto style = tryCardStyle(plan, available, Kind::Large, density, use))
+                return *style;
+    for (const auto kind : {Kind::Full, Kind::Compact, Kind::Icon}) {
+        if (use == CardUse::Control && kind == Kind::Icon) // cards without footers are better than icons
+            return chooseCardStyle(plan, available, CardUse::Display);
         for (const auto& density : screenDensities)
-            if (density.fontScale * Theme::letter() >= cardFontPixelsMin && !(isPreview && kind == Kind::Full))
-                if (const auto style = tryCardStyle(plan, available, kind, density))
+            if (density.fontScale * Theme::letter() >= cardFontPixelsMin &&
+                !(use == CardUse::Preview && kind == Kind::Full))
+                if (const auto style = tryCardStyle(plan, available, kind, density, use))
                     return *style;
-    return cardStyleWith(plan, Kind::Compact, {.fontScale = 0.92, .gap = 24});
+    }
+    return cardStyleWith(plan, Kind::Compact, {.fontScale = 0.92, .gap = 24}, use);
 }
 
 } // namespace halab::app

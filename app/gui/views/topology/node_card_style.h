@@ -17,6 +17,14 @@ namespace halab::app {
 /// shrink to make room for this length, as long as their text stays legible.
 inline constexpr qreal comfortableLinkLength = 80;
 
+/// What the cards of a topology view are for.
+enum class CardUse {
+    Display,
+    Control, ///< The cards get a footer, which holds the node's address or its actions.
+    Preview, ///< The nodes are not running, so the cards need no status badge.
+    Projector, ///< Large text matters more than detail.
+};
+
 /// The variant, sizes and fonts shared by all node cards. A card's "pill" is its coloured status badge, and its "chip"
 /// is the small tag on its upper edge.
 struct NodeCardStyle {
@@ -33,6 +41,7 @@ struct NodeCardStyle {
     QSizeF cardSize, targetSize;
     qreal columnGap = 0, rowGap = 0; ///< Minimum spacing between columns, and between the cards of a column.
     bool showsIcon = false; ///< The cards are wide enough for the node's icon beside the name.
+    bool hasFooters = false; ///< The cards of single nodes have a footer, and targets are cards instead of circles.
 
     int tokenSlots = 0; ///< How many tokens fit on a card, in place of its pill.
 
@@ -47,6 +56,7 @@ struct NodeCardStyle {
     qreal padding() const { return em() * 0.9; }
     qreal pillHeight() const;
     qreal tokenHeight() const { return em() * 2.6; } ///< Includes the gap to the next token.
+    qreal footerHeight() const { return hasFooters ? em() * 2 : 0; }
     /// Returns the side length of the icon for Kind::Icon.
     qreal iconSize() const { return em() * 3.4; }
 
@@ -54,7 +64,8 @@ struct NodeCardStyle {
 };
 
 /// Returns a style whose cards are just large enough for their text.
-NodeCardStyle smallestCardStyle(const std::vector<lab::NodeView>& nodes, NodeCardStyle::Kind kind, qreal fontScale);
+NodeCardStyle smallestCardStyle(
+    const lab::picture::DiagramPlan& plan, NodeCardStyle::Kind kind, qreal fontScale, CardUse use);
 /// Widens the cards to at least `width`, and enables their icons if those then fit.
 void widenCards(NodeCardStyle& style, const std::vector<lab::NodeView>& nodes, qreal width);
 
@@ -67,9 +78,6 @@ std::optional<qreal> spareWidth(
 
 /// Returns the largest node card style with which the diagram fits into `available`. If no style fits, returns a
 /// legible compact style that overflows.
-/// If `isPreview` is true, skips Kind::Full, because nodes that aren't running need no status badge.
-/// If `isProjector` is true, tries Kind::Large first, and goes below the theme's font size only if needed.
-NodeCardStyle chooseCardStyle(
-    const lab::picture::DiagramPlan& plan, const QSizeF& available, bool isPreview, bool isProjector = false);
+NodeCardStyle chooseCardStyle(const lab::picture::DiagramPlan& plan, const QSizeF& available, CardUse use);
 
 } // namespace halab::app

@@ -21,7 +21,12 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal cardRadius = 10;
+constexpr qreal cardRadius = 10, addressFontScale = 0.9;
+
+QString addressTextOf(const lab::NodeView& view)
+{
+    return sanitizeLine(view.address) + (view.webUrl.empty() ? QString() : QStringLiteral(" ↗"));
+}
 
 QString positionLabelOf(const lab::NodeView& view)
 {
@@ -81,7 +86,7 @@ void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
         paintJob(painter, view);
     else if (state && state->phone)
         paintPhone(painter, view);
-    else if (view.kind == lab::NodeKind::Target && !state)
+    else if (view.kind == lab::NodeKind::Target && !state && !m_cardStyle.hasFooters)
         paintTarget(painter, view);
     else if (m_cardStyle.kind == NodeCardStyle::Kind::Icon)
         paintIconCard(painter, view);
@@ -89,6 +94,28 @@ void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
         paintLargeCard(painter, view);
     else
         paintCard(painter, view);
+    paintAddress(painter, view);
+}
+
+QRectF NodePainter::addressBox(const lab::NodeView& view) const
+{
+    const QRectF footer = m_topology.footerOf(view).adjusted(m_cardStyle.em() / 2, 0, 0, 0);
+    const QFontMetricsF metrics(m_cardStyle.font(addressFontScale));
+    return {footer.topLeft(),
+        QSizeF(std::min(footer.width(), metrics.horizontalAdvance(addressTextOf(view)) + 1), footer.height())};
+}
+
+/// Paints the address at which the node listens. It looks like a link if a browser can open it.
+void NodePainter::paintAddress(QPainter& painter, const lab::NodeView& view) const
+{
+    if (m_topology.footerOf(view).isEmpty() || isProcessDown(view))
+        return;
+    const auto& theme = Theme::instance();
+    const QRectF box = addressBox(view);
+    const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), box.width());
+    painter.setFont(fitted.font);
+    painter.setPen(view.webUrl.empty() ? theme.colors().muted : theme.colors().accentText);
+    painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
 }
 
 qreal NodePainter::settlingProgress(const lab::NodeView& view) const
@@ -107,6 +134,9 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
     const auto mark = m_marks.value(name);
     const auto texts = cardTextsWithMark(view, mark);
     paintCardBackground(painter, box, view, cardRadius);
+    if (const auto* card = m_state.findCard(view.name); card && card->phone) // a receiver keeps its shape
+        StatePainter(painter, m_cardStyle, m_state).paintPhoneFrame(box, view, cardRadius);
+    box.adjust(0, 0, 0, -m_cardStyle.footerHeight());
     if (const auto* state = shownStateOf(view.name)) { // the area above the state is the header
         const qreal headerHeight = box.height() - StateCardMetrics(m_cardStyle).heightOf(*state);
         StatePainter(painter, m_cardStyle, m_state)
@@ -148,7 +178,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
 
 QRectF NodePainter::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
 {
-    if (!m_topology.showsBands() || !m_state.findCard(view.name))
+    if (!m_topology.showsBands() || !m_state.findCard(view.name) || view.kind == lab::NodeKind::Target)
         return card;
     const qreal band = StatePainter::bandHeight(m_cardStyle), below = m_cardStyle.em() * 0.35;
     const QRectF bandBox(card.left() + m_cardStyle.padding(), card.bottom() - band - below,

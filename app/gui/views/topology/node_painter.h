@@ -15,6 +15,8 @@ public:
     }
 
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
+    /// Returns the bounds of the address in the card's footer.
+    QRectF addressBox(const lab::NodeView& view) const;
 
 private:
     /// Returns the state details that the node's card displays, or nullptr.
@@ -28,6 +30,7 @@ private:
     /// Paints the one-line state summary, if enabled. Returns the part of `card` above the summary.
     QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
+    void paintAddress(QPainter& painter, const lab::NodeView& view) const;
     void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
     void paintJob(QPainter& painter, const lab::NodeView& view) const;

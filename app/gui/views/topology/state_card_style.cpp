@@ -28,7 +28,7 @@ constexpr std::array<StateStyleCandidate, 10> stateStyleCandidates{{{fullCard, 1
     {fullCard, 0.88, 24}, {compactCard, 0.94, 34}, {compactCard, 0.88, 24}}};
 constexpr qreal stateFontPixelsMin = 11; ///< Minimum size of the base font, from which the other fonts are derived.
 // Sizes in em.
-constexpr qreal stateCardWidthMax = 18, phoneWidthMax = 14.5, targetCardWidthMax = 12;
+constexpr qreal stateCardWidthMax = 18, phoneWidthMax = 14.5, targetCardWidthMax = 12, groupKeyWidth = 17;
 /// Vertical spacing in em between Alertmanager cards, and between other cards. Alertmanagers need more, for the
 /// animated log entries and the marker of a cut link.
 constexpr qreal gossipGapEm = 2.9, rowGapEm = 1;
@@ -91,6 +91,11 @@ private:
             width = std::max({width, m.iconWidth + m.spacing * 2 + senderTextWidth(),
                 paddedTextWidth(m.boldFont, StateText::logHeading() + QStringLiteral(" +8")),
                 paddedTextWidth(m.plainFont, StateText::noEntry({.isComplete = false}))});
+        if (card.copies)
+            width = std::max(
+                width, m.iconWidth + 2 * m.spacing + paddedTextWidth(m.boldFont, StateText::silenceCopies({}).last()));
+        if (card.log && m_state.parts.groupKeys)
+            width = std::max(width, groupKeyWidth * m_style.em());
         return width;
     }
 
@@ -158,9 +163,9 @@ void distributeSpareWidth(
 }
 
 std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
-    const QSizeF& available, StateStyleCandidate candidate, int tokenSlots)
+    const QSizeF& available, StateStyleCandidate candidate, int tokenSlots, CardUse use)
 {
-    auto style = smallestCardStyle(plan.nodes, candidate.kind, candidate.fontScale);
+    auto style = smallestCardStyle(plan, candidate.kind, candidate.fontScale, use);
     style.columnGap = candidate.gap;
     style.tokenSlots = tokenSlots;
     style.rowGap = rowGapEm * style.em();
@@ -175,10 +180,10 @@ std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan&
             auto& measured = out.measures.cards[node.name] = plainCards.at(node.name);
             if (card)
                 measured = {.size = {std::max(measured.size.width, widths.cardWidth(node, *card)),
-                                stateCardHeight(node, *card, style, notificationCount)}};
+                                stateCardHeight(node, *card, style, notificationCount) + style.footerHeight()}};
             if (state.tokens.contains(node.name)) // tokens extend into the padding
                 measured.size.height += tokenSlots * style.tokenHeight() - style.pillHeight() -
-                    style.padding() * (style.kind == fullCard ? 0.9 : 0);
+                    style.padding() * (style.kind == fullCard ? 0.9 : 0) * (style.hasFooters ? 0.4 : 1);
         }
         if (const auto spare = spareWidth(plan, out.measures, available)) {
             distributeSpareWidth(plan, state, *spare, out);
@@ -202,7 +207,7 @@ StateCardMetrics::StateCardMetrics(const NodeCardStyle& style)
     , notificationHeight(3 * lineHeight + 1.5 * spacing)
     , phoneBorderWidth(style.em() * 0.5)
     , phoneHeaderHeight(2 * spacing + QFontMetricsF(style.nameFont()).height() + QFontMetricsF(countFont).height() +
-          spacing + lineHeight)
+          spacing + 2 * lineHeight)
 {
 }
 
@@ -220,7 +225,7 @@ qreal StateCardMetrics::heightOf(const NodeCardState& state) const
 }
 
 std::optional<StateCardStyle> chooseStateCardStyle(
-    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available)
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use)
 {
     const auto hasState = [&](const lab::NodeView& node) {
         return state.findCard(node.name) != nullptr || state.tokens.contains(node.name);
@@ -233,7 +238,7 @@ std::optional<StateCardStyle> chooseStateCardStyle(
             for (const auto& candidate : stateStyleCandidates)
                 if ((candidate.gap >= comfortableLinkLength) == hasLongLinks &&
                     candidate.fontScale * Theme::letter() >= stateFontPixelsMin)
-                    if (auto style = tryStateCardStyle(plan, state, available, candidate, tokenSlots))
+                    if (auto style = tryStateCardStyle(plan, state, available, candidate, tokenSlots, use))
                         return style;
     return std::nullopt;
 }

@@ -42,6 +42,6 @@ struct StateCardStyle {
 /// Returns the largest style that fits into `available`. Returns std::nullopt if no style fits, if no node has state to
 /// show, or if the diagram bundles links.
 std::optional<StateCardStyle> chooseStateCardStyle(
-    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available);
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use);
 
 } // namespace halab::app

@@ -26,15 +26,21 @@ std::vector<std::string> scrapedNodes(const lab::Snapshot& snapshot, const Predi
     return out;
 }
 
-/// Returns the nodes whose cards show scrape counts: the apps, or the Alertmanagers in a lab without apps.
-std::vector<std::string> nodesWithScrapeCounts(const lab::Snapshot& snapshot)
+/// Returns true if there are two Prometheus servers, and each scrapes the other.
+bool serversWatchEachOther(const lab::Snapshot& snapshot, const std::vector<std::string>& servers)
 {
-    auto apps = scrapedNodes(snapshot, [&](const lab::NodeView& node) {
-        return node.kind == lab::NodeKind::Target || actsAsScrapeTarget(snapshot, node);
-    });
-    if (!apps.empty())
-        return apps;
-    return scrapedNodes(snapshot, [](const lab::NodeView& node) { return node.kind == lab::NodeKind::Alertmanager; });
+    const auto joinsServers = [&](const lab::LinkView& link) {
+        return link.layer == lab::LinkLayer::Scrape && std::ranges::count(servers, link.to) > 0;
+    };
+    return servers.size() == 2 && std::ranges::count_if(snapshot.links, joinsServers) == 2;
+}
+
+/// Shows reminders like any other notification. Their name would tell a student the cause that they are looking for.
+void hideReminders(PhoneState& phone)
+{
+    for (auto& notification : phone.recentNotifications)
+        if (notification.kind == PhoneNotification::Kind::Reminder)
+            notification.kind = PhoneNotification::Kind::Firing;
 }
 
 } // namespace
@@ -139,12 +145,55 @@ TopologyState StateHistory::at(
             out.cards[node.name].log = m_gossip.notificationLog(node.name, snapshot.now);
         if (parts.silences && isAlertmanager)
             out.cards[node.name].silences = m_gossip.silences(node, snapshot.now);
-        if (parts.phone && hasIncomingLink(snapshot, lab::LinkLayer::Notification, node.name))
-            out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat, countFrom);
+        if (parts.disk && isAlertmanager) {
+            const auto& silences = *out.cards[node.name].silences;
+            const bool isActive = silences.newest && silences.newest->state == StoredRecord::State::Active;
+            out.cards[node.name].copies = {.inMemory = isProcessDown(node) ? 0 : silences.otherCount + int(isActive),
+                .onDisk = node.silencesOnDisk};
+        }
+        if (parts.phone && hasIncomingLink(snapshot, lab::LinkLayer::Notification, node.name)) {
+            auto& phone = out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat, countFrom);
+            if (snapshot.hidesCause())
+                hideReminders(*phone);
+        }
     }
     if (parts.notificationLog || parts.silences)
         out.lostGossip = m_gossip.lostGossip(snapshot.now);
+    if (parts != lab::TopologyDisplayOptions())
+        addGossipNotes(snapshot, out);
     return out;
+}
+
+void StateHistory::addGossipNotes(const lab::Snapshot& snapshot, TopologyState& out) const
+{
+    for (const bool isSilence : {true, false})
+        for (const auto& node : snapshot.nodes)
+            if (const auto record = m_gossip.recentArrival(node.name, isSilence, snapshot.now))
+                out.linkNotes.push_back({.kind = isSilence ? LinkNote::Kind::Silence : LinkNote::Kind::LogEntry,
+                    .from = record->peer,
+                    .to = node.name,
+                    .texts = StateText::gossipContent(*record, isSilence)});
+}
+
+/// Shows on each of two servers how it scrapes the other.
+void StateHistory::addPeerStrips(const lab::Snapshot& snapshot, TopologyState& out) const
+{
+    const auto down = m_scrapes.lastTargetDown(out.servers, snapshot.now);
+    out.sampleTarget = down.empty() ? out.servers.back() : down;
+    for (const auto& node : snapshot.nodes) {
+        const int index = out.serverIndexOf(node.name);
+        if (index < 0)
+            continue;
+        const auto& peer = out.servers[std::size_t(1 - index)];
+        const auto& strip = out.cards[node.name].strip =
+            m_scrapes.strips(out.servers, peer, snapshot.now)[std::size_t(index)];
+        if (!isProcessDown(node) && !strip->samples.empty() && !strip->samples.back().isUp)
+            out.linkNotes.push_back({.kind = LinkNote::Kind::FailedScrape,
+                .from = node.name,
+                .to = peer,
+                .layer = lab::LinkLayer::Scrape,
+                .texts = {StateText::tr("last scrape failed")}});
+    }
 }
 
 /// Adds each Prometheus server's scrape counts and its small chart of recent scrapes (SampleStrip) to `out`. The charts
@@ -157,7 +206,14 @@ void StateHistory::addSamples(const lab::Snapshot& snapshot, TopologyState& out)
     for (const auto& node : snapshot.nodes)
         if (node.kind == lab::NodeKind::Prometheus)
             out.servers.push_back(node.name);
-    const auto counting = nodesWithScrapeCounts(snapshot);
+    auto counting = scrapedNodes(snapshot, [&](const lab::NodeView& node) {
+        return node.kind == lab::NodeKind::Target || actsAsScrapeTarget(snapshot, node);
+    });
+    if (counting.empty() && serversWatchEachOther(snapshot, out.servers))
+        return addPeerStrips(snapshot, out);
+    if (counting.empty())
+        counting =
+            scrapedNodes(snapshot, [](const lab::NodeView& node) { return node.kind == lab::NodeKind::Alertmanager; });
     for (const auto& node : counting)
         for (const auto& server : out.servers)
             out.cards[node].scrapeCounts.push_back(

@@ -47,6 +47,8 @@ private:
     /// Returns the step that is active at `moment`, or nullptr if the guide has no steps.
     const lab::StepView* stepAt(const lab::GuideView& guide, Time moment) const;
     void addTokens(const lab::Snapshot& snapshot, TopologyState& out) const;
+    void addGossipNotes(const lab::Snapshot& snapshot, TopologyState& out) const;
+    void addPeerStrips(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;
 
     ScrapeHistory m_scrapes;

@@ -7,6 +7,7 @@
 #include "gui/views/topology/state_texts.h"
 
 #include <QFontMetricsF>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <array>
@@ -84,7 +85,7 @@ std::vector<QRectF> layOutPhone(
     bool hasDivider = false;
     for (const auto& notification : phone.recentNotifications) {
         top += notification.isFromEarlierStep && !std::exchange(hasDivider, true) ? m.lineHeight : 0;
-        if (top + m.notificationHeight + m.lineHeight > box.bottom() - side + 1)
+        if (top + m.notificationHeight + m.lineHeight > box.bottom() - style.footerHeight() - side + 1)
             break;
         top =
             out.emplace_back(box.left() + side, top, box.width() - 2 * side, m.notificationHeight).bottom() + m.spacing;
@@ -131,8 +132,9 @@ void StatePainter::drawTextLine(
 void StatePainter::drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color)
 {
     const QFontMetricsF metrics(font);
-    const auto shown = metrics.horizontalAdvance(name) > box.width() ? name.section(QStringLiteral(" · "), 0, 0) : name;
-    const auto fitted = fittedName(shown, font, box.width());
+    auto fitted = fittedName(name, font, box.width());
+    if (fitted.text != name)
+        fitted = fittedName(name.section(QStringLiteral(" · "), 0, 0), font, box.width());
     m_painter.setFont(fitted.font);
     m_painter.setPen(color);
     m_painter.drawText(
@@ -156,44 +158,88 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
     }
     if (!card.scrapeCounts.empty())
         paintScrapeCounts(takeRow(m.lineHeight * qreal(1 + card.scrapeCounts.size())), card.scrapeCounts);
-    if (card.log && !isProcessDown(node))
-        paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.log, true);
-    if (card.silences && !isProcessDown(node))
-        paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.silences, false);
+    const qreal recordsHeight = m.lineHeight + 2 + m.recordHeight;
+    if (card.log && !isProcessDown(node) && card.log->newest && m_state.parts.groupKeys) {
+        const auto previous = card.log->previous.value_or(StoredRecord());
+        paintTwoRows(takeRow(recordsHeight), StateText::groupKeysHeading(),
+            {sanitizeLine(card.log->newest->groupKey), sanitizeLine(previous.groupKey)},
+            {card.log->newest->isLocal, previous.isLocal});
+    } else if (card.log && !isProcessDown(node)) {
+        paintRecords(takeRow(recordsHeight), *card.log, true);
+    }
+    if (card.copies)
+        paintTwoRows(takeRow(recordsHeight), StateText::silencesHeading(), StateText::silenceCopies(*card.copies),
+            {card.copies->inMemory > 0, card.copies->onDisk > 0});
+    else if (card.silences && !isProcessDown(node))
+        paintRecords(takeRow(recordsHeight), *card.silences, false);
+}
+
+void StatePainter::paintTwoRows(
+    const QRectF& box, const QString& heading, const QStringList& rows, const std::array<bool, 2>& isStrong)
+{
+    const auto& m = m_metrics;
+    const auto& theme = Theme::instance();
+    const auto& colors = theme.colors();
+    drawTextLine(box, heading, m.boldFont, colors.muted);
+    QRectF row(box.left(), box.top() + m.lineHeight + 2, box.width(), m.recordHeight / 2 - 1);
+    for (std::size_t i = 0; i < isStrong.size() && !rows[qsizetype(i)].isEmpty();
+         ++i, row.translate(0, m.recordHeight / 2)) {
+        const auto background = isStrong.at(i) ? theme.soft(colors.gossip) : colors.canvas;
+        m_painter.setPen(QPen(colors.hairline, 1, isStrong.at(i) ? Qt::SolidLine : Qt::DashLine));
+        m_painter.setBrush(background);
+        m_painter.drawRoundedRect(row, stateCornerRadius / 2, stateCornerRadius / 2);
+        drawName(row.adjusted(m.spacing, (row.height() - m.lineHeight) / 2, -m.spacing / 2, 0), rows[qsizetype(i)],
+            isStrong.at(i) ? m.boldFont : m.plainFont,
+            theme.readable(isStrong.at(i) ? colors.gossip : colors.muted, background));
+    }
 }
 
 void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& tokens)
 {
+    const auto nameOf = [](const CardToken& token) { return token.title.section(QStringLiteral(" · "), 0, 0); };
+    const auto count = std::min(tokens.size(), std::size_t(m_style.tokenSlots));
+    QRectF row(
+        box.left() - m_metrics.spacing, box.top(), box.width() + 2 * m_metrics.spacing, m_style.tokenHeight() - 2);
+    for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight()))
+        paintToken(row, tokens[i], std::ranges::count(tokens, nameOf(tokens[i]), nameOf) > 1,
+            i + 1 == count ? int(tokens.size() - count) : 0);
+}
+
+/// Paints the title of a token above its status. The title of a firing alert is red, whatever its status.
+/// `hasNamesake` is true if another token has the same alert name, so that the rest of the title must stay visible.
+void StatePainter::paintToken(const QRectF& box, const CardToken& token, bool hasNamesake, int hiddenCount)
+{
     const auto& m = m_metrics;
     const auto& theme = Theme::instance();
-    const auto count = std::min(tokens.size(), std::size_t(m_style.tokenSlots));
-    QRectF row(box.left() - m.spacing, box.top(), box.width() + 2 * m.spacing, m_style.tokenHeight() - 2);
-    for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight())) {
-        const auto& token = tokens[i];
-        const auto color = theme.meaning(token.colorName);
-        const auto background = theme.soft(color);
-        const auto textColor = theme.readable(color, background);
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(background);
-        m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
-        const QRectF title = row.adjusted(m.spacing, row.height() / 2 - m.lineHeight, -m.spacing / 2, 0);
-        QRectF status = withTopInset(title, m.lineHeight);
-        if (token.waitFraction >= 0)
-            m_painter.fillRect(QRectF(title.left(), row.bottom() - 1, title.width() * token.waitFraction, 2), color);
-        if (token.hasLogEntry) {
-            drawGlyph(m_painter, {status.left() + m_style.em() * 0.4, status.top() + m.lineHeight / 2},
-                m_style.em() * 0.85, Glyph::LogEntry);
-            status.adjust(m_style.em(), 0, 0, 0);
-        }
-        if (i + 1 == count && tokens.size() > count) {
-            const auto others = QStringLiteral(" +%1").arg(tokens.size() - count);
-            drawTextLine(status, others, m.boldFont, textColor, Qt::AlignRight);
-            status.adjust(0, 0, -QFontMetricsF(m.boldFont).horizontalAdvance(others), 0);
-        }
-        const auto fitted = fittedText(token.title, m.boldFont, title.width());
-        drawTextLine(title, fitted.text, fitted.font, textColor);
-        drawTextLine(status, token.status, m.plainFont, textColor);
+    const auto color = theme.meaning(token.colorName);
+    const auto background = theme.soft(color);
+    const auto textColor = theme.readable(color, background);
+    QPainterPath shape, upperHalf;
+    shape.addRoundedRect(box, stateCornerRadius, stateCornerRadius);
+    upperHalf.addRect(box.adjusted(0, 0, 0, -box.height() / 2));
+    m_painter.fillPath(shape, background);
+    if (token.isFiring)
+        m_painter.fillPath(shape.intersected(upperHalf), theme.colors().alert);
+    const QRectF title = box.adjusted(m.spacing, box.height() / 2 - m.lineHeight, -m.spacing / 2, 0);
+    QRectF status = withTopInset(title, m.lineHeight);
+    if (token.waitFraction >= 0)
+        m_painter.fillRect(QRectF(title.left(), box.bottom() - 1, title.width() * token.waitFraction, 2), color);
+    if (token.hasLogEntry) {
+        drawGlyph(m_painter, {status.left() + m_style.em() * 0.4, status.top() + m.lineHeight / 2}, m_style.em() * 0.85,
+            Glyph::LogEntry);
+        status.adjust(m_style.em(), 0, 0, 0);
     }
+    if (hiddenCount > 0) {
+        const auto others = QStringLiteral(" +%1").arg(hiddenCount);
+        drawTextLine(status, others, m.boldFont, textColor, Qt::AlignRight);
+        status.adjust(0, 0, -QFontMetricsF(m.boldFont).horizontalAdvance(others), 0);
+    }
+    const auto fitted = fittedText(token.title, m.boldFont, title.width());
+    drawTextLine(title, fitted.text, fitted.font, token.isFiring ? theme.colors().panel : textColor);
+    const auto qualifier =
+        hasNamesake && fitted.text != token.title ? token.title.section(QStringLiteral(" · "), 1) : QString();
+    drawTextLine(status, qualifier.isEmpty() ? token.status : qualifier + QStringLiteral(" · ") + token.status,
+        m.plainFont, textColor);
 }
 
 void StatePainter::paintBand(const QRectF& box, const lab::NodeView& node)
@@ -303,8 +349,7 @@ void StatePainter::paintRecords(const QRectF& box, const StoredRecords& records,
     if (records.otherCount > 0)
         drawTextLine(box, QStringLiteral("+%1").arg(records.otherCount), m.boldFont, colors.muted, Qt::AlignRight);
     const auto& record = *records.newest;
-    // A silence stays in force, but an old log entry must not pass for that of the step's alert.
-    const bool isActive = record.state == StoredRecord::State::Active && (!isLog || record.at > m_state.stepStart);
+    const bool isActive = record.state == StoredRecord::State::Active;
     const auto background = isActive ? theme.soft(colors.gossip) : colors.canvas;
     m_painter.setPen(record.isNew ? QPen(colors.gossip, 1.8) : QPen(colors.hairline, 1));
     m_painter.setBrush(background);
@@ -320,6 +365,21 @@ void StatePainter::paintRecords(const QRectF& box, const StoredRecords& records,
         m.plainFont, theme.readable(colors.muted, background));
 }
 
+void StatePainter::paintPhoneFrame(const QRectF& box, const lab::NodeView& node, qreal radius)
+{
+    const auto& theme = Theme::instance();
+    const auto& colors = theme.colors();
+    const bool isOn = node.state == lab::NodeState::Running;
+    const qreal width = m_metrics.phoneBorderWidth * std::min(1.0, radius / phoneRadius(m_style)),
+                inset = width / 2 + 1;
+    const auto& body = theme.isDark() ? colors.muted : colors.text;
+    m_painter.setPen(QPen(isOn ? body : colors.hairline, width - 1));
+    QColor tint = isOn ? theme.soft(colors.notification) : colors.canvas;
+    tint.setAlphaF(0.55F);
+    m_painter.setBrush(tint);
+    m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), radius - inset, radius - inset);
+}
+
 void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
 {
     const auto& m = m_metrics;
@@ -328,25 +388,21 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     const auto& phone = *m_state.findCard(node.name)->phone;
     const bool isOn = node.state == lab::NodeState::Running;
     const auto screen = isOn ? theme.soft(colors.notification) : colors.canvas;
-    const qreal inset = m.phoneBorderWidth / 2 + 1, radius = phoneRadius(m_style) - inset;
-    const auto& body = theme.isDark() ? colors.muted : colors.text;
-    m_painter.setPen(QPen(isOn ? body : colors.hairline, m.phoneBorderWidth - 1));
-    QColor tint = screen;
-    tint.setAlphaF(0.55F);
-    m_painter.setBrush(tint);
-    m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), radius, radius);
+    paintPhoneFrame(box, node, phoneRadius(m_style));
     if (phone.isRinging)
         paintRinging(box);
 
     const qreal side = m.phoneBorderWidth + m.spacing;
     QRectF rest = box.adjusted(side, m.phoneBorderWidth + 2 * m.spacing, -side, -m.phoneBorderWidth - m.spacing);
     const auto muted = theme.readable(colors.muted, screen);
-    drawTextLine(rest, StateText::phoneTitle(node, phone, m_state), m_style.nameFont(), isOn ? colors.text : muted,
-        Qt::AlignHCenter);
+    drawTextLine(
+        rest, sanitizeLine(node.shownName()), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
         StateText::notificationCount(phone.stepCount()), m.countFont,
         isOn && phone.stepCount() > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
     rest.setTop(box.top() + m.phoneBorderWidth + m.phoneHeaderHeight);
+    drawTextLine(withTopInset(rest, -2 * m.lineHeight - m.spacing), StateText::countedPeriod(phone, m_state),
+        m.plainFont, muted, Qt::AlignHCenter);
     drawTextLine(withTopInset(rest, -m.lineHeight - m.spacing), StateText::countsByStatus(phone), m.plainFont, muted,
         Qt::AlignHCenter);
     const auto takeRow = [&](qreal height) {

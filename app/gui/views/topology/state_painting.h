@@ -6,6 +6,8 @@
 
 #include <QPainter>
 
+#include <array>
+
 namespace halab::app {
 
 /// Draws the marker that identifies a Prometheus in its samples, counts and in-flight scrapes. `serverIndex` selects
@@ -26,6 +28,8 @@ public:
     void paintParts(const QRectF& box, const lab::NodeView& node);
     /// Paints a receiver as a phone that fills the entire card `box`.
     void paintPhone(const QRectF& box, const lab::NodeView& node);
+    /// Paints the body and the empty screen of a phone.
+    void paintPhoneFrame(const QRectF& box, const lab::NodeView& node, qreal radius);
     /// Paints a one-line summary of the node's state, for a projector or a narrow view. Depending on the node, it shows
     /// a chart of scraped samples, icons for the latest notifications, or the newest notification log entry or silence.
     void paintBand(const QRectF& box, const lab::NodeView& node);
@@ -40,6 +44,10 @@ private:
     void paintStrip(const QRectF& bounds, const SampleStrip& strip, int serverIndex);
     void paintScrapeCounts(const QRectF& box, const std::vector<ScrapeCount>& counts);
     void paintRecords(const QRectF& box, const StoredRecords& records, bool isLog);
+    /// Paints a heading and a box with two rows of text. An empty text leaves its row empty.
+    void paintTwoRows(
+        const QRectF& box, const QString& heading, const QStringList& rows, const std::array<bool, 2>& isStrong);
+    void paintToken(const QRectF& box, const CardToken& token, bool hasNamesake, int hiddenCount);
     void paintRinging(const QRectF& box);
     void paintNoHeartbeat(const QRectF& box, Time since);
     void paintNotification(const QRectF& box, const PhoneNotification& notification);

@@ -88,7 +88,28 @@ QString StateText::recordSummary(const StoredRecords& records, bool isLog)
 
 QString StateText::logHeading() { return tr("Notification log"); }
 
+QString StateText::groupKeysHeading() { return tr("Group keys in its log"); }
+
 QString StateText::silencesHeading() { return tr("Silences"); }
+
+QStringList StateText::silenceCopies(const SilenceCopies& copies)
+{
+    const auto count = [](int number) { return number < 0 ? QStringLiteral("?") : QString::number(number); };
+    return {tr("%1 in memory", "a number of silences").arg(count(copies.inMemory)),
+        tr("%1 in the snapshot on disk", "a number of silences").arg(count(copies.onDisk))};
+}
+
+QStringList StateText::gossipContent(const StoredRecord& record, bool isSilence)
+{
+    const auto name = sanitizeLine(record.title).section(QStringLiteral(" · "), 0, 0);
+    if (isSilence && record.state == StoredRecord::State::Expired)
+        return {tr("end of the silence for %1").arg(name), tr("end of a silence")};
+    if (isSilence)
+        return {tr("silence for %1").arg(name), tr("silence")};
+    return {record.state == StoredRecord::State::Resolved ? tr("log entry: “resolved” was sent")
+                                                          : tr("log entry: %1 was sent").arg(name),
+        tr("log entry")};
+}
 
 QString StateText::noEntry(const StoredRecords& log)
 {
@@ -141,12 +162,9 @@ QString StateText::countsByStatus(const PhoneState& phone)
     return tr("%1 firing / %2 resolved", "notifications").arg(phone.firingCount).arg(phone.resolvedCount);
 }
 
-QString StateText::phoneTitle(const lab::NodeView& node, const PhoneState& phone, const TopologyState& state)
+QString StateText::countedPeriod(const PhoneState& phone, const TopologyState& state)
 {
-    const auto name = sanitizeLine(node.shownName());
-    return phone.receivedCount > phone.stepCount()
-        ? tr("%1, from step %2", "a receiver").arg(name, QString::number(state.firstCountedStep))
-        : name;
+    return phone.receivedCount > phone.stepCount() ? tr("since step %1").arg(state.firstCountedStep) : tr("so far");
 }
 
 QString StateText::earlierSteps() { return tr("earlier steps"); }
@@ -199,6 +217,12 @@ QString StateText::accessibleDescription(const TopologyState& state, const lab::
         out << scrapesBy(count);
     if (card->log && !isProcessDown(node))
         out << describeRecords(logHeading(), *card->log, noEntry(*card->log), state.labStartTime);
+    if (card->log && card->log->newest && state.parts.groupKeys && !isProcessDown(node))
+        out << QStringLiteral("%1: %2 %3")
+                   .arg(groupKeysHeading(), sanitizeLine(card->log->newest->groupKey),
+                       sanitizeLine(card->log->previous.value_or(StoredRecord()).groupKey));
+    if (card->copies)
+        out << QStringLiteral("%1: %2").arg(silencesHeading(), silenceCopies(*card->copies).join(QStringLiteral(", ")));
     if (card->silences && !isProcessDown(node))
         out << describeRecords(silencesHeading(), *card->silences, noSilence(*card->silences), state.labStartTime);
     for (const auto& gossip : state.lostGossip)

@@ -14,8 +14,8 @@ class StateText {
     Q_DECLARE_TR_FUNCTIONS(StateText)
 
 public:
-    /// Returns the receiver's name, with a note if the counts below it leave out earlier steps.
-    static QString phoneTitle(const lab::NodeView& node, const PhoneState& phone, const TopologyState& state);
+    /// Returns the period that a phone's counts cover, such as "since step 2".
+    static QString countedPeriod(const PhoneState& phone, const TopologyState& state);
     /// Returns the caption of a scrape chart, such as "its scrapes of app".
     static QString stripCaption(const std::string& server, const std::string& target);
     /// Returns the label for the sum of all `counts`, such as "scraped 24 times".
@@ -24,7 +24,12 @@ public:
     static QString scrapesBy(const ScrapeCount& count);
 
     static QString logHeading();
+    static QString groupKeysHeading();
     static QString silencesHeading();
+    /// Returns the two rows that compare memory and disk, such as "in memory: 1" and "on disk: none".
+    static QStringList silenceCopies(const SilenceCopies& copies);
+    /// Returns alternative texts for a record that gossip has carried, longest first.
+    static QStringList gossipContent(const StoredRecord& record, bool isSilence);
     /// noEntry() and noSilence() return the placeholder text for a node's card that has no notification log entry or no
     /// silence to show.
     static QString noEntry(const StoredRecords& log);

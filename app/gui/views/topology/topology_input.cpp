@@ -5,6 +5,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/state_painting.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/views/topology/topology_viewport.h"
@@ -149,6 +150,13 @@ const PhoneNotification* TopologyView::whyLinkAt(const QPointF& position) const
     return nullptr;
 }
 
+const lab::NodeView* TopologyView::addressAt(const QPointF& position) const
+{
+    const auto* node = plan().cardOf(cardAt(position));
+    const bool isLink = node && !node->webUrl.empty() && m_cardStyle.hasFooters;
+    return isLink && NodePainter(*this).addressBox(*node).contains(mapToScene(position)) ? node : nullptr;
+}
+
 QString TopologyView::heldMessageTextAt(const QPointF& position) const
 {
     const auto found = std::ranges::find_if(m_messages.visibleMessages(), [&](const PlacedMessage& candidate) {
@@ -166,8 +174,8 @@ QString TopologyView::heldMessageTextAt(const QPointF& position) const
 QString TopologyView::linkText(const lab::LinkView& link)
 {
     const auto quality = link.degraded ? tr("bad") : tr("healthy"), state = link.cut ? tr("cut") : quality;
-    return tr("%1 to %2: %3")
-        .arg(sanitizeLine(link.from), sanitizeLine(link.to), link.fault.empty() ? state : sanitizeLine(link.fault));
+    const auto fault = sanitizeLine(link.fault.empty() ? link.deadEnd : link.fault);
+    return tr("%1 to %2: %3").arg(sanitizeLine(link.from), sanitizeLine(link.to), fault.isEmpty() ? state : fault);
 }
 
 void TopologyView::activateCard(const std::string& card, const QPoint& at, bool forMenu)
@@ -228,6 +236,8 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
     if (const auto* notification = whyLinkAt(event->position()))
         return Q_EMIT whyRequested(
             QString::fromStdString(notification->group), QString::fromStdString(formatRfc3339Milli(notification->at)));
+    if (const auto* node = addressAt(event->position()))
+        return Q_EMIT browserRequested(QString::fromStdString(node->name));
     const auto name = nodeAt(event->position());
     m_press = MousePress{.startPosition = event->position(), .currentPosition = event->position(), .node = name};
     if (!name.isEmpty())
@@ -322,6 +332,8 @@ QString TopologyView::nodeToolTip(const lab::NodeView& view) const
 /// Returns the tooltip of the element at `position`, or an empty string if there is none.
 QString TopologyView::toolTipAt(const QPointF& position) const
 {
+    if (const auto* node = addressAt(position))
+        return tr("Open %1 in your browser").arg(sanitizeLine(node->webUrl));
     const auto node = std::ranges::find(m_snapshot->nodes, nodeAt(position).toStdString(), &lab::NodeView::name);
     if (node != m_snapshot->nodes.end())
         return nodeToolTip(*node);

@@ -81,6 +81,7 @@ std::vector<TopologyLegend::Entry> TopologyLegend::entries() const
     add(LinkLayer::Scrape, Glyph::Scrape, tr("scrape"));
     add(LinkLayer::Write, Glyph::Samples, tr("remote write"));
     add(LinkLayer::Alert, Glyph::AlertFiring, tr("alert"));
+    add(LinkLayer::Alert, Glyph::AlertResolved, tr("resolved", "an alert"));
     add(LinkLayer::Notification, Glyph::NotificationFiring, tr("notification"));
     add(LinkLayer::Gossip, Glyph::LogEntry, tr("log entry"));
     add(LinkLayer::Gossip, Glyph::Silence, tr("silence"));
@@ -114,7 +115,8 @@ void TopologyLegend::paintEvent(QPaintEvent* /*event*/)
             for (int mark = 0; mark < serverMarkCount; ++mark)
                 drawServerMark(painter, at + QPointF(mark * em, 0), em * 0.66, mark);
         else
-            drawGlyph(painter, at, glyph == Glyph::AlertFiring ? em * 0.8 : em * 1.1, glyph);
+            drawGlyph(
+                painter, at, glyph == Glyph::AlertFiring || glyph == Glyph::AlertResolved ? em * 0.8 : em * 1.1, glyph);
         painter.setPen(colors.muted);
         painter.drawText(QRectF(labelX, middle - em, end - labelX, 2 * em), Qt::AlignLeft | Qt::AlignVCenter, label);
         x = end + em * 1.3;

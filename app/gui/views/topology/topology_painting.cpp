@@ -131,7 +131,7 @@ void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 {
     paintFigures(painter, *m_figures, area);
     paintFrameMenuArrows(painter, area);
-    m_linkLabels.paint(painter, *m_figures);
+    m_linkLabels.paint(painter);
     for (const auto& view : plan().nodes)
         if (boxOf(view).adjusted(-nodePaintMargin, -nodePaintMargin, nodePaintMargin, nodePaintMargin).intersects(area))
             NodePainter(*this).paintNode(painter, view);

@@ -4,10 +4,11 @@
 // in the topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws
 // them.
 
+#include "exercise/cluster_view.h"
 #include "exercise/step_display.h"
 #include "explain/notification_classifier.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <map>
 #include <optional>
@@ -56,6 +57,7 @@ struct StoredRecord {
     Time at = zeroTime;
     /// True if this silence or notification log entry was stored less than recentHighlightDuration ago.
     bool isNew = false;
+    std::string groupKey = {}; ///< For a log entry: the labels in the key of its group, such as {job="app"}.
 
     bool operator==(const StoredRecord&) const = default;
 };
@@ -67,6 +69,8 @@ struct StoredRecords {
     /// True if all of the Alertmanager's silences or notification log entries are known. False if some may be missing
     /// from the event trace, for example because they were loaded from disk.
     bool isComplete = true;
+    /// The log entry before `newest`. std::nullopt for silences, and if there is only one entry.
+    std::optional<StoredRecord> previous = {};
 
     bool operator==(const StoredRecords&) const = default;
 };
@@ -109,8 +113,16 @@ struct CardToken {
     double waitFraction = -1; ///< The elapsed part of a countdown, from 0 to 1, or -1 if there is none.
     bool hasLogEntry = false; ///< True if the node's notification log covers this alert.
     bool isResolved = false;
+    bool isFiring = false; ///< True for a firing alert, whatever the node is doing about it.
 
     bool operator==(const CardToken&) const = default;
+};
+
+/// The number of an Alertmanager's active silences in its two places. A count may be NodeView::unknown.
+struct SilenceCopies {
+    int inMemory = 0, onDisk = 0;
+
+    bool operator==(const SilenceCopies&) const = default;
 };
 
 /// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
@@ -119,6 +131,7 @@ struct NodeCardState {
     std::vector<ScrapeCount> scrapeCounts = {};
     std::optional<StoredRecords> log = {}, silences = {};
     std::optional<PhoneState> phone = {};
+    std::optional<SilenceCopies> copies = {}; ///< Replaces `silences` on the card.
 
     bool operator==(const NodeCardState&) const = default;
 };
@@ -132,6 +145,18 @@ struct LostGossip {
     bool operator==(const LostGossip&) const = default;
 };
 
+/// A short text on a link, about what happens there.
+struct LinkNote {
+    enum class Kind { Name, Silence, LogEntry, FailedScrape };
+
+    Kind kind = Kind::Name;
+    std::string from, to;
+    lab::LinkLayer layer = lab::LinkLayer::Gossip;
+    QStringList texts; ///< Alternatives, longest first.
+
+    bool operator==(const LinkNote&) const = default;
+};
+
 /// The internal state of all nodes that the topology view displays at one time.
 struct TopologyState {
     lab::TopologyDisplayOptions parts = {};
@@ -141,6 +166,7 @@ struct TopologyState {
     /// The state shown on each node's card, keyed by node name. Nodes that display no state are omitted.
     std::map<std::string, NodeCardState> cards = {};
     std::vector<LostGossip> lostGossip = {};
+    std::vector<LinkNote> linkNotes = {};
     std::string sampleTarget = {}; ///< The target whose scrapes are shown.
     /// The tokens of each node that can have any, most recent first. On a card they replace the status badge.
     std::map<std::string, std::vector<CardToken>> tokens = {};
@@ -164,6 +190,8 @@ struct TopologyState {
 /// How long a new silence or notification log entry stays highlighted, in lab time. A receiver's phone icon rings for
 /// the same time.
 inline constexpr std::chrono::seconds recentHighlightDuration{3};
+/// How long a gossip link names the silence or log entry that it has carried, in lab time.
+inline constexpr std::chrono::seconds gossipNoteDuration{6};
 
 /// Returns a title for the notification or alert group of `event`, such as "AppDown · app-2". Returns an empty string
 /// if the event has no alert name.

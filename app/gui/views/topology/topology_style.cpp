@@ -5,17 +5,18 @@
 
 namespace halab::app {
 
-TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
-    const QSizeF& available, bool isPreview, bool isProjector)
+TopologyStyle chooseTopologyStyle(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use)
 {
+    const bool isProjector = use == CardUse::Projector;
     // A projector gives up some of its font size to show the same cards as the lesson.
     for (int percent = 100; percent >= (isProjector ? 55 : 100); percent -= 5) {
         const qreal scale = percent / 100.0;
-        auto style = chooseStateCardStyle(plan, state, available / scale);
+        auto style = chooseStateCardStyle(plan, state, available / scale, use);
         if (style && (!isProjector || style->cards.kind == NodeCardStyle::Kind::Full))
             return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true, .scale = scale};
     }
-    const auto plain = chooseCardStyle(plan, available, isPreview, isProjector);
+    const auto plain = chooseCardStyle(plan, available, use);
     // Show a one-line state summary if the taller cards still fit.
     if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {
         auto banded = plain;

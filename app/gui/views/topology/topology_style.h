@@ -17,9 +17,8 @@ struct TopologyStyle {
     qreal scale = 1; ///< Less than 1 if a projector must shrink the diagram to show the full state.
 };
 
-/// Returns the most detailed card style with which the diagram fits into `available`. `isPreview` means that the nodes
-/// are not running and need no status badge. `isProjector` prefers cards with large text.
-TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
-    const QSizeF& available, bool isPreview, bool isProjector);
+/// Returns the most detailed card style with which the diagram fits into `available`.
+TopologyStyle chooseTopologyStyle(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use);
 
 } // namespace halab::app

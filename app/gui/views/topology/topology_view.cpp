@@ -30,7 +30,7 @@ bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
         constexpr int progressSteps = 200;
         return std::make_tuple(node.stateText, node.cardTitle, node.badge, node.badgeKind,
             int(node.waitFraction * progressSteps), node.position, node.peerWaitSeconds, node.members,
-            node.membersExpected, node.isGuest);
+            node.membersExpected, node.isGuest, node.address, node.webUrl);
     };
     return visibleFields(a) == visibleFields(b) && a.state != lab::NodeState::Settling; // the settling ring is animated
 }
@@ -38,7 +38,8 @@ bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
 bool hasSameLines(const lab::picture::DiagramPlan& a, const lab::picture::DiagramPlan& b)
 {
     const auto line = [](const lab::LinkView& link) {
-        return std::tie(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areNotPeers);
+        return std::tie(
+            link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areNotPeers, link.deadEnd);
     };
     // An Alertmanager without peers has no gossip line.
     const auto node = [](const lab::NodeView& view) { return std::pair(view.state, view.members < 2); };
@@ -82,7 +83,8 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
 
 void TopologyView::invalidateChanges(const TopologyState& before)
 {
-    if (before.lostGossip != m_state.lostGossip || before.actions != m_state.actions)
+    if (before.lostGossip != m_state.lostGossip || before.actions != m_state.actions ||
+        before.linkNotes != m_state.linkNotes)
         return invalidate();
     if (!m_showsState && !m_showsBands)
         return;
@@ -254,9 +256,9 @@ void TopologyView::setAlwaysFitted(bool on)
     layOut();
 }
 
-void TopologyView::setTopMargin(int pixels)
+void TopologyView::setHasFooters(bool on)
 {
-    if (std::exchange(m_topMargin, pixels) != pixels)
+    if (std::exchange(m_hasFooters, on) != on)
         layOut();
 }
 
@@ -308,7 +310,7 @@ void TopologyView::layOut()
 {
     if (m_snapshot) {
         m_viewport->setButtonsAlwaysVisible(m_snapshot->guide.isCluster);
-        QRectF layoutArea(0, m_topMargin, width(), height() - m_topMargin);
+        QRectF layoutArea(rect());
         layOutIn(layoutArea);
         const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
         const auto isCovered = [&](const auto& entry) { return toQRectF(entry.second.card).intersects(buttons); };
@@ -323,7 +325,10 @@ void TopologyView::layOut()
 
 void TopologyView::layOutIn(const QRectF& layoutArea)
 {
-    const auto style = chooseTopologyStyle(plan(), m_state, layoutArea.size() / m_scale, m_isPreview, m_isProjector);
+    const auto ordinaryUse = m_hasFooters ? CardUse::Control : CardUse::Display;
+    const auto screenUse = m_isPreview ? CardUse::Preview : ordinaryUse;
+    const auto style = chooseTopologyStyle(
+        plan(), m_state, layoutArea.size() / m_scale, m_isProjector ? CardUse::Projector : screenUse);
     const qreal scale = m_scale * style.scale;
     m_cardStyle = style.cards;
     m_showsState = style.showsState;
@@ -382,6 +387,23 @@ QRectF TopologyView::cardRect(const QString& name) const
 {
     const auto* card = plan().cardOf(name.toStdString());
     return card ? m_viewport->transform().mapRect(boxOf(*card)) : QRectF();
+}
+
+QRectF TopologyView::footerOf(const lab::NodeView& card) const
+{
+    if (!m_cardStyle.hasFooters || plan().jobOf(card.name))
+        return {};
+    const auto* state = m_showsState ? m_state.findCard(card.name) : nullptr;
+    const qreal em = m_cardStyle.em(), margin = state && state->phone ? 0.9 * em : 0.4 * em;
+    QRectF footer = boxOf(card).adjusted(margin, 0, -margin, -margin + 0.1 * em);
+    footer.setTop(footer.bottom() - m_cardStyle.footerHeight() + 0.2 * em);
+    return footer;
+}
+
+QRectF TopologyView::footerRect(const QString& name) const
+{
+    const auto* card = plan().cardOf(name.toStdString());
+    return card ? m_viewport->transform().mapRect(footerOf(*card)) : QRectF();
 }
 
 QRectF TopologyView::frameTitleRect(std::size_t frame) const

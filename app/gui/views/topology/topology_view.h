@@ -70,9 +70,8 @@ public:
     void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
-    /// Keeps the top `pixels` free of cards and lines, for an overlay.
-    void setTopMargin(int pixels);
-    int topMargin() const { return m_topMargin; }
+    /// Gives each card a footer with the node's address, if there is room. The owner may cover it with actions.
+    void setHasFooters(bool on);
     /// Shows or hides the outline that indicates that a new node can be dropped here.
     void setDropHighlight(bool on);
     /// Sets whether nodes can be dragged to other machines and zones.
@@ -83,6 +82,8 @@ public:
 
     /// Returns a node's card in widget coordinates, or an empty rectangle for an unknown node. For tests and menus.
     QRectF cardRect(const QString& name) const;
+    /// Returns the usable part of a card's footer in widget coordinates, or an empty rectangle if it has no footer.
+    QRectF footerRect(const QString& name) const;
     const NodeCardStyle& cardStyle() const { return m_cardStyle; }
     /// Returns the path of `link` in widget coordinates.
     QPainterPath linkPath(const lab::LinkView& link) const;
@@ -111,6 +112,7 @@ public:
     /// Returns the polyline along which `line` is drawn. The result is cached.
     const lab::picture::Polyline& routeOf(const lab::LinkView& line) const;
     QRectF boxOf(const lab::NodeView& card) const; ///< Returns a card's box in scene coordinates.
+    QRectF footerOf(const lab::NodeView& card) const; ///< Like footerRect(), but in scene coordinates.
     const NodeMarks& marks() const { return m_marks; }
     const std::string& hoveredCard() const { return m_hoveredCard; }
     bool isPreview() const { return m_isPreview; }
@@ -119,6 +121,7 @@ public:
 
     /// Returns the labels of the links between nodes as last painted, in scene coordinates.
     const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels.labels(); }
+    const std::vector<PlacedLinkNote>& linkNotes() const { return m_linkLabels.notes(); }
 
     QSize sizeHint() const override { return {760, 520}; }
     QSize minimumSizeHint() const override { return m_isPreview ? QSize(240, 200) : QSize(420, 280); }
@@ -134,6 +137,7 @@ Q_SIGNALS:
     /// Emitted when a node is dropped on a zone or on a different machine.
     void nodeDropped(const QString& node, const QString& machineOrZone);
     void stopRequested(const QString& node);
+    void browserRequested(const QString& node); ///< Emitted on a click on the address in a card's footer.
     /// Emitted on a click on "Why?" beside an unwanted notification. `received` is its time in RFC 3339.
     void whyRequested(const QString& group, const QString& received);
     void laidOut(); ///< Emitted after a new layout, caused by a change of nodes, displayed state or size.
@@ -169,6 +173,8 @@ private:
     /// Returns a description of the held message at `position`, or an empty string if there is none. A held message is
     /// one that a pause has frozen in flight.
     QString heldMessageTextAt(const QPointF& position) const;
+    /// Returns the node whose address is at `position`, or nullptr. Only an address that a browser can open counts.
+    const lab::NodeView* addressAt(const QPointF& position) const;
     QString toolTipAt(const QPointF& position) const;
     QString nodeToolTip(const lab::NodeView& view) const;
     void handleClick(const QPointF& position, bool forMenu);
@@ -203,7 +209,6 @@ private:
     TopologyState m_state;
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
-    int m_topMargin = 0;
     NodeCardStyle m_cardStyle;
     QString m_selectedNode;
     /// The selected link, if any. A node (m_selectedNode) can be selected at the same time.
@@ -215,7 +220,7 @@ private:
     NodeMarks m_marks;
     std::vector<lab::LinkView> m_missingLinks;
     bool m_isPreview = false;
-    bool m_isProjector = false, m_isMovable = false;
+    bool m_isProjector = false, m_isMovable = false, m_hasFooters = false;
     bool m_isReadOnly = false;
     bool m_showsDropHighlight = false; ///< A new node is being dragged over the view.
     QPixmap m_staticLayer;

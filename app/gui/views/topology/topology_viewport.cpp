@@ -90,7 +90,7 @@ void TopologyViewport::updateZoomAndControls()
     m_zoomButtons->adjustSize();
     const auto overflow = [](qreal needed, qreal available) { return std::max(0, int(needed - available)); };
     const int overflowX = overflow(scaledSize.width() * m_zoom, m_view.width());
-    const int overflowY = overflow(scaledSize.height() * m_zoom, m_view.height() - m_layoutArea.top());
+    const int overflowY = overflow(scaledSize.height() * m_zoom, m_view.height());
     const int barThickness = m_verticalBar->sizeHint().width(), viewWidth = m_view.width(),
               viewHeight = m_view.height();
     m_horizontalBar->setRange(0, overflowX);
@@ -112,7 +112,7 @@ QTransform TopologyViewport::transform() const
 {
     const auto margin = (m_layoutArea.size() - m_contentSize * scale()).expandedTo({0, 0}) / 2;
     return {scale(), 0, 0, scale(), std::floor(margin.width()) - m_horizontalBar->value(),
-        m_layoutArea.top() + std::floor(margin.height()) - m_verticalBar->value()};
+        std::floor(margin.height()) - m_verticalBar->value()};
 }
 
 QRect TopologyViewport::areaUnderButtons() const
@@ -149,7 +149,7 @@ void TopologyViewport::ensureVisible(const QRectF& area)
         return std::min(from - begin, std::max(0.0, to - end));
     };
     scrollBy({scrollDistance(area.left(), area.right(), 0, m_view.width()),
-        scrollDistance(area.top(), area.bottom(), m_layoutArea.top(), m_view.height())});
+        scrollDistance(area.top(), area.bottom(), 0, m_view.height())});
 }
 
 bool TopologyViewport::handleKey(int key)

@@ -26,7 +26,9 @@ constexpr double defaultGuideWidth = 27.5, guideMin = 22;
 constexpr double narrowGuideBelow = 92;
 /// Default pane heights, in em. The topology view gets topologyHeightPreferred, which fits full-size node cards. The
 /// bottom pane gets the remaining height, clamped to bottomPaneDefaultMin and bottomPaneDefaultMax.
-constexpr double topologyHeightPreferred = 38, bottomPaneDefaultMin = 15, bottomPaneDefaultMax = 28;
+constexpr double topologyHeightPreferred = 40, bottomPaneDefaultMin = 15, bottomPaneDefaultMax = 28;
+/// What a step's low pane gives to the topology view. A tall pane takes as much, unless the window is short.
+constexpr double paneHeightStep = 4;
 constexpr double topologyHeightMin = 13, bottomPaneMin = 8;
 constexpr double savedPaneSizeMax = 200;
 
@@ -152,6 +154,12 @@ void LabPanes::setGuideTitle(const QString& title)
 {
     m_guideTitle = title;
     fillTabs();
+}
+
+void LabPanes::setPaneHeight(lab::PaneHeight height)
+{
+    if (std::exchange(m_paneHeight, height) != height)
+        updateLayout();
 }
 
 void LabPanes::setHasGuide(bool hasGuide)
@@ -301,10 +309,11 @@ int LabPanes::bottomPaneHeight() const
 {
     if (isTabbed() || m_bottomPane->isCollapsed())
         return m_bottomPane->sizeHint().height();
+    const double change = paneHeightStep * (int(m_paneHeight) - int(lab::PaneHeight::Normal));
     const int normal = m_bottomPaneHeightEm > 0
         ? emToPixels(std::max(m_bottomPaneHeightEm, bottomPaneMin))
-        : std::clamp(height() - emToPixels(topologyHeightPreferred), emToPixels(bottomPaneDefaultMin),
-              emToPixels(bottomPaneDefaultMax));
+        : std::clamp(height() - emToPixels(topologyHeightPreferred - change),
+              emToPixels(bottomPaneDefaultMin + std::min(change, 0.0)), emToPixels(bottomPaneDefaultMax));
     return std::min(std::max(normal, m_bottomPane->requestedHeight()), height() - emToPixels(topologyHeightMin));
 }
 

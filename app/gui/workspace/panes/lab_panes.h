@@ -1,5 +1,7 @@
 #pragma once
 
+#include "exercise/step_display.h"
+
 #include <QWidget>
 
 class QSplitter;
@@ -38,6 +40,8 @@ public:
     bool showPage(const QString& id);
     /// Sets the title that the left pane has when it is a tab.
     void setGuideTitle(const QString& title);
+    /// Sets the height that the current step wants for the bottom pane. A height chosen by the user takes precedence.
+    void setPaneHeight(lab::PaneHeight height);
     /// Sets whether there is a guide pane. An embedded cluster has only the topology view.
     void setHasGuide(bool hasGuide);
 
@@ -90,6 +94,7 @@ private:
     double m_guideWidthEm;
     /// The bottom pane's height in em, as chosen by the user. If 0, the height is derived from the window's height.
     double m_bottomPaneHeightEm;
+    lab::PaneHeight m_paneHeight = lab::PaneHeight::Normal;
     bool m_hasGuide = true;
 };
 

@@ -3,6 +3,7 @@
 #include "gui/inspector/pages/card_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/panel/node_action_bar.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
@@ -16,7 +17,7 @@
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/evidence_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "gui/workspace/panes/node_popover.h"
+#include "gui/workspace/panes/node_actions.h"
 #include "gui/workspace/panes/rewind_controller.h"
 
 #include <QStackedWidget>
@@ -55,7 +56,7 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     addWhyPage();
     m_panes = new LabPanes(leftPane, m_canvas->parentWidget(), m_bottomPane, page);
     showOverview();
-    connectPopover();
+    connectActions();
     connectPanes();
 }
 
@@ -74,7 +75,7 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvasColumn->addWidget(m_canvas, 1);
     m_legend = new TopologyLegend(*m_topology, box);
     m_canvasColumn->addWidget(m_legend);
-    m_popover = new NodePopover(*m_topology, box);
+    m_actions = new NodeActions(*m_topology, box);
 }
 
 /// Shows the tab with the step's evidence chart under `title`, or hides the tab if `title` is empty. Switches to the
@@ -152,22 +153,29 @@ void RunPanes::explain(const QString& group, const QString& receiver, const QStr
     m_whyPage->focusFirst();
 }
 
-void RunPanes::connectPopover()
+void RunPanes::connectActions()
 {
-    auto* actions = m_popover->actionBar();
+    auto* actions = m_actions->actionBar();
     connect(actions, &NodeActionBar::actionTriggered, this, [this](const std::string& fault) {
-        Q_EMIT nodeActionRequested(m_popover->node(), fault);
+        Q_EMIT nodeActionRequested(m_actions->node(), fault);
         if (auto* tabs = m_bottomPane->tabs(); tabs->button(m_pageBeforeClick))
             tabs->setCurrent(m_pageBeforeClick);
     });
     connect(actions, &NodeActionBar::menuRequested, this,
-        [this](const QPoint& at) { Q_EMIT nodeMenuRequested(m_popover->node(), at); });
+        [this](const QPoint& at) { Q_EMIT nodeMenuRequested(m_actions->node(), at); });
     connect(actions, &NodeActionBar::inspectRequested, this, [this] {
         m_panes->showPage(QStringLiteral("node"));
-        m_popover->hide();
+        m_actions->hide();
     });
     connect(m_rewind, &RewindController::moved, actions, [this, actions] { actions->setPast(!m_rewind->isLive()); });
-    connect(m_canvas, &QStackedWidget::currentChanged, m_popover, &QWidget::hide);
+    connect(m_canvas, &QStackedWidget::currentChanged, m_actions, &QWidget::hide);
+    connect(m_panes, &LabPanes::arranged, this, &RunPanes::updateFooters);
+}
+
+/// A footer is too small for a finger, and for the additional button of a tabbed layout.
+void RunPanes::updateFooters()
+{
+    m_topology->setHasFooters(!m_isReadOnly && !m_panes->isTabbed() && !Theme::instance().accessibility().largeTargets);
 }
 
 void RunPanes::setReadOnly()
@@ -175,6 +183,7 @@ void RunPanes::setReadOnly()
     m_isReadOnly = true;
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
+    updateFooters();
     m_rewind->timeLine()->disableBranching();
 }
 
@@ -183,6 +192,7 @@ void RunPanes::markRunFinished()
     m_isReadOnly = true;
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
+    updateFooters();
     m_rewind->playhead().setFinished(true);
 }
 
@@ -220,18 +230,18 @@ void RunPanes::selectNode(const QString& node)
     m_rewind->sequence()->view()->setSelectedNode(node);
 }
 
-/// Shows the popover with the node's actions, and opens the node's inspector. In a small window the inspector would
-/// hide the popover, so the inspector opens only on a second click.
+/// Shows the node's actions, and opens the node's inspector. In a small window the inspector would
+/// hide the actions, so the inspector opens only on a second click.
 void RunPanes::onNodePressed(const QString& node)
 {
-    const bool isSecondClick = !m_popover->isHidden() && m_popover->node() == node;
+    const bool isSecondClick = !m_actions->isHidden() && m_actions->node() == node;
     m_pageBeforeClick = m_bottomPane->currentPage();
-    m_popover->actionBar()->setInspectVisible(m_panes->isTabbed());
+    m_actions->actionBar()->setInspectVisible(m_panes->isTabbed());
     if (m_isReadOnly || (isSecondClick && m_panes->isTabbed()))
-        m_popover->hide();
+        m_actions->hide();
     else
-        m_popover->open();
-    if (!m_panes->isTabbed() || m_popover->isHidden())
+        m_actions->open();
+    if (!m_panes->isTabbed() || m_actions->isHidden())
         m_panes->showPage(QStringLiteral("node"));
 }
 

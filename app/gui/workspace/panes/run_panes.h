@@ -17,7 +17,7 @@ class BottomPane;
 class InspectorPanel;
 class LabAccess;
 class LabPanes;
-class NodePopover;
+class NodeActions;
 class NodeTable;
 class TopologyLegend;
 class RewindController;
@@ -80,7 +80,8 @@ private:
     void makeCanvas(QWidget* page);
     void connectPanes();
     void showTopologyOrTable();
-    void connectPopover();
+    void connectActions();
+    void updateFooters();
     void addWhyPage();
     void showEvidenceTab(const QString& title);
     void closeNodePanel();
@@ -96,7 +97,7 @@ private:
     TopologyLegend* m_legend = nullptr;
     RewindController* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
-    NodePopover* m_popover = nullptr;
+    NodeActions* m_actions = nullptr;
     StoryPage* m_whyPage = nullptr;
     /// The bottom pane's page that was open before the user clicked a node. The pane returns to this page after an
     /// action on the node, to show the action's effect.

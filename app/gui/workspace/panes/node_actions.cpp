@@ -1,7 +1,7 @@
-#include "gui/workspace/panes/node_popover.h"
+#include "gui/workspace/panes/node_actions.h"
 
 #include "gui/inspector/panel/node_action_bar.h"
-#include "gui/views/topology/sentence_banner.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QApplication>
@@ -13,31 +13,45 @@
 
 namespace halab::app {
 
-NodePopover::NodePopover(TopologyView& topology, QWidget* parent)
+NodeActions::NodeActions(TopologyView& topology, QWidget* parent)
     : QFrame(parent)
     , m_topology(topology)
     , m_actionBar(new NodeActionBar(this))
 {
-    setObjectName(QStringLiteral("nodePopover"));
-    setProperty("card", "current");
+    setObjectName(QStringLiteral("nodeActions"));
     hide();
-    connect(&topology, &TopologyView::contentChanged, this, &NodePopover::refresh);
+    m_doubleClickTimer.setSingleShot(true);
+    connect(
+        &m_doubleClickTimer, &QTimer::timeout, this, [this] { setAttribute(Qt::WA_TransparentForMouseEvents, false); });
+    connect(&topology, &TopologyView::contentChanged, this, &NodeActions::refresh);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* /*old*/, const QWidget* now) {
-        if (now && now->window() == window() && now != &m_topology && !isAncestorOf(now))
+        if (now && now->window() == window() && now != &m_topology && !isAncestorOf(now) && footer().isNull())
             hide();
     });
 }
 
-void NodePopover::open()
+void NodeActions::open()
 {
     m_node = m_topology.selectedNode();
     m_cardRect = {};
     show();
     raise();
     refresh();
+    if (!geometry().contains(parentWidget()->mapFromGlobal(QCursor::pos())))
+        return;
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    m_doubleClickTimer.start(QApplication::doubleClickInterval());
 }
 
-void NodePopover::refresh()
+QRect NodeActions::footer() const
+{
+    constexpr qreal heightMinEm = 1.3; // the picture may be zoomed out
+    const QRect box = m_topology.footerRect(m_node).toRect();
+    const bool isUsable = m_topology.rect().contains(box) && box.height() >= heightMinEm * Theme::letter();
+    return isUsable ? box.translated(m_topology.mapTo(parentWidget(), QPoint())) : QRect();
+}
+
+void NodeActions::refresh()
 {
     if (isHidden())
         return;
@@ -49,20 +63,28 @@ void NodePopover::refresh()
         return hide();
     m_actionBar->setRules(snapshot->guide.moveRules());
     m_actionBar->showNode(m_node, node->state, node->pod.has_value());
-    // Never move a button away from under the pointer, unless the card itself has moved.
-    if (const auto card = m_topology.cardRect(m_node); std::exchange(m_cardRect, card) != card || !underMouse())
-        place();
+    const QRect box = footer();
+    setLook(this, "card", box.isNull() ? QStringLiteral("current") : QStringLiteral("footer"));
+    m_actionBar->setCompact(!box.isNull());
+    const auto card = m_topology.cardRect(m_node);
+    const bool hasMoved = std::exchange(m_cardRect, card) != card;
+    if (!box.isNull()) {
+        setGeometry(box);
+        m_actionBar->setGeometry(rect());
+    } else if (hasMoved || !underMouse()) { // never move a button away from under the pointer without need
+        placeBesideCard();
+    }
 }
 
-/// Positions the popover next to its node's card. Chooses the side on which the popover hides the smallest area of node
-/// cards and the banner. Prefers the side facing away from the diagram's centre, because the links run through the
-/// centre.
-void NodePopover::place()
+/// Chooses the side of the card on which the actions hide the smallest area of cards. Prefers the side facing away from
+/// the diagram's centre, because the links run through the centre.
+void NodeActions::placeBesideCard()
 {
     constexpr int padding = 6, distance = 4;
-    const QRect bounds = parentWidget()->rect().adjusted(distance, 0, -distance, 0);
-    m_actionBar->setGeometry(
-        padding, padding, std::min(m_actionBar->singleRowWidth(), bounds.width() - 2 * padding), m_actionBar->height());
+    const QRect bounds =
+        QRect(m_topology.mapTo(parentWidget(), QPoint()), m_topology.size()).adjusted(distance, 0, -distance, 0);
+    m_actionBar->setGeometry(padding, padding, std::min(m_actionBar->sizeHint().width(), bounds.width() - 2 * padding),
+        m_actionBar->sizeHint().height());
     const QSize size = m_actionBar->size().grownBy({padding, padding, padding, padding});
     const auto cardOf = [this](const QString& node) {
         return m_topology.cardRect(node).toRect().translated(m_topology.mapTo(parentWidget(), QPoint()));
@@ -70,8 +92,6 @@ void NodePopover::place()
     QRegion occupied;
     for (const auto& node : m_topology.plan().nodes)
         occupied += cardOf(QString::fromStdString(node.name));
-    if (const auto* banner = parentWidget()->findChild<SentenceBanner*>(); banner && !banner->isHidden())
-        occupied += banner->geometry();
 
     const QRect card = cardOf(m_node);
     const QPoint centered = card.center() - QPoint(size.width() / 2, size.height() / 2);
@@ -92,12 +112,12 @@ void NodePopover::place()
     setGeometry({std::ranges::min(positions, {}, coveredArea), size});
 }
 
-void NodePopover::keyPressEvent(QKeyEvent* event)
+void NodeActions::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() != Qt::Key_Escape)
         return QFrame::keyPressEvent(event);
     m_topology.setFocus(Qt::OtherFocusReason);
-    hide();
+    setVisible(!footer().isNull());
 }
 
 } // namespace halab::app

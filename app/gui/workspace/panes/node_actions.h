@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QFrame>
+#include <QTimer>
+
+namespace halab::app {
+
+class NodeActionBar;
+class TopologyView;
+
+/// Shows the actions of the clicked node, until the selection changes. They sit in the footer of the node's card. If
+/// the card has no footer, as on a phone, they float beside it, and close on Esc or when the focus leaves the pane.
+class NodeActions : public QFrame {
+    Q_OBJECT
+
+public:
+    /// Creates the widget, initially hidden. `parent` must be a widget that contains `topology`. The actions are not a
+    /// child of `topology` itself, because that view exposes only its nodes to screen readers.
+    NodeActions(TopologyView& topology, QWidget* parent);
+
+    /// Shows the actions of the selected node. They stay hidden if the lab does not control that node.
+    void open();
+    QString node() const { return m_node; }
+    NodeActionBar* actionBar() const { return m_actionBar; }
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void refresh();
+    /// Returns the footer of the node's card in the parent's coordinates, or a null rectangle if it is not in view.
+    QRect footer() const;
+    void placeBesideCard();
+
+    TopologyView& m_topology;
+    NodeActionBar* m_actionBar;
+    QString m_node;
+    QRectF m_cardRect; ///< The position of the node's card at the last update.
+    /// Runs while the actions ignore the mouse. They may appear under the pointer, in the middle of a double click.
+    QTimer m_doubleClickTimer;
+};
+
+} // namespace halab::app

@@ -1,0 +1,70 @@
+#include "gui/workspace/panes/step_director.h"
+
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/run_panes.h"
+#include "host/vocabulary.h"
+
+#include <QApplication>
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+StepDirector::StepDirector(RunPanes& run)
+    : QObject(&run)
+    , m_run(run)
+{
+}
+
+bool StepDirector::isDirecting() const { return m_step >= 0 && !m_run.bottomPane()->hasDetails(); }
+
+void StepDirector::clear()
+{
+    m_step = -1;
+    m_run.inspector()->setStage({});
+    m_run.panes()->setPaneHeight(lab::PaneHeight::Normal);
+}
+
+void StepDirector::showStep(const lab::GuideView& guide, int step)
+{
+    if (step < 0 || step >= std::ssize(guide.steps) || std::exchange(m_step, step) == step)
+        return;
+    const auto& stage = guide.steps[std::size_t(step)].stage;
+    m_run.panes()->setPaneHeight(stage.paneHeight);
+    const auto* editor = m_run.inspector()->configurationPage();
+    const bool isEditing = editor->isVisible() && !editor->unsentCommands().empty();
+    if (isDirecting() && !isEditing)
+        showPicture();
+    m_run.inspector()->setStage(stage); // a page that is still open stays open
+}
+
+void StepDirector::addEvents(const lab::EventBatch& events)
+{
+    const auto* editor = m_run.inspector()->configurationPage();
+    if (!isDirecting() || !editor->isVisible())
+        return;
+    const auto hasLoaded = [node = m_run.inspector()->node().toStdString()](const Event& event) {
+        return event.node == node &&
+            (event.kind == kind::nodeReady || (event.kind == kind::configReloaded && event.fieldBool("ok")));
+    };
+    if (std::ranges::any_of(*events, hasLoaded) && editor->isApplied())
+        showPicture();
+}
+
+/// Shows the topology view at full size, with the step's evidence below it.
+void StepDirector::showPicture()
+{
+    auto* panes = m_run.panes();
+    const bool hadFocus = m_run.bottomPane()->isAncestorOf(QApplication::focusWidget());
+    m_run.showOverview();
+    if (panes->collapseLevel() != LabPanes::CollapseLevel::Everything || !panes->showsGuide())
+        panes->showPage(QStringLiteral("picture"));
+    if (hadFocus)
+        m_run.focusCanvas();
+}
+
+} // namespace halab::app

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "exercise/snapshot.h"
+
+#include <QObject>
+
+namespace halab::app {
+
+class RunPanes;
+
+/// Arranges the panes for the step that the guide shows: the tab, the pane's height, and the page that a click on a
+/// node opens. Also brings the picture back after an edit has been loaded. With *Details*, users choose the tab
+/// themselves.
+class StepDirector : public QObject {
+    Q_OBJECT
+
+public:
+    explicit StepDirector(RunPanes& run);
+
+    /// Sets the stage for the zero-based `step` of `guide`. Does nothing if that step is already shown.
+    void showStep(const lab::GuideView& guide, int step);
+    void addEvents(const lab::EventBatch& events);
+    void clear();
+
+private:
+    bool isDirecting() const;
+    void showPicture();
+
+    RunPanes& m_run;
+    int m_step = -1;
+};
+
+} // namespace halab::app

@@ -1,0 +1,125 @@
+#include "lab/runner/narrator.h"
+
+#include "host/vocabulary.h"
+#include "lab/checks/judge.h"
+#include "lab/runner/expected_commands.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace halab::lab {
+
+namespace {
+
+/// Says that an event of the kind `end` ends the state that an event of the kind `begin` reported.
+struct StateEnd {
+    std::string_view begin, end;
+    std::string_view sharedField = {}; ///< A field in which both events must agree. May be empty.
+    bool isOnAnyNode = false;
+};
+
+constexpr auto stateEnds = std::to_array<StateEnd>({
+    {kind::targetDown, kind::targetUp, "instance"},
+    {kind::targetDown, kind::alertFiring, "instance"},
+    {kind::alertPending, kind::alertFiring, "fingerprint"},
+    {kind::alertPending, kind::alertDropped, "fingerprint"},
+    {kind::alertFiring, kind::alertResolved, "fingerprint"},
+    {kind::alertPost, kind::alertResolved, "alertname"},
+    {kind::alertResolved, kind::alertPending, "fingerprint"},
+    {kind::alertResolved, kind::alertFiring, "fingerprint"},
+    {kind::requestForwarded, kind::requestForwarded},
+    {kind::groupCreated, kind::groupFlush, "group"},
+    {kind::notifyWait, kind::notificationSend, "group"},
+    {kind::notifyWait, kind::decision, "group"},
+    {kind::decision, kind::notificationSend, "group"},
+    {kind::notificationFailed, kind::notificationSent, "group"},
+    {kind::notificationReceived, kind::notificationReceived},
+    {kind::linkChanged, kind::memberFailed, {}, true},
+    {kind::memberJoined, kind::memberFailed, {}, true},
+    {kind::memberJoined, kind::memberLeft, {}, true},
+    {kind::memberFailed, kind::memberJoined, "member"},
+    {kind::memberLeft, kind::memberJoined, "member"},
+    {kind::nodeStopping, kind::nodeStopped},
+    {kind::nodeResumed, kind::nflogMerged},
+    {kind::podPending, kind::podScheduled},
+    {kind::evictionRefused, kind::podEvicted},
+});
+
+bool endsReportedState(const Event& event, const Event& earlier)
+{
+    return std::ranges::any_of(stateEnds, [&](const StateEnd& row) {
+        return row.begin == earlier.kind && row.end == event.kind && (row.isOnAnyNode || event.node == earlier.node) &&
+            event.fieldText(row.sharedField) == earlier.fieldText(row.sharedField);
+    });
+}
+
+/// Returns true if `event` reports a change that the student, the lab or Kubernetes made to the cluster.
+bool changesCluster(const Event& event)
+{
+    constexpr auto kinds = std::to_array<std::string_view>({kind::nodeStarted, kind::nodeStopping, kind::nodeKilled,
+        kind::nodePaused, kind::nodeResumed, kind::nodeWiped, kind::nodeFailed, kind::nodeSkewed, kind::linkChanged,
+        kind::fault, kind::configReloaded, kind::silenceCreated, kind::silenceUpdated, kind::silenceExpired});
+    return std::ranges::find(kinds, event.kind) != kinds.end();
+}
+
+/// Returns true if a caption that began with `earlier` must end at `event`.
+bool outdatesCaption(const Event& event, const Event& earlier)
+{
+    // One command causes several events: a cut has two directions, and a node loads its files as it starts.
+    constexpr std::chrono::milliseconds sameCommandWindow{100};
+    // A step often passes because of the narrated event, which the student has not read about yet.
+    constexpr std::chrono::milliseconds sameStepWindow{1500};
+    const auto age = event.at - earlier.at;
+    return undoesCommand(event, earlier) || endsReportedState(event, earlier) ||
+        (changesCluster(event) && age > sameCommandWindow) || (event.kind == kind::stepStarted && age > sameStepWindow);
+}
+
+} // namespace
+
+Narrator::Narrator(const std::vector<Narration>& lines)
+    : m_lines(lines)
+    , m_wasSaid(lines.size(), false)
+{
+}
+
+const Narration* Narrator::onEvent(const Event& event, Evidence& evidence)
+{
+    if (m_line && outdatesCaption(event, m_event))
+        withdraw();
+    const Narration* begun = nullptr;
+    for (std::size_t i = 0; i < m_lines.size(); ++i) {
+        const auto& line = m_lines[i];
+        if ((m_wasSaid[i] && line.once) || !fits(event, line.on, evidence))
+            continue;
+        if (line.when && line.when->evaluate({}, evidence).truth != Truth::True)
+            continue;
+        auto sentence = fillPlaceholders(line.say, {{"from", event.fieldText("from")}}, evidence);
+        if (!sentence.isComplete)
+            continue; // it was written for another situation
+        m_wasSaid[i] = true;
+        m_line = begun = &line;
+        m_event = event;
+        m_text = std::move(sentence.text);
+        ++m_number;
+    }
+    return begun;
+}
+
+void Narrator::withdraw()
+{
+    if (!m_line)
+        return;
+    m_line = nullptr;
+    m_text.clear();
+    ++m_number;
+}
+
+std::string Narrator::current(Evidence& evidence) const
+{
+    const bool holds = m_line && evidence.now() - m_event.at < captionLifetime &&
+        (!m_line->when || m_line->when->evaluate({}, evidence).truth != Truth::False);
+    return holds ? m_text : std::string();
+}
+
+} // namespace halab::lab

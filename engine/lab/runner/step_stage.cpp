@@ -1,0 +1,64 @@
+#include "lab/runner/step_stage.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace {
+
+/// Returns the ID of the inspector page on which a student performs `action`, or an empty string if it needs none.
+std::string pageOfAction(const Action& action)
+{
+    switch (action.kind) {
+    case Action::Kind::SilenceCreate:
+    case Action::Kind::SilenceExpire:
+    case Action::Kind::SilencesSave:
+    case Action::Kind::SilencesImport:
+        return "silences";
+    case Action::Kind::UiOpen:
+        return action.id.substr(action.id.find('/') + 1);
+    case Action::Kind::Fault:
+        return action.command.file.empty() && action.command.flags.empty() ? "" : "config";
+    default:
+        return {};
+    }
+}
+
+/// Returns the evidence of a step that names none. A step about notifications or gossip gets the story.
+StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOptions& picture)
+{
+    if (picture.phone || picture.notificationLog || picture.silences)
+        return StepEvidence::Story;
+    if (std::ranges::count(exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind) > 0)
+        return StepEvidence::Pods;
+    return picture.samples ? StepEvidence::Samples : StepEvidence::Story;
+}
+
+} // namespace
+
+StepStage findStepStage(const Step& step, const Evidence& evidence)
+{
+    auto stage = step.stage;
+    if (!stage.page.empty() || step.challenge || step.kind == "diagnose") // the page would be a clue
+        return stage;
+    for (const auto& action : step.solve) {
+        const auto page = action.when.empty() ? pageOfAction(action) : std::string();
+        if (page.empty() || (!stage.page.empty() && page != stage.page))
+            continue;
+        stage.page = page;
+        if (const auto* node = evidence.exercise().node(resolveName(action.command.node, evidence).value_or("")))
+            stage.nodeKinds.insert(node->kind);
+    }
+    return stage;
+}
+
+TopologyDisplayOptions findStepDisplay(const Step& step, const Exercise& exercise)
+{
+    auto display = step.picture.value_or(exercise.picture);
+    display.evidence = step.evidence.value_or(defaultEvidence(exercise, display));
+    display.evidenceSubject = step.evidenceSubject;
+    display.phone = exercise.showsInAnyStep(&TopologyDisplayOptions::phone); // a receiver keeps its shape
+    return display;
+}
+
+} // namespace halab::lab
