@@ -9,6 +9,7 @@
 #include "host/vocabulary.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace halab::explain::diagnoses {
 
@@ -63,27 +64,26 @@ std::string noGossipExplanation()
                     "every receiver.");
 }
 
-} // namespace
-
-Diagnosis checkUnconfirmed(const RepeatedNotification& repeat)
+/// Returns the copy of `repeat.previous` that the sender of `repeat.current` sent itself, or nullptr. There is one if
+/// several Alertmanagers notified in the same round, as in a split cluster.
+const SentNotification* findOwnCopy(const RepeatedNotification& repeat)
 {
     const auto& previous = repeat.previous;
-    if (!previous.senderError)
-        return ruledOut();
-    const auto& error = *previous.senderError;
-    auto summary = I18n::tr("%1 came because the one before it had failed for %2, although it arrived: %3");
-    if (error.empty())
-        summary = I18n::tr("%1 came because %2 was killed before it got the answer to the one before.");
-    else if (error.ends_with("context canceled"))
-        summary = I18n::tr("%1 came because %2 was stopped or reloaded before it got the answer to the one before.");
-    return {.applies = Certainty::Yes,
-        .summary = formatText(summary, {notificationSubject(repeat), previous.member, error}),
-        .details = I18n::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
-                            "Without this entry, the notification is sent again."),
-        .advice = expectDuplicatesAdvice()};
+    if (hasSameSender(repeat) || repeat.current.member.empty())
+        return nullptr;
+    for (const auto* later = &previous; later != repeat.history.notifications.data(); --later) {
+        const auto& copy = *std::prev(later);
+        if (copy.member == previous.member || previous.at - copy.at > flushRoundMax || copy.alerts != previous.alerts ||
+            copy.isAllResolved != previous.isAllResolved || copy.reason != previous.reason)
+            break;
+        if (copy.member == repeat.current.member)
+            return &copy;
+    }
+    return nullptr;
 }
 
-Diagnosis checkNflogLost(const RepeatedNotification& repeat)
+/// Checks whether the notification log entry of `repeat.previous` was lost in a restart.
+Diagnosis checkEntryLost(const RepeatedNotification& repeat)
 {
     const auto& member = repeat.current.member;
     const auto checkedAt = repeat.current.logCheckedAt.value_or(repeat.current.at);
@@ -120,6 +120,50 @@ Diagnosis checkNflogLost(const RepeatedNotification& repeat)
         .details = isCrash ? crashExplanation()
                            : I18n::tr("It no longer knew what had been sent, and no peer told it in time."),
         .advice = restartAdvice(repeat, *start)};
+}
+
+} // namespace
+
+Diagnosis checkUnconfirmed(const RepeatedNotification& repeat)
+{
+    const auto& previous = repeat.previous;
+    if (!previous.senderError)
+        return ruledOut();
+    const auto& error = *previous.senderError;
+    auto summary = I18n::tr("%1 came because the one before it had failed for %2, although it arrived: %3");
+    if (error.empty())
+        summary = I18n::tr("%1 came because %2 was killed before it got the answer to the one before.");
+    else if (error.ends_with("context canceled"))
+        summary = I18n::tr("%1 came because %2 was stopped or reloaded before it got the answer to the one before.");
+    return {.applies = Certainty::Yes,
+        .summary = formatText(summary, {notificationSubject(repeat), previous.member, error}),
+        .details = I18n::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
+                            "Without this entry, the notification is sent again."),
+        .advice = expectDuplicatesAdvice()};
+}
+
+Diagnosis checkNflogLost(const RepeatedNotification& repeat)
+{
+    auto out = checkEntryLost(repeat);
+    const auto* own = out.applies == Certainty::Yes ? nullptr : findOwnCopy(repeat);
+    const auto& member = repeat.current.member;
+    if (own == nullptr || !repeat.cluster.wasStarted(member, repeat.previous.at, repeat.current.at))
+        return out;
+    auto lost = checkEntryLost({.clusterHistory = repeat.clusterHistory,
+        .cluster = repeat.cluster,
+        .receivedAlerts = repeat.receivedAlerts,
+        .history = repeat.history,
+        .previousHistory = repeat.history,
+        .previous = *own,
+        .current = repeat.current,
+        .number = repeat.number});
+    if (lost.applies != Certainty::Yes)
+        return out;
+    lost.details = formatText(I18n::tr("%1 had already sent this notification itself."), {member}) + " " + lost.details;
+    for (const auto* event : {own->flush, own->sent})
+        if (event != nullptr)
+            lost.events.push_back(event);
+    return lost;
 }
 
 Diagnosis checkNotConnected(const RepeatedNotification& repeat)

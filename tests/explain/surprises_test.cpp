@@ -185,6 +185,30 @@ private Q_SLOTS:
         QVERIFY2(diagnosisText.find(forbiddenText) == std::string::npos, explanationText.c_str());
     }
 
+    static void blamesTheKillAfterPowerFailure_data()
+    {
+        QTest::addColumn<std::string>("first");
+        QTest::addColumn<std::string>("second");
+        QTest::newRow("2 starts first") << std::string("alertmanager-2") << std::string("alertmanager-3");
+        QTest::newRow("3 starts first") << std::string("alertmanager-3") << std::string("alertmanager-2");
+    }
+
+    /// In the exercise "name-each-other", both Alertmanagers notify, are killed, and start one after the other.
+    static void blamesTheKillAfterPowerFailure()
+    {
+        QFETCH(std::string, first);
+        QFETCH(std::string, second);
+        TracedLab lab("name-each-other", 42);
+        lab.solveUpTo(7).perform("start", first).runFor(20s).perform("start", second).runFor(20s);
+        const auto report = lab.diagnose();
+        const auto reportText = joined(explain::writeText(report), "\n");
+        const auto& explanations = report.stories.front().explanations;
+        QVERIFY2(explanations.size() == 3, reportText.c_str());
+        QVERIFY2(explanations[0].cause == "not-connected", reportText.c_str());
+        QVERIFY2(explanations[1].diagnosis.summary.find(first + " had crashed or was killed") != std::string::npos,
+            reportText.c_str());
+    }
+
     /// The exercise "name-the-cause" plants one of nine hidden faults, chosen by the seed. The setup commands are
     /// omitted from the trace. The test checks the set of causes diagnosed over all nine seeds, not the cause for each
     /// seed.

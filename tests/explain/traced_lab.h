@@ -153,9 +153,20 @@ public:
         return *this;
     }
 
+    /// Solves the exercise's steps until the step with the index `step` is current.
+    TracedLab& solveUpTo(int step)
+    {
+        for (int current = m_session->runner().currentStep(); current < step; ++current) {
+            const auto hasAdvanced = [&] { return m_session->runner().currentStep() != current; };
+            if (!m_session->solveStep() || !m_session->world().runUntil(hasAdvanced, std::chrono::minutes{15}))
+                qFatal("cannot solve step %d", current);
+        }
+        return *this;
+    }
+
     explain::DiagnosisReport diagnose() const { return explain::explain(explain::readTrace(events)); }
 
-    /// The trace so far, without log and gossip events.
+    /// The trace so far, without log events, and without gossip other than notification log entries.
     std::vector<Event> events;
 
 private:
@@ -168,7 +179,8 @@ private:
             .seed = seed,
             .headless = true,
             .listener = [this](const Event& event) {
-                if (event.kind != "log" && !event.kind.starts_with("gossip."))
+                if (event.kind != "log" &&
+                    (!event.kind.starts_with("gossip.") || event.fieldText("message") == "nflog"))
                     events.push_back(event);
             }});
         if (!session)
