@@ -64,6 +64,18 @@ bool isUdpBlocked(const RepeatedNotification& repeat)
         repeat.previous.member, repeat.current.member, repeat.previous.at - window, repeat.current.at + window);
 }
 
+/// Returns true if a lab's trace shows that UDP was blocked while the entry should have travelled. Unlike a log, a
+/// trace tells when a block begins and ends, so no margin is needed.
+bool isUdpBlockedInTrace(const RepeatedNotification& repeat, const MissedEntry& missed)
+{
+    const auto& writer = missed.order.first.member;
+    const auto& reader = missed.order.second.member;
+    const auto written = missed.order.first.at, checkedAt = missed.wait.logCheckedAt;
+    if (const auto* link = repeat.cluster.findFaultyLink(writer, reader, written, checkedAt))
+        return !link->isCut && repeat.cluster.wasUdpBlocked(writer, reader, link->at, link->at);
+    return repeat.cluster.wasUdpBlocked(writer, reader, written, checkedAt);
+}
+
 /// Adds to `diagnosis` why a gossiped notification log entry arrived late, if the cause is known. Also adds matching
 /// advice.
 void explainGossipDelay(const RepeatedNotification& repeat, const MissedEntry& missed, Diagnosis& diagnosis)
@@ -105,8 +117,9 @@ void explainGossipDelay(const RepeatedNotification& repeat, const MissedEntry& m
 
 Diagnosis checkUdpBlocked(const RepeatedNotification& repeat)
 {
-    const auto missed = isUdpBlocked(repeat) ? findMissedEntry(repeat) : std::nullopt;
-    if (!missed)
+    const auto missed = findMissedEntry(repeat);
+    const bool isFromTrace = repeat.current.source.traceEventId != 0;
+    if (!missed || !(isFromTrace ? isUdpBlockedInTrace(repeat, *missed) : isUdpBlocked(repeat)))
         return ruledOut();
     const auto& first = missed->order.first.member;
     const auto& second = missed->order.second.member;
@@ -117,6 +130,7 @@ Diagnosis checkUdpBlocked(const RepeatedNotification& repeat)
             formatText(I18n::tr("They see each other over TCP, but notification logs travel over UDP. %1 checked %2 "
                                 "after %3 had notified, and the log entry of %3 had not arrived."),
                 {second, formatHumanDuration(missed->entryAge), first}),
+        .brief = I18n::tr("UDP between them was blocked."),
         .advice = I18n::tr("Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for "
                            "TCP."),
         .inferredEvents = {makeMissedEntryEvent(missed->order, missed->wait)}};

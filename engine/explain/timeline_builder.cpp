@@ -3,6 +3,7 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "explain/formatting.h"
+#include "host/vocabulary.h"
 
 #include <algorithm>
 #include <chrono>
@@ -94,7 +95,11 @@ std::string describeHistoryEvent(const HistoryEvent& event)
     case HistoryEventKind::SnapshotEntry:
         return formatText(I18n::tr("its notification log has a notification to %1"), {receiver});
     case HistoryEventKind::UdpBlocked:
-        return I18n::tr("reached a peer over TCP, but not over UDP");
+        if (event.source.message == kind::gossipSend)
+            return formatText(I18n::tr("sent a log entry to %1 over UDP, but it did not arrive"), {event.peer});
+        return event.source.message == kind::linkChanged
+            ? formatText(I18n::tr("could no longer reach %1 over UDP"), {event.peer})
+            : I18n::tr("reached a peer over TCP, but not over UDP");
     default:
         return {};
     }

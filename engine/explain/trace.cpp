@@ -61,6 +61,52 @@ private:
     std::map<std::string, std::size_t> m_latestIndexByMember;
 };
 
+/// Finds the events of a trace which show that UDP between two nodes is blocked.
+///
+/// A link.changed event normally says so. If an exercise has set up the block in secret, only the lost packets show it.
+/// They are withheld until the student changes that link, so that “Why?” does not solve the exercise.
+class UdpBlockFinder {
+public:
+    void onEvent(const Event& event)
+    {
+        if (event.kind == kind::linkChanged)
+            onLinkChanged(event);
+        else if (event.kind == kind::gossipSend || event.kind == kind::gossipReceive)
+            onGossip(event);
+    }
+
+    /// Returns link.changed events, and the gossip.send events of notification log entries that were lost.
+    const std::vector<const Event*>& blocks() const { return m_blocks; }
+
+private:
+    using Link = std::pair<std::string, std::string>;
+
+    void onLinkChanged(const Event& event)
+    {
+        constexpr std::size_t lostPacketsMin = 3; // fewer may still be in flight
+        const Link link{event.fieldText("from"), event.fieldText("to")};
+        if (event.fieldText("blocked") == "UDP" && !event.fieldBool("cut"))
+            m_blocks.push_back(&event);
+        if (const auto& lost = m_unreceived[link]; m_changedLinks.insert(link).second && lost.size() >= lostPacketsMin)
+            m_blocks.insert(m_blocks.end(), lost.begin(), lost.end());
+    }
+
+    void onGossip(const Event& event)
+    {
+        if (event.fieldText("transport") != "udp")
+            return;
+        if (event.kind == kind::gossipReceive)
+            m_unreceived.erase({event.fieldText("from"), event.node});
+        else if (event.fieldText("message") == "nflog")
+            m_unreceived[{event.node, event.fieldText("to")}].push_back(&event);
+    }
+
+    std::vector<const Event*> m_blocks;
+    /// The notification log entries that were sent over each link since a UDP packet last arrived.
+    std::map<Link, std::vector<const Event*>> m_unreceived;
+    std::set<Link> m_changedLinks;
+};
+
 /// Converts trace events to a ClusterHistory.
 class TraceHistoryBuilder {
 public:
@@ -68,6 +114,7 @@ public:
     {
         m_now = event.at;
         m_currentAttempt = m_deliveries.onEvent(event).attempt;
+        m_udpBlocks.onEvent(event);
         const auto found = std::find_if(
             handlers.begin(), handlers.end(), [&](const auto& handler) { return handler.first == event.kind; });
         if (found == handlers.end())
@@ -96,6 +143,7 @@ public:
         for (const auto& historyEvent : m_clusterHistory.events)
             if (!isLifecycleEvent(historyEvent.kind))
                 m_alertmanagers.insert(historyEvent.member);
+        addUdpBlocks();
         std::erase_if(m_clusterHistory.events,
             [&](const HistoryEvent& historyEvent) { return !m_alertmanagers.contains(historyEvent.member); });
         for (const auto& historyEvent : m_clusterHistory.events) {
@@ -175,6 +223,19 @@ private:
         historyEvent.at = m_now;
         historyEvent.duration = m_now - pause.at;
         return historyEvent;
+    }
+
+    void addUdpBlocks()
+    {
+        for (const auto* block : m_udpBlocks.blocks()) {
+            auto historyEvent = makeHistoryEvent(*block);
+            historyEvent.kind = HistoryEventKind::UdpBlocked;
+            historyEvent.member = block->kind == kind::linkChanged ? block->fieldText("from") : block->node;
+            historyEvent.peer = block->fieldText("to");
+            if (m_alertmanagers.contains(historyEvent.member) && m_alertmanagers.contains(historyEvent.peer))
+                m_clusterHistory.events.push_back(std::move(historyEvent));
+        }
+        m_clusterHistory.sort();
     }
 
     void endPause(const std::string& node)
@@ -414,6 +475,7 @@ private:
     std::map<std::string, FlushedAlertTracker> m_alerts;
     /// The alerts in each group's latest flush, keyed by Alertmanager and group.
     std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts;
+    UdpBlockFinder m_udpBlocks;
     DeliveryTracker m_deliveries;
     /// The notification send attempt to which the current trace event belongs, or nullptr.
     AttemptPtr m_currentAttempt;

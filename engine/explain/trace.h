@@ -17,7 +17,8 @@ ClusterHistory readTrace(std::span<const Event> events);
 /// "duplicate", as in the topology view.
 DiagnosisReport explainTrace(std::span<const Event> events);
 
-/// Returns the kinds of events that readTrace() uses. A caller may omit all others.
+/// Returns the kinds of events that readTrace() needs. A caller may omit all others. Gossip events are optional: they
+/// only reveal a UDP block that an exercise has hidden.
 std::vector<std::string_view> traceKinds();
 
 /// The cause of one notification. This struct holds no pointers into the trace, so it stays valid after the trace is

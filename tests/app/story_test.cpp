@@ -107,7 +107,7 @@ private Q_SLOTS:
         QTest::newRow("file to edit") << "build-a-pair"
                                       << "nobody-watches /etc/prometheus/prometheus.yml";
         QTest::newRow("hidden fault") << "tcp-is-not-enough"
-                                      << "does not see faults that an exercise has set up";
+                                      << "notification logs travel over UDP";
         QTest::newRow("one fault") << "tcp-is-not-enough"
                                    << "had changed /manifests/policy.yaml of kubernetes.";
         QTest::newRow("reminder") << "when-will-it-ring"

@@ -267,7 +267,7 @@ private:
                     isStateActive(notification->sender, other.firstAttempt->id, kind::nodePaused,
                         {kind::nodeResumed, kind::nodeKilled});
             });
-        if (cause == "gossip-lost")
+        if (cause == "gossip-lost" || cause == "udp-blocked")
             return firstInPeerOrder().isConfirmed() &&
                 firstInPeerOrder().response->id < secondInPeerOrder().firstAttempt->id &&
                 missedLogEntry(secondInPeerOrder(), firstInPeerOrder());

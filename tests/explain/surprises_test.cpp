@@ -36,6 +36,17 @@ class SurprisesTest : public QObject {
                 .runFor(15s);
     }
 
+    /// Returns the causes of all unexpected notifications.
+    static std::string unexpectedCauses(const explain::DiagnosisReport& report)
+    {
+        std::set<std::string> causes;
+        for (const auto& story : report.stories)
+            for (const auto& explanation : story.explanations)
+                if (!explanation.diagnosis.isExpected)
+                    causes.insert(explanation.cause);
+        return joined(causes, " ");
+    }
+
 private Q_SLOTS:
     static void diagnosesLastNotification_data()
     {
@@ -114,6 +125,13 @@ private Q_SLOTS:
                 .perform("start", "am-1")
                 .perform("start", "am-2")
                 .runFor(30s);
+        });
+        addRow("blocked UDP", "udp-blocked", "gossip over UDP does not get through", "degraded",
+            [](TracedLab& lab) { lab.perform("block.udp", "am-1", "am-2").perform("stop", "app").runFor(10s); });
+        addRow("a cut after blocked UDP", "gossip-lost", "was cut", "over UDP", [](TracedLab& lab) {
+            lab.perform("block.udp", "am-1", "am-2").runFor(10s).perform("heal", "am-1", "am-2");
+            lab.perform("stop", "app").runUntilEvent(kind::groupCreated, "am-1").runFor(1500ms);
+            lab.perform("partition", "am-1", "am-2").runFor(5s);
         });
         addRow("servers that disagree", "servers-disagree", "prom-1 reported it as resolved, prom-2 as firing",
             "gossip", [](TracedLab& lab) {
@@ -207,6 +225,15 @@ private Q_SLOTS:
         QVERIFY2(explanations[0].cause == "not-connected", reportText.c_str());
         QVERIFY2(explanations[1].diagnosis.summary.find(first + " had crashed or was killed") != std::string::npos,
             reportText.c_str());
+    }
+
+    /// The exercise "tcp-is-not-enough" blocks UDP in secret, and the student has to find that out.
+    static void namesHiddenUdpBlockOnlyAfterRepair()
+    {
+        TracedLab lab("tcp-is-not-enough", 42);
+        QCOMPARE(unexpectedCauses(lab.solveUpTo(2).diagnose()), std::string("gossip-lost"));
+        QVERIFY(joined(explain::writeText(lab.diagnose()), " ").find("does not see faults") != std::string::npos);
+        QCOMPARE(unexpectedCauses(lab.solveUpTo(5).diagnose()), std::string("udp-blocked"));
     }
 
     /// The exercise "name-the-cause" plants one of nine hidden faults, chosen by the seed. The setup commands are

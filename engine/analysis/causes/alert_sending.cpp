@@ -201,7 +201,7 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
         return detectLabelMismatch(context).value_or(out);
     if (info->name == "forgetful")
         return detectDataLoss(context, ServerKind::Alertmanager).value_or(out);
-    if (info->name == "cluster-not-connected" || info->name == "gossip-lost")
+    if (info->name == "cluster-not-connected" || info->name == "gossip-lost" || info->name == "gossip-half-open")
         return makeGossipCause(context, sender, info->name == "cluster-not-connected");
     if (info->name == "alertmanager-configs-differ") {
         out = makeRoutesDifferCause(
