@@ -203,7 +203,8 @@ struct ClusterHistory {
     std::vector<LinkStateChange> links;
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
-    /// Events from Prometheus logs, by server name. These servers are not in `members`.
+    /// Events from Prometheus logs, or their lifecycle events from a trace, by server name. These servers are not in
+    /// `members`.
     std::map<std::string, std::vector<HistoryEvent>> prometheusEvents;
     std::set<std::string> olderGroups; ///< Keys of the groups that were flushed before the time range that was read.
 

@@ -8,6 +8,7 @@
 #include "explain/peer_wait.h"
 
 #include <algorithm>
+#include <map>
 
 namespace halab::explain::diagnoses {
 
@@ -99,6 +100,55 @@ bool mayHaveEnded(const RepeatedNotification& repeat, const AlertStateChange& ch
         later.front()->at - change.updateBeforeResolved.at <= twoResends;
 }
 
+/// Returns the stops, kills, starts and pauses of the Prometheus that sent `update`, from that update to `until`. Only
+/// a lab's event trace records them.
+std::vector<const HistoryEvent*> findInterruptions(
+    const ClusterHistory& clusterHistory, const HistoryEvent& update, Time until)
+{
+    std::vector<const HistoryEvent*> out;
+    const auto events = clusterHistory.prometheusEvents.find(update.peer);
+    if (events == clusterHistory.prometheusEvents.end())
+        return out;
+    for (const auto& event : events->second) {
+        const auto began = event.at - event.duration.value_or(Duration{}); // a pause is dated by its end
+        const bool isEnd = event.kind == HistoryEventKind::Stopping || event.kind == HistoryEventKind::Killed;
+        const bool isStart = event.kind == HistoryEventKind::Started;
+        if (began > until || !(isEnd || isStart || event.kind == HistoryEventKind::Paused))
+            continue;
+        // An earlier stop counts if no start precedes the update: the update was then sent during the shutdown.
+        if (isEnd || event.at > update.at)
+            out.push_back(&event);
+        else if (isStart)
+            out.clear();
+    }
+    return out;
+}
+
+/// Adds to `diagnosis` what interrupted the Prometheus servers that had been sending the expired alert.
+void explainInterruptions(const RepeatedNotification& repeat, const AlertStateChange& change, Diagnosis& diagnosis)
+{
+    const auto& last = change.updateBeforeResolved;
+    std::map<std::string, const HistoryEvent*> lastUpdates;
+    for (const auto* update : repeat.receivedAlerts.updatesBefore(change.flush, change.alert))
+        lastUpdates[update->peer] = update;
+    for (const auto& [server, update] : lastUpdates) {
+        const auto events = findInterruptions(repeat.clusterHistory, *update, change.flush.at);
+        if (events.empty() || !isFiringUpdate(*update) || last.at - update->at > flushRoundMax)
+            continue;
+        const auto lastKind = events.back()->kind;
+        auto text = I18n::tr("%1 had been stopped or killed.");
+        if (lastKind == HistoryEventKind::Paused)
+            text = I18n::tr("%1 was suspended in that time.");
+        if (lastKind == HistoryEventKind::Started) {
+            text = I18n::tr("%1 had restarted, and its next report did not arrive in time.");
+            diagnosis.advice = I18n::tr("Send the same alerts from two Prometheus servers, and restart one at a time. "
+                                        "In between, wait for the longest “for” of your rules.");
+        }
+        diagnosis.details += " " + formatText(text, {server});
+        diagnosis.events.insert(diagnosis.events.end(), events.begin(), events.end());
+    }
+}
+
 } // namespace
 
 Diagnosis checkServersDisagree(const RepeatedNotification& repeat)
@@ -156,6 +206,7 @@ Diagnosis checkAlertExpired(const RepeatedNotification& repeat)
                 formatText(I18n::tr("Find out why %1 stopped sending the alert to %2. Check whether it was down, "
                                     "had restarted, or could not reach %2."),
                     {sender, last.member});
+            explainInterruptions(repeat, change, out);
         }
         return out;
     }

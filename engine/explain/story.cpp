@@ -261,7 +261,8 @@ DiagnosisReport explain(ClusterHistory clusterHistory)
         out.problems = findLoggedProblems(analysis->clusterHistory);
     }
     for (const auto& [name, events] : analysis->clusterHistory.prometheusEvents)
-        out.prometheusServers.push_back(name);
+        if (events.empty() || events.front().source.traceEventId == 0) // a trace is not a log
+            out.prometheusServers.push_back(name);
     return out;
 }
 

@@ -144,6 +144,7 @@ public:
             if (!isLifecycleEvent(historyEvent.kind))
                 m_alertmanagers.insert(historyEvent.member);
         addUdpBlocks();
+        copyPrometheusEvents();
         std::erase_if(m_clusterHistory.events,
             [&](const HistoryEvent& historyEvent) { return !m_alertmanagers.contains(historyEvent.member); });
         for (const auto& historyEvent : m_clusterHistory.events) {
@@ -236,6 +237,14 @@ private:
                 m_clusterHistory.events.push_back(std::move(historyEvent));
         }
         m_clusterHistory.sort();
+    }
+
+    /// Keeps the lifecycle events of the nodes that send alerts, because they explain why an alert was not sent again.
+    void copyPrometheusEvents()
+    {
+        for (const auto& historyEvent : m_clusterHistory.events)
+            if (isLifecycleEvent(historyEvent.kind) && m_alertSenders.contains(historyEvent.member))
+                m_clusterHistory.prometheusEvents[historyEvent.member].push_back(historyEvent);
     }
 
     void endPause(const std::string& node)

@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "gui/inspector/query/range_chart.h"
 #include "gui/views/evidence/evidence_view.h"
+#include "gui/views/story/explanation_rows.h"
 #include "gui/views/story/story_page.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/views/topology/state_painting.h"
@@ -177,6 +178,9 @@ private Q_SLOTS:
         }
         QVERIFY(page->isVisible());
         lab.pictures("evidence-why");
+        const auto server = makeExplanationRows(page->shownStory(), {"alertmanager-1", "alertmanager-2"}).front();
+        QCOMPARE(server.cells.front(), "prometheus-1");
+        QCOMPARE(server.items.size(), std::size_t{2}); // the stop and the start
     }
 
     void showsTheLogThatAStepNames()

@@ -236,6 +236,25 @@ private Q_SLOTS:
         QCOMPARE(unexpectedCauses(lab.solveUpTo(5).diagnose()), std::string("udp-blocked"));
     }
 
+    static void showsRestartBehindFalseResolved()
+    {
+        TracedLab lab("false-all-clear", 42);
+        const auto report = lab.solveUpTo(3).diagnose();
+        const auto& story = report.stories.front();
+        QCOMPARE(story.explanations.size(), std::size_t{2}); // "resolved", then "firing" again
+        for (std::size_t i = 0; i < story.explanations.size(); ++i) {
+            std::vector<explain::HistoryEventKind> kinds;
+            for (const auto& entry : report.focusOnExplanation(story, i).timeline)
+                if (entry.member == "prometheus-1")
+                    kinds.push_back(entry.kind);
+            const auto text = test::formatExplanation(report, story, i);
+            QVERIFY2(kinds == std::vector({explain::HistoryEventKind::Stopping, explain::HistoryEventKind::Started}),
+                text.c_str());
+            QVERIFY2(story.explanations[i].diagnosis.details.find("prometheus-1 had restarted") != std::string::npos,
+                text.c_str());
+        }
+    }
+
     /// The exercise "name-the-cause" plants one of nine hidden faults, chosen by the seed. The setup commands are
     /// omitted from the trace. The test checks the set of causes diagnosed over all nine seeds, not the cause for each
     /// seed.

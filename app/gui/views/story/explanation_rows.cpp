@@ -8,6 +8,8 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 
 namespace halab::app {
 
@@ -65,6 +67,8 @@ LaneItem makeMomentMark(const explain::StoryTimelineEntry& moment)
         return mark(Symbol::Stop, "", StoryText::tr("stopping"));
     case Paused:
         return mark(Symbol::Pause, "pending");
+    case UdpBlocked:
+        return mark(Symbol::Cross, "alert", StoryText::tr("UDP is blocked"));
     default:
         return mark({}, "");
     }
@@ -86,14 +90,18 @@ LaneItem makeNotificationMark(const explain::StoryNotification& message, std::si
     return item;
 }
 
-/// Returns `members` and all other Alertmanagers of `story`, sorted by their position in the cluster.
+/// Returns the names of the rows. The Prometheus servers of `story` come first. `members` and all other Alertmanagers
+/// follow, sorted by their position in the cluster.
 std::vector<std::string> membersByPosition(const explain::NotificationStory& story, std::vector<std::string> members)
 {
     const auto add = [&](const std::string& name) {
         if (std::ranges::count(members, name) == 0)
             members.push_back(name);
     };
+    std::set<std::string> servers; // in a lab, `members` lists all Alertmanagers
     for (const auto& moment : story.timeline) {
+        if (moment.source.traceEventId != 0 && std::ranges::count(members, moment.member) == 0)
+            servers.insert(moment.member);
         add(moment.member);
         if (moment.writtenAt)
             add(moment.writer);
@@ -103,7 +111,8 @@ std::vector<std::string> membersByPosition(const explain::NotificationStory& sto
             add(message.member);
     std::ranges::stable_sort(members, {}, [&](const std::string& name) {
         const auto position = story.positions.find(name);
-        return std::pair(name.empty(), position == story.positions.end() ? int(members.size()) : position->second);
+        return std::tuple(!servers.contains(name), name.empty(),
+            position == story.positions.end() ? int(members.size()) : position->second);
     });
     return members;
 }
@@ -141,7 +150,10 @@ std::vector<Lane> makeExplanationRows(const explain::NotificationStory& story, s
         item.id = ++id;
         item.senderRow = moment.writtenAt ? int(rowOf(moment.writer)) : -1;
         item.sentAt = moment.writtenAt.value_or(zeroTime);
-        if (moment.kind == explain::HistoryEventKind::NflogChecked) {
+        if (moment.kind == explain::HistoryEventKind::AlertReceived && rowOf(moment.shortLabel) < members.size()) {
+            item.senderRow = int(rowOf(moment.shortLabel));
+            item.sentAt = moment.at;
+        } else if (moment.kind == explain::HistoryEventKind::NflogChecked) {
             logCheck = &moment;
         } else if (moment.kind == explain::HistoryEventKind::EntryReceived && logCheck &&
             logCheck->member == moment.member) {
