@@ -3,6 +3,7 @@
 
 #include "app/lab_window.h"
 #include "gui/views/sequence/step_story_view.h"
+#include "gui/views/story/story_page.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/runs/variations.h"
 #include "support/registry.h"
@@ -119,6 +120,21 @@ private Q_SLOTS:
         QVERIFY2(variationSummary(student).startsWith(u"2 notifications"), qPrintable(variationSummary(student)));
         QVERIFY(!lab.page().hasDetails() && student.find(QStringLiteral("finishNext")));
         lab.picture(QStringLiteral("variation-what-if"));
+
+        auto* topology = view->topologyView();
+        const auto phone = topology->cardRect("webhook").toRect();
+        QPoint link(phone.right() - 24, phone.top());
+        while (link.y() < phone.bottom() && !topology->whyLinkAt(link))
+            link.ry() += 4;
+        QTest::mouseClick(topology, Qt::LeftButton, {}, link);
+        const auto* why = view->findChild<StoryPage*>();
+        QVERIFY(why && why->isVisible());
+        QVERIFY2(why->text().contains(u"was cut"), qPrintable(why->text()));
+        student.rest();
+        lab.picture(QStringLiteral("variation-why"));
+        student.click(student.find(QStringLiteral("variationCloseWhy")));
+        QVERIFY(!why->isVisible() && view->story()->isVisible());
+
         student.key(Qt::Key_Escape);
         QVERIFY(!view->isVisible() && lab.page().topology()->isVisible());
         QCOMPARE(student.step(), QStringLiteral("finished"));

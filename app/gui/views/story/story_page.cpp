@@ -25,6 +25,7 @@
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QMetaMethod>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -370,7 +371,7 @@ void StoryPage::showExplanation()
         m_sideCards[cardIndex]->setVisible(!text.isEmpty() || !cardRows.isEmpty());
     };
     QList<CardAction> replayActions;
-    if (diagnosis.reproduction) {
+    if (diagnosis.reproduction && isSignalConnected(QMetaMethod::fromSignal(&StoryPage::replayRequested))) {
         const auto better =
             tr("Replay with %1").arg(asQString(formatHumanDuration(diagnosis.reproduction->sufficientPeerTimeout)));
         const auto again = tr("Replay unchanged");

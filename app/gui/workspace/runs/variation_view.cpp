@@ -6,9 +6,11 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/past_messages.h"
 #include "gui/views/sequence/step_story_view.h"
+#include "gui/views/story/story_page.h"
 #include "gui/views/topology/topology_view.h"
 #include "host/vocabulary.h"
 
+#include <QApplication>
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -37,6 +39,7 @@ VariationView::VariationView(QWidget* parent)
     column->addWidget(m_story);
     m_frameTimer.setInterval(std::chrono::milliseconds{40});
     connect(&m_frameTimer, &QTimer::timeout, this, &VariationView::advancePlayback);
+    connect(m_topologyView, &TopologyView::whyRequested, this, &VariationView::explain);
 }
 
 QWidget* VariationView::makeHeader()
@@ -61,6 +64,11 @@ QWidget* VariationView::makeHeader()
     m_playButton->setObjectName(QStringLiteral("variationPlay"));
     m_backButton = new QPushButton(this);
     m_backButton->setObjectName(QStringLiteral("variationBack"));
+    m_closeWhyButton = new QPushButton(tr("Close the explanation"), this);
+    m_closeWhyButton->setObjectName(QStringLiteral("variationCloseWhy"));
+    row->addWidget(m_closeWhyButton, 0, Qt::AlignBottom);
+    m_closeWhyButton->hide();
+    connect(m_closeWhyButton, &QPushButton::clicked, this, &VariationView::closeExplanation);
     auto* buttons = new QVBoxLayout;
     buttons->setSpacing(4);
     buttons->addWidget(m_playButton);
@@ -73,6 +81,7 @@ QWidget* VariationView::makeHeader()
 
 void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& texts)
 {
+    closeExplanation();
     m_played = played;
     m_texts = texts;
     m_story->clear();
@@ -90,6 +99,7 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
 
 void VariationView::play()
 {
+    closeExplanation();
     m_summary->setText(m_texts.question.isEmpty() ? m_texts.title : m_texts.question);
     m_details->setText(QStringLiteral(" ")); // Keeps the line's height, so the topology view does not move.
     m_playButton->setText(tr("Skip to the end"));
@@ -132,6 +142,44 @@ void VariationView::showMoment(Time moment)
     m_topologyView->showSnapshot(frame, m_state.at(*frame, m_played->diagram));
     const auto passedAt = nextFrame == frames.end() ? frame->now : zeroTime;
     m_story->showPart({.from = frames.front()->now, .passedAt = passedAt, .until = frame->now}, *frame);
+}
+
+void VariationView::explain(const QString& group, const QString& received)
+{
+    if (isPlaying())
+        showEnd();
+    if (!m_whyPage) {
+        m_whyPage = new StoryPage(this);
+        m_whyPage->embedInPane();
+        m_whyPage->setMinimumSize(1, 1);
+        static_cast<QVBoxLayout*>(layout())->addWidget(m_whyPage, 1);
+        connect(m_whyPage, &StoryPage::backRequested, this, &VariationView::closeExplanation);
+        connect(m_whyPage, &StoryPage::eventRequested, this, &VariationView::showEventMoment);
+    }
+    m_whyPage->readEvents(m_played->events, m_played->frames.back()->startedAt);
+    m_whyPage->showStoryOf(group, {}, received);
+    m_story->hide();
+    m_whyPage->show();
+    m_closeWhyButton->show();
+    m_whyPage->focusFirst();
+}
+
+void VariationView::closeExplanation()
+{
+    if (!m_whyPage || m_whyPage->isHidden())
+        return;
+    if (isAncestorOf(QApplication::focusWidget()))
+        m_backButton->setFocus(Qt::OtherFocusReason);
+    m_whyPage->hide();
+    m_closeWhyButton->hide();
+    m_story->show();
+    showMoment(m_played->frames.back()->now);
+}
+
+void VariationView::showEventMoment(EventId id)
+{
+    if (const auto event = std::ranges::find(m_played->events, id, &Event::id); event != m_played->events.end())
+        showMoment(std::max(event->at, m_played->frames.front()->now));
 }
 
 void VariationView::keyPressEvent(QKeyEvent* event)

@@ -16,6 +16,7 @@ class QPushButton;
 namespace halab::app {
 
 class StepStoryView;
+class StoryPage;
 class TopologyView;
 class WrapLabel;
 
@@ -59,6 +60,10 @@ private:
     void advancePlayback();
     void showMoment(Time moment);
     void showEnd();
+    /// Shows “Why?” for the notification of `group` that arrived at `received`, in place of the story.
+    void explain(const QString& group, const QString& received);
+    void closeExplanation();
+    void showEventMoment(EventId id);
 
     PlayedVariationPtr m_played;
     lab::SnapshotPtr m_shownFrame; ///< The snapshot of the what-if run (m_played) that is currently on screen.
@@ -68,9 +73,10 @@ private:
     QTimer m_frameTimer;
     QElapsedTimer m_playbackClock;
     WrapLabel *m_title = nullptr, *m_summary = nullptr, *m_details = nullptr;
-    QPushButton *m_playButton = nullptr, *m_backButton = nullptr;
+    QPushButton *m_playButton = nullptr, *m_backButton = nullptr, *m_closeWhyButton = nullptr;
     TopologyView* m_topologyView;
     StepStoryView* m_story;
+    StoryPage* m_whyPage = nullptr; ///< Created on first use.
 };
 
 } // namespace halab::app
