@@ -20,7 +20,7 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    app.evidence app.lesson_layout app.picture_truth app.designer
+    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage
     deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
     deploy.unreadable installed.programs
     lab.old_progress lab.other_timings lab.variation

@@ -228,6 +228,9 @@ struct StepView {
     /// True if a prediction adds this step's notifications to those of an earlier step. The phone then does the same.
     bool continuesCount = false;
     StepStage stage = {};
+    /// When the step's clock started, if a prediction counts this step's notifications from then on. Otherwise
+    /// zeroTime.
+    Time countsFrom = zeroTime;
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration

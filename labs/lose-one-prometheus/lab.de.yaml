@@ -115,10 +115,10 @@ texts:
     de: "{{not-sender}} hat diese Entscheidung nicht rechtzeitig getroffen. Klick auf „Schritt wiederholen“."
   - en: It has sent nothing
     de: Er hat nichts geschickt
-  - en: Its own counter of webhook notifications is 0.
-    de: Sein eigener Zähler für Benachrichtigungen an den Webhook steht auf 0.
-  - en: Its own counter says that it has sent a notification.
-    de: Sein eigener Zähler sagt, dass er eine Benachrichtigung geschickt hat.
+  - en: The webhook has received nothing from it about this alert.
+    de: Der Webhook hat von ihm nichts zu diesem Alarm erhalten.
+  - en: It has sent a notification about this alert, too.
+    de: Auch er hat eine Benachrichtigung zu diesem Alarm gesendet.
   - en: Yes. The sender writes each notification into its notification log, and gossip copies the entry to the other Alertmanager.
     de: Ja. Der Absender schreibt jede Benachrichtigung in sein Benachrichtigungsprotokoll, und Gossip kopiert den Eintrag zum anderen Alertmanager.
   - en: No second notification follows

@@ -115,10 +115,10 @@ texts:
     fr: "{{not-sender}} n'a pas pris cette décision à temps. Cliquez sur « Recommencer cette étape »."
   - en: It has sent nothing
     fr: Il n'a rien envoyé
-  - en: Its own counter of webhook notifications is 0.
-    fr: Son propre compteur de notifications au webhook est à 0.
-  - en: Its own counter says that it has sent a notification.
-    fr: Son propre compteur indique qu'il a envoyé une notification.
+  - en: The webhook has received nothing from it about this alert.
+    fr: Le webhook n'a rien reçu de lui au sujet de cette alerte.
+  - en: It has sent a notification about this alert, too.
+    fr: Lui aussi a envoyé une notification au sujet de cette alerte.
   - en: Yes. The sender writes each notification into its notification log, and gossip copies the entry to the other Alertmanager.
     fr: Oui. L'expéditeur inscrit chaque notification dans son journal des notifications, et le gossip copie l'entrée chez l'autre Alertmanager.
   - en: No second notification follows

@@ -235,12 +235,12 @@ steps:
       - id: c6b
         title: It has sent nothing
         points: 5
-        metric: {at: not-sender, name: 'alertmanager_notifications_total{integration="webhook"}', op: "==", value: 0}
-        always: {for: {workshop: 20s, classroom: 5s}}
+        notification: {receiver: webhook, status: firing, from: not-sender, match: {instance: "{{stopped.web}}"}}
+        never: {until: {workshop: 20s, classroom: 5s}}
         guard: true
-        pass: Its own counter of webhook notifications is 0.
+        pass: The webhook has received nothing from it about this alert.
         fail:
-          - say: Its own counter says that it has sent a notification.
+          - say: It has sent a notification about this alert, too.
       - id: c6c
         title: The entry in its log
         points: 5

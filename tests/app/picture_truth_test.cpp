@@ -1,11 +1,15 @@
 // Solves every lab in simulation, and compares cards, phones and the story with what the nodes' HTTP APIs report. It
 // compares at the end of every step, at every event of the story, and when a notification log entry arrives.
 // The same run shows whether the cards tell the lab's story, and whether the picture fits its space.
+// Further runs make random mistakes: HALAB_SEEDS=20 plays every lab with 20 seeds, from HALAB_SEED on.
 
+#include "app/caption_claims.h"
+#include "app/mistake_maker.h"
 #include "app/picture_space.h"
 #include "app/played_lab.h"
 #include "base/json.h"
 #include "gui/views/topology/state_history.h"
+#include "gui/views/topology/state_texts.h"
 #include "host/vocabulary.h"
 #include "lab/words/step_story.h"
 #include "support/registry.h"
@@ -81,6 +85,14 @@ class PictureTruthTest : public QObject {
         {"one-label-too-many", "alertmanager-1: AppDown · replica="}, // two alerts with one name
         {"rolling-upgrade", "alertmanager-.: .*: start delay, .* left"},
         {"elected-replica", "store: keeps only prometheus-"},
+        {"lose-one-prometheus", "^prometheus-1 to prometheus-2: last scrape failed"},
+        {"lose-one-prometheus", "^alertmanager-1 to alertmanager-2: log entry: InstanceDown was sent"},
+        {"silence-sync", "^alertmanager-2 to alertmanager-1: silence for InstanceDown"},
+        {"silence-sync", "^alertmanager-1 to alertmanager-2: end of the silence for InstanceDown"},
+        {"name-each-other", "^alertmanager-3 to alertmanager-1: 3 joins failed"},
+        {"half-a-reload", "^alertmanager-2: .*Group keys in its log: .*job=.*\\{alertname=.AppDown.\\}"},
+        {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
+        {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: disk wiped$"},
         {"lost-silences", "^alertmanager-2: (disk wiped, )?restarted$"}, // a start is no reload
         {"safe-drain", "^prometheus-0: evicted, restarted$"},
@@ -94,7 +106,14 @@ class PictureTruthTest : public QObject {
         for (const auto& [node, action] :
             history.forStep(snapshot, snapshot.guide, snapshot.guide.currentStep - 1).actions)
             out << QString("%1: %2").arg(node.c_str(), action);
-        for (const auto& [node, tokens] : history.forStep(snapshot, snapshot.guide, -1).tokens)
+        const auto state = history.forStep(snapshot, snapshot.guide, -1);
+        for (const auto& note : state.linkNotes)
+            out << QString("%1 to %2: %3").arg(note.from.c_str(), note.to.c_str(), note.texts.first());
+        for (const auto& link : snapshot.links)
+            out << QString("%1 to %2: %3").arg(link.from.c_str(), link.to.c_str(), link.deadEnd.c_str());
+        for (const auto& node : snapshot.nodes)
+            out << QString("%1: %2").arg(node.name.c_str(), StateText::accessibleDescription(state, node));
+        for (const auto& [node, tokens] : state.tokens)
             for (const auto& token : tokens)
                 out << QString("%1: %2: %3").arg(node.c_str(), token.title, token.status).replace(QChar::Nbsp, u' ');
         return out;
@@ -114,14 +133,23 @@ private Q_SLOTS:
     void pictureMatchesTheNodes_data()
     {
         QTest::addColumn<QString>("name");
+        QTest::addColumn<int>("seed"); // of the mistakes; 0 for none
         for (const auto& name :
-            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-            QTest::newRow(qPrintable(name)) << name;
+            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            QTest::newRow(qPrintable(name)) << name << 0;
+            const bool isAlwaysTried =
+                QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences"}.contains(name);
+            const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
+            const int count = std::max(int(isAlwaysTried), qEnvironmentVariableIntValue("HALAB_SEEDS"));
+            for (int seed = first; seed < first + count; ++seed)
+                QTest::addRow("%s with mistakes %d", qPrintable(name), seed) << name << seed;
+        }
     }
 
     void pictureMatchesTheNodes()
     {
         QFETCH(const QString, name);
+        QFETCH(const int, seed);
         struct Report {
             lab::NodeView node;
             lab::SnapshotPtr snapshot;
@@ -135,8 +163,9 @@ private Q_SLOTS:
         m_space->beginLab();
         const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             picture.history.add(events);
-            m_space->observe(snapshot, picture.history);
-            if (m_expectedCardTexts.contains(name))
+            if (seed == 0)
+                m_space->observe(snapshot, picture.history);
+            if (seed == 0 && m_expectedCardTexts.contains(name))
                 cardTexts << cardTextsOf(picture.history, snapshot);
             for (const auto& event : events) {
                 picture.story.onEvent(event);
@@ -160,10 +189,22 @@ private Q_SLOTS:
                     });
             }
         };
-        test::playLab(name, onSnapshot, {}, askNodes);
-        m_space->verifyLab(name);
+        test::MistakeMaker mistakes(qHash(name, std::size_t(seed)));
+        test::CaptionClaims captions;
+        QStringList problems;
+        test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {
+            for (const auto& problem : captions.findProblems(session))
+                if (problems.filter(problem).isEmpty())
+                    problems
+                        << QString("%1 s: %2").arg(seconds(session.world().now() - session.startedAt())).arg(problem);
+            return seed != 0 && mistakes.act(session);
+        });
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n') + "\nafter " + mistakes.log()));
+        QVERIFY(seed != 0 || name != "lose-one-prometheus" || captions.judgedCount() > 0);
+        if (seed == 0)
+            m_space->verifyLab(name);
         cardTexts.removeDuplicates();
-        for (const auto& pattern : m_expectedCardTexts.values(name))
+        for (const auto& pattern : m_expectedCardTexts.values(seed == 0 ? name : QString()))
             QVERIFY2(!cardTexts.filter(QRegularExpression(pattern)).isEmpty(),
                 qPrintable(pattern + " in " + cardTexts.join("; ")));
         QVERIFY(!reports.empty());
@@ -175,10 +216,10 @@ private Q_SLOTS:
                  at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
                 shown << picture.shownFor(report.node, *report.snapshot, *at);
             QVERIFY2(shown.contains(report.text),
-                qPrintable(QString("%1 at %2 s has [%3], but shows [%4]")
+                qPrintable(QString("%1 at %2 s has [%3], but shows [%4] after %5")
                                .arg(report.node.name.c_str())
                                .arg(seconds(report.answeredAt - report.snapshot->startedAt))
-                               .arg(report.text, shown.last())));
+                               .arg(report.text, shown.last(), mistakes.log())));
         }
     }
 };

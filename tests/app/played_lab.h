@@ -19,10 +19,12 @@ namespace halab::test {
 /// Solves the built-in lab `name`. Calls `onSnapshot` after each simulated second and at each new step, with the events
 /// since the previous call. Calls `onFinished` while the solved lab is still running. Stops early if the test fails.
 /// If `onKeyEvent` is set, it is called right after each new step, event of the story and gossiped log entry.
+/// If `beforeSecond` is set, it is called once per second, and the solution waits while it returns true.
 inline void playLab(const QString& name,
     const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot,
     const std::function<void(lab::Session&)>& onFinished = {},
-    const std::function<void(lab::Session&)>& onKeyEvent = {})
+    const std::function<void(lab::Session&)>& onKeyEvent = {},
+    const std::function<bool(lab::Session&)>& beforeSecond = {})
 {
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
@@ -41,10 +43,18 @@ inline void playLab(const QString& name,
     QVERIFY2(opened.has_value(), opened ? "" : opened.error().toString().c_str());
     auto& session = **opened;
     const auto& runner = session.runner();
-    constexpr int secondsMax = 1800;
+    constexpr std::chrono::hours playTimeMax{1};
     int solved = -1;
-    const auto isNewStep = [&] { return runner.isReady() && runner.currentStep() > solved && !session.isSolving(); };
-    for (int second = 0; second < secondsMax && !runner.isFinished(); ++second) {
+    bool isHeld = false;
+    Time nextSecond = zeroTime;
+    const auto isNewStep = [&] {
+        return runner.isReady() && runner.currentStep() > solved && !session.isSolving() && !isHeld;
+    };
+    while (session.world().now() - session.startedAt() < playTimeMax && !runner.isFinished()) {
+        if (beforeSecond && runner.isReady() && (session.world().now() >= nextSecond || isNewStep())) {
+            nextSecond = session.world().now() + std::chrono::seconds{1};
+            isHeld = beforeSecond(session);
+        }
         if (isNewStep()) {
             solved = runner.currentStep();
             (void)session.solveStep();

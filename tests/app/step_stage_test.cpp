@@ -46,7 +46,10 @@ class StepStageTest : public QObject {
             return widget && widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
         }
         TopologyView& topology() const { return *m_lab.page().topology(); }
-        bool names(const QString& control) const { return QString::fromStdString(m_view.text).contains('*' + control + '*'); }
+        bool names(const QString& control) const
+        {
+            return QString::fromStdString(m_view.text).contains('*' + control + '*');
+        }
 
         void checkPicture()
         {
@@ -94,7 +97,9 @@ class StepStageTest : public QObject {
                 const bool isEditing = m_lab.page().inspector()->configurationPage()->isVisible();
                 if (!isInSight(actions) || (button && names(label) && !isEditing && button->text() != label))
                     m_problems << QString("%1 is not at the card of %2").arg(label, node);
-                else if (!isEditing && !topology().cardRect(node).contains(QRect(topology().mapFromGlobal(actions->mapToGlobal(QPoint())), actions->size())))
+                else if (!isEditing &&
+                    !topology().cardRect(node).contains(
+                        QRect(topology().mapFromGlobal(actions->mapToGlobal(QPoint())), actions->size())))
                     m_problems << QString("the actions are outside the card of %1").arg(node);
                 closeNode();
             }
@@ -105,7 +110,8 @@ class StepStageTest : public QObject {
         {
             const auto page = QString::fromStdString(m_view.stage.page);
             auto* inspector = m_lab.page().inspector();
-            for (const auto& node : page.isEmpty() ? std::vector<lab::NodeView>() : std::vector(topology().plan().nodes)) {
+            for (const auto& node :
+                page.isEmpty() ? std::vector<lab::NodeView>() : std::vector(topology().plan().nodes)) {
                 if (!m_view.stage.appliesTo(node.kind))
                     continue;
                 m_student.clickNode(QString::fromStdString(node.name));
@@ -185,8 +191,8 @@ private Q_SLOTS:
     void everyStepFits()
     {
         QFETCH(const QString, name);
-        const auto exercise =
-            lab::loadExercise(makeMachineHost()->host().disk(), (test::LabWindow::labs() + '/' + name).toStdString(), "classroom");
+        const auto exercise = lab::loadExercise(
+            makeMachineHost()->host().disk(), (test::LabWindow::labs() + '/' + name).toStdString(), "classroom");
         QVERIFY(exercise.has_value());
         // The second is what a browser leaves of the first, and the last what it leaves of 1280 × 720.
         QList<QSize> sizes{{1366, 768}, {1366, 650}, {1280, 720}, {1280, 600}};
@@ -202,7 +208,8 @@ private Q_SLOTS:
             for (const auto& size : std::as_const(sizes)) {
                 lab.window().resize(size);
                 const auto tag = QString("%1-%2-%3x%4").arg(name).arg(index + 1).arg(size.width()).arg(size.height());
-                const auto found = StageInspector(lab, exercise->steps[index], snapshot->guide.steps[index]).findProblems();
+                const auto found =
+                    StageInspector(lab, exercise->steps[index], snapshot->guide.steps[index]).findProblems();
                 if (!found.isEmpty() || qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
                     lab.picture("stage-" + tag);
                 for (const auto& problem : found)

@@ -50,6 +50,20 @@ bool continuesPredictedCount(const Exercise& exercise, std::size_t step)
     });
 }
 
+bool startsPredictedCount(const Exercise& exercise, std::size_t step)
+{
+    const auto countsStep = [&](const Question* question) {
+        return question->outcome.kind == PredictionOutcome::Kind::Count &&
+            std::ranges::any_of(exercise.steps[step].checks,
+                [&](const Check& check) { return containsValue(question->outcome.checks, check.id); });
+    };
+    const auto predicts = [&](const Step& earlier) {
+        return std::ranges::any_of(earlier.checks,
+            [&](const Check& check) { return std::ranges::any_of(check.predicate->questions(), countsStep); });
+    };
+    return std::ranges::any_of(exercise.steps, predicts) && !continuesPredictedCount(exercise, step);
+}
+
 void PredictionOutcomes::update(const Question& question, const FindJudge& findJudge, Evidence& evidence)
 {
     using TruthKind = PredictionOutcome::Kind;

@@ -39,5 +39,7 @@ private:
 
 /// Returns true if a prediction sums the counts of checks both before and from the step with the index `step`.
 bool continuesPredictedCount(const Exercise& exercise, std::size_t step);
+/// Returns true if the zero-based `step` is the first whose notifications a prediction counts.
+bool startsPredictedCount(const Exercise& exercise, std::size_t step);
 
 } // namespace halab::lab

@@ -164,6 +164,8 @@ StepView Runner::stepView(std::size_t index) const
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
     out.takeaway = progress.takeaway;
     out.continuesCount = continuesPredictedCount(m_exercise, index);
+    if (progress.attempt.anchor().set && startsPredictedCount(m_exercise, index))
+        out.countsFrom = progress.attempt.anchor().at;
     out.kind = progress.step->kind;
     out.topologyOptions = findStepDisplay(*progress.step, m_exercise);
     out.stage = findStepStage(*progress.step, m_evidence);

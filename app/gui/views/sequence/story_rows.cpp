@@ -44,6 +44,7 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
         return block.from == block.to ? StoryBlockStyle{"ok", Symbol::Check}
                                       : StoryBlockStyle{"alert", Symbol::TornLink};
     case StoryBlockKind::Pending:
+        return {"pending", Glyph::AlertFiring};
     case StoryBlockKind::Firing:
     case StoryBlockKind::Resent:
     case StoryBlockKind::AlertArrival:

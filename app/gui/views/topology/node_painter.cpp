@@ -191,7 +191,7 @@ void NodePainter::paintPhone(QPainter& painter, const lab::NodeView& view) const
 {
     const QRectF box = m_topology.boxOf(view);
     paintCardBackground(painter, box, view, StatePainter::phoneRadius(m_cardStyle));
-    StatePainter(painter, m_cardStyle, m_state).paintPhone(box, view);
+    StatePainter(painter, m_cardStyle, m_state).paintPhone(box, view, m_topology.offersWhy());
     paintChip(painter, box, view);
 }
 

@@ -82,11 +82,29 @@ TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::Gu
     out.charts = shown->charts;
     for (std::size_t i = 0; i < guide.steps.size(); ++i)
         if (const auto start = m_stepStarts.find(guide.steps[i].id);
-            start != m_stepStarts.end() && start->second == out.stepStart)
+            start != m_stepStarts.end() && start->second == out.stepStart) {
             out.firstCountedStep = int(i) + 1;
+            countLikePrediction(guide.steps[i].countsFrom, snapshot.now, out);
+        }
     if (const auto first = m_stepStarts.find(guide.steps.front().id); first != m_stepStarts.end())
         out.actions = m_actions.summaries(std::max(out.stepStart, first->second), snapshot.now);
     return out;
+}
+
+/// Leaves the notifications before `start` out of the phones' counts, as a prediction does. They come from mistakes.
+void StateHistory::countLikePrediction(Time start, Time moment, TopologyState& out) const
+{
+    if (start <= out.stepStart || start > moment)
+        return;
+    for (auto& [name, card] : out.cards) {
+        if (!card.phone)
+            continue;
+        auto phone = m_phones.at(name, moment, out.parts.heartbeat, start - Duration{1});
+        if (phone.stepCount() == card.phone->stepCount())
+            continue;
+        card.phone = std::move(phone);
+        out.countStart = start;
+    }
 }
 
 void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) const

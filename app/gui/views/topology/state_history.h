@@ -46,6 +46,7 @@ public:
 private:
     /// Returns the step that is active at `moment`, or nullptr if the guide has no steps.
     const lab::StepView* stepAt(const lab::GuideView& guide, Time moment) const;
+    void countLikePrediction(Time start, Time moment, TopologyState& out) const;
     void addTokens(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addGossipNotes(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addPeerStrips(const lab::Snapshot& snapshot, TopologyState& out) const;

@@ -380,7 +380,7 @@ void StatePainter::paintPhoneFrame(const QRectF& box, const lab::NodeView& node,
     m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), radius - inset, radius - inset);
 }
 
-void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
+void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node, bool offersWhy)
 {
     const auto& m = m_metrics;
     const auto& theme = Theme::instance();
@@ -425,7 +425,7 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
         if (notification.isFromEarlierStep && !std::exchange(hasDivider, true))
             drawTextLine(
                 row.translated(0, -m.lineHeight), StateText::earlierSteps(), m.boldFont, muted, Qt::AlignHCenter);
-        paintNotification(row, notification);
+        paintNotification(row, notification, offersWhy);
         hiddenCount -= notification.kind == PhoneNotification::Kind::Failed ? 0 : 1;
     }
     if (hiddenCount > 0)
@@ -463,7 +463,7 @@ void StatePainter::paintNoHeartbeat(const QRectF& box, Time since)
         withTopInset(textBox, m.lineHeight), StateText::since(since, m_state.labStartTime), m.plainFont, colors.panel);
 }
 
-void StatePainter::paintNotification(const QRectF& box, const PhoneNotification& notification)
+void StatePainter::paintNotification(const QRectF& box, const PhoneNotification& notification, bool offersWhy)
 {
     const auto& m = m_metrics;
     const auto& theme = Theme::instance();
@@ -475,7 +475,7 @@ void StatePainter::paintNotification(const QRectF& box, const PhoneNotification&
         m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateCornerRadius, stateCornerRadius);
     m_painter.drawRoundedRect(box, stateCornerRadius, stateCornerRadius);
     const QRectF textBox = box.adjusted(m.spacing, m.spacing * 0.75, -m.spacing + 1, 0);
-    const auto link = explain::isUnwanted(notification.kind) ? u' ' + StateText::tr("Why?") : QString();
+    const auto link = offersWhy && explain::isUnwanted(notification.kind) ? u' ' + StateText::tr("Why?") : QString();
     drawName(textBox, StateText::notificationTitle(notification), m.boldFont, colors.text);
     drawTextLine(withTopInset(textBox, m.lineHeight), link, m.boldFont, colors.accentText, Qt::AlignRight);
     paintNotificationIcon({textBox.left() + m.iconWidth * 0.4, textBox.top() + m.lineHeight * 1.5}, notification);

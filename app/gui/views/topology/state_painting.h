@@ -27,7 +27,7 @@ public:
     /// Paints all parts of the node's state. The height of `box` must be StateCardMetrics::heightOf().
     void paintParts(const QRectF& box, const lab::NodeView& node);
     /// Paints a receiver as a phone that fills the entire card `box`.
-    void paintPhone(const QRectF& box, const lab::NodeView& node);
+    void paintPhone(const QRectF& box, const lab::NodeView& node, bool offersWhy);
     /// Paints the body and the empty screen of a phone.
     void paintPhoneFrame(const QRectF& box, const lab::NodeView& node, qreal radius);
     /// Paints a one-line summary of the node's state, for a projector or a narrow view. Depending on the node, it shows
@@ -50,7 +50,7 @@ private:
     void paintToken(const QRectF& box, const CardToken& token, bool hasNamesake, int hiddenCount);
     void paintRinging(const QRectF& box);
     void paintNoHeartbeat(const QRectF& box, Time since);
-    void paintNotification(const QRectF& box, const PhoneNotification& notification);
+    void paintNotification(const QRectF& box, const PhoneNotification& notification, bool offersWhy);
     void paintNotificationIcons(const QRectF& box, const PhoneState& phone);
     void paintNotificationIcon(const QPointF& at, const PhoneNotification& notification);
     /// drawTextLine() and drawName() draw one line of text at the top of `box`. Text that doesn't fit loses its

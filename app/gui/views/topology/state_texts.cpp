@@ -164,10 +164,12 @@ QString StateText::countsByStatus(const PhoneState& phone)
 
 QString StateText::countedPeriod(const PhoneState& phone, const TopologyState& state)
 {
+    if (!isZero(state.countStart))
+        return since(state.countStart, state.labStartTime);
     return phone.receivedCount > phone.stepCount() ? tr("since step %1").arg(state.firstCountedStep) : tr("so far");
 }
 
-QString StateText::earlierSteps() { return tr("earlier steps"); }
+QString StateText::earlierSteps() { return tr("earlier", "notifications"); }
 
 QString StateText::notificationTitle(const PhoneNotification& notification)
 {

@@ -11,6 +11,8 @@
 #include "gui/views/topology/topology_style.h"
 #include "gui/views/topology/topology_viewport.h"
 
+#include <QMetaMethod>
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -410,6 +412,8 @@ QRectF TopologyView::frameTitleRect(std::size_t frame) const
 {
     return m_viewport->transform().mapRect(toQRectF(m_scene.layout.frames[frame].title));
 }
+
+bool TopologyView::offersWhy() const { return isSignalConnected(QMetaMethod::fromSignal(&TopologyView::whyRequested)); }
 
 qreal TopologyView::scale() const { return m_viewport->scale(); }
 

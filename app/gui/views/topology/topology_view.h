@@ -115,6 +115,8 @@ public:
     QRectF footerOf(const lab::NodeView& card) const; ///< Like footerRect(), but in scene coordinates.
     const NodeMarks& marks() const { return m_marks; }
     const std::string& hoveredCard() const { return m_hoveredCard; }
+    /// Returns true if something answers whyRequested(). Otherwise a phone must not offer “Why?”.
+    bool offersWhy() const;
     bool isPreview() const { return m_isPreview; }
     /// Paints all static content in scene coordinates.
     void paintEntireScene(QPainter& painter);
