@@ -170,6 +170,7 @@ private Q_SLOTS:
                     tab.notice().contains("alertmanager-2 are back under"),
                 qPrintable(tab.notice()));
             QCOMPARE(tab.student().step(), step);
+            QVERIFY(tab.student().find("replayNote"));
             QCOMPARE(tab.student().snapshot()->guide.score, score);
             QCOMPARE(tab.student().snapshot()->seed, seed);
             const auto unsent = configuration(tab)->unsentCommands();

@@ -30,11 +30,12 @@ StepLesson::StepLesson(int number, QWidget* parent)
     , m_doneTitle(new WrapLabel(this))
     , m_headline(new WrapLabel(this))
     , m_explanation(new WrapLabel(this))
+    , m_replayNote(new WrapLabel(this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 4);
     column->setSpacing(1);
-    for (auto* label : {m_label, m_doneTitle, m_headline, m_explanation}) {
+    for (auto* label : {m_label, m_doneTitle, m_headline, m_explanation, m_replayNote}) {
         label->setTextFormat(Qt::PlainText);
         column->addWidget(label);
     }
@@ -48,6 +49,19 @@ StepLesson::StepLesson(int number, QWidget* parent)
     m_explanation->setFont(Theme::font(1.1));
     m_explanation->setContentsMargins(0, 6, 0, 4);
     m_explanation->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_replayNote->setObjectName(QStringLiteral("replayNote"));
+    m_replayNote->setProperty("role", "muted");
+    m_replayNote->setContentsMargins(0, 4, 0, 0);
+    m_replayNote->setText(
+        tr("The lab replayed your finished steps. Silences, names and times can differ from those that you saw."));
+    m_replayNote->hide();
+}
+
+void StepLesson::showReplayNote(const lab::StepView& step, const lab::GuideView& guide)
+{
+    const auto index = std::size_t(m_number - 1);
+    const bool followsReplay = index > 0 && index < guide.steps.size() && guide.steps[index - 1].isReplayed;
+    m_replayNote->setVisible(followsReplay && step.state == lab::StepState::Current);
 }
 
 QString StepLesson::labelText(const lab::StepView& step) const

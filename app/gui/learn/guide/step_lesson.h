@@ -17,6 +17,8 @@ class StepLesson : public QWidget {
 public:
     StepLesson(int number, QWidget* parent);
     void show(const lab::StepView& step);
+    /// Tells the student if the lab has replayed the steps before `step`, whose text may refer to what they did there.
+    void showReplayNote(const lab::StepView& step, const lab::GuideView& guide);
 
 Q_SIGNALS:
     void showEventRequested(quint64 event);
@@ -30,6 +32,7 @@ private:
     WrapLabel* m_doneTitle; ///< The title, once the takeaway has taken its place.
     WrapLabel* m_headline;
     WrapLabel* m_explanation;
+    WrapLabel* m_replayNote;
     DurationBreakdownBar* m_breakdown = nullptr; ///< Created if the main check has a breakdown of its time.
 };
 
