@@ -95,8 +95,11 @@ private Q_SLOTS:
         saveCluster(first);
         QVERIFY(first.becomes("window.hasAsked"));
         QCOMPARE(storedClusters(first), "cluster old");
+        second.evaluate("Object.defineProperty(navigator, 'vendor', {value: ''});" // as in Firefox, which would prompt
+                        "navigator.storage.persist = async () => window.hasAsked = true; 0");
         saveCluster(second);
         QCOMPARE(storedClusters(second), "cluster cluster-2 old");
+        QVERIFY(!second.evaluate("!!window.hasAsked").toBool());
         second.evaluate("halab.FS.unlink(" + legacyPath + ")");
         QCOMPARE(storedClusters(second), "cluster cluster-2");
         QCOMPARE(storedClusters(first), "cluster cluster-2");

@@ -149,8 +149,13 @@ let keepsNothing = false;
     }).finally(() => database.close());
   }
 
+  /**
+   * Asks the browser not to evict the data, if it decides that silently. Chromium and Safari do. Firefox would cover
+   * the lesson with a prompt. The Permissions API cannot tell them apart: it answers "prompt" in Chromium, too.
+   */
   function requestPersistence() {
-    if (window === top && !keepsNothing && !hasRequestedPersistence)
+    const decidesSilently = /^(Google|Apple)/.test(navigator.vendor);
+    if (decidesSilently && window === top && !keepsNothing && !hasRequestedPersistence)
       navigator.storage?.persist?.().catch(() => {});
     hasRequestedPersistence = true;
   }
