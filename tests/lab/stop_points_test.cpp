@@ -209,6 +209,34 @@ private Q_SLOTS:
             "    pauses:\n      - {on: {kind: node.stopped, at: hook}, say: \"{{patience}} are over.\"}\n    hints:\n");
     }
 
+    /// The gossip can leave before the silence is polled and checked. The delay varies which of them comes first.
+    void pauseShowsTheSilenceThatCausedIt()
+    {
+        for (auto delay = 0ms; delay < 100ms; delay += 20ms) {
+            std::vector<std::vector<std::pair<halab::Time, std::string>>> traces;
+            for (const bool isWatched : {true, false}) {
+                TracedSession traced(labFolder("silence-sync"), "simulated", true);
+                QVERIFY(traced.session && traced.waitUntilReady());
+                (void)traced.session->world().runUntil([] { return false; }, 1s + delay);
+                traced.postSilence();
+                QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
+                if (isWatched) {
+                    const auto snapshot = traced.session->snapshot();
+                    const auto& checks = snapshot.guide.steps.at(0).checks;
+                    QCOMPARE(snapshot.nodes.at(1).silencesActive, 1);
+                    QCOMPARE(checks.at(0).verdict, halab::lab::ExerciseVerdict::Pass);
+                    QCOMPARE(checks.at(1).verdict, halab::lab::ExerciseVerdict::Unknown); // the packet is on its way
+                }
+                traced.session->run(1, RunUntil::Nothing);
+                (void)traced.session->world().runUntil([] { return false; }, 1s);
+                auto& trace = traces.emplace_back();
+                for (const auto& event : traced.events)
+                    trace.emplace_back(event.at, event.kind);
+            }
+            QVERIFY(traces.front() == traces.back());
+        }
+    }
+
     void labDefinedPauseTriggersOnce_data() { addRuntimeRows(); }
 
     void labDefinedPauseTriggersOnce()

@@ -4,7 +4,9 @@
 
 #include "host/vocabulary.h"
 #include "cluster/design/lab_text.h"
+#include "lab/live/silence_preview.h"
 #include "lab/loading/loader.h"
+#include "lab/predicates/api_responses.h"
 #include "cluster/nodes/binaries.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
@@ -293,6 +295,8 @@ void LabSession::stopBeforeAnswer()
 
 const ApiResponse* LabSession::said(const std::string& node, const std::string& path) const
 {
+    if (m_silencePreview && node == m_silencePreview->first && path == silencesPath)
+        return &m_silencePreview->second;
     return m_isShown ? m_view->latestResponse(node, path) : m_poller->get(node, path);
 }
 
@@ -308,6 +312,8 @@ Snapshot LabSession::snapshot()
     m_isShown = true;
     out.guide = m_runner->view();
     out.pause = m_stops->lastPause();
+    if (isVirtual())
+        previewNewSilence(out);
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
     for (auto& step : out.guide.steps) {
@@ -319,6 +325,19 @@ Snapshot LabSession::snapshot()
             link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
+}
+
+/// Adds a silence to `out` that was created just before the lab paused. See silence_preview.h.
+void LabSession::previewNewSilence(Snapshot& out)
+{
+    const auto* created = findSilenceBeforePause(out.pause.event, *this);
+    if (!created || isSecret(*created))
+        return;
+    m_silencePreview = {created->node, addSilenceToResponse(said(created->node, silencesPath), *created)};
+    showSilenceCount(out, created->node, m_silencePreview->second);
+    if (const auto* step = m_runner->step())
+        showChecksPassedBy(*created, *step, *this, out.guide.steps[std::size_t(m_runner->currentStep())]);
+    m_silencePreview.reset();
 }
 
 /// No timer runs then, yet what is done in a pause is to be seen. In virtual time the nodes could not answer; and a run

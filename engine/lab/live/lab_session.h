@@ -85,6 +85,7 @@ private:
     void lookSoon();
     void tick();
     void lookWhileItStands();
+    void previewNewSilence(Snapshot& out);
     void judge();
     bool canStop() const;
     void stopBeforeAnswer();
@@ -125,6 +126,8 @@ private:
     std::map<std::uint64_t, Call> m_calls;
     std::uint64_t m_nextCall = 1;
     Timer m_tick, m_soon;
+    /// A node, and the list of silences that replaces its polled one. Set only during previewNewSilence().
+    std::optional<std::pair<std::string, ApiResponse>> m_silencePreview;
     bool m_isIdle = false; ///< nothing has happened since the last recorded picture, and no node waits for its turn
     bool m_isShown = false; ///< somebody looks at it, who must not change a run that can be repeated
 };
