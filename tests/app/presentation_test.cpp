@@ -54,6 +54,13 @@ class PresentationTest : public QObject {
             snapshot->nodes[1].silencesActive = silencesOnSecond;
             snapshot->guide.score = 10 * silencesOnFirst;
             snapshot->guide.currentStep = step;
+            auto& checks = snapshot->guide.steps.emplace_back().checks;
+            for (const auto& node : snapshot->nodes)
+                checks.push_back({.id = node.name,
+                    .title = node.name + " has the silence",
+                    .verdict = node.silencesActive > 0 ? lab::ExerciseVerdict::Pass : lab::ExerciseVerdict::Unknown,
+                    .text = {},
+                    .questions = {}});
             presentation.addSnapshot(snapshot);
             poll();
         }
@@ -147,6 +154,9 @@ private Q_SLOTS:
             fixture.publish();
         }
         QVERIFY(!fixture.firstShowsSilence());
+        const auto& checks = fixture.shownSnapshot->guide.steps.front().checks;
+        QCOMPARE(checks[0].verdict, lab::ExerciseVerdict::Unknown);
+        QCOMPARE(checks[1].verdict, lab::ExerciseVerdict::Pass); // the sender's card shows the silence, too
         QCOMPARE(qRound(fixture.presentation.animator().glyphs().front().progress * 100), 25);
         QVERIFY(!fixture.presentation.animator().isMoving());
         fixture.presentation.resume(fixture.now);
