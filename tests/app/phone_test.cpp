@@ -9,6 +9,7 @@
 #include "gui/kit/platform/dialog_geometry.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/learn/course/search_field.h"
 #include "gui/shell/home_page.h"
 #include "gui/teach/classroom/join_dialog.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -197,6 +198,24 @@ private Q_SLOTS:
         QVERIFY(m_student->find(QStringLiteral("nextStep")) && controller.waitsBeforeStep());
     }
 
+    void offersGuideAfterLastStep()
+    {
+        createWindow({390, 844}, QStringLiteral("en"), false);
+        m_lab->open(QStringLiteral("silence-sync"));
+        m_lab->window().controller().setLabPauses(false);
+        QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("verify")), m_student->story());
+        auto* panes = m_lab->page().panes();
+        panes->showPage(QStringLiteral("picture"));
+        m_lab->window().controller().solveUntil(lab::RunUntil::Nothing);
+        QVERIFY2(m_student->hurryUntil([&] { return m_student->snapshot()->guide.finished; }), m_student->story());
+        QVERIFY(!panes->showsGuide() && resumeButton());
+        takeScreenshot(QStringLiteral("finished"));
+        m_student->click(resumeButton());
+        QVERIFY(panes->showsGuide() && !resumeButton());
+        panes->showPage(QStringLiteral("picture"));
+        QVERIFY(!resumeButton());
+    }
+
     void startPageIsNotClipped()
     {
         for (const char* language : {"de", "fr"}) {
@@ -205,6 +224,7 @@ private Q_SLOTS:
             createWindow({390, 844}, QString::fromLatin1(language), false);
             const auto* area = m_lab->window().findChild<HomePage*>()->findChild<QScrollArea*>();
             QTRY_COMPARE(area->widget()->width(), area->viewport()->width());
+            QVERIFY(!m_lab->window().findChild<HomePage*>()->findChild<SearchField*>()->showsShortcut());
             takeScreenshot(QStringLiteral("home-") + language);
             QCOMPARE(test::findClippedWidgets(m_lab->window()), QStringList());
         }

@@ -10,6 +10,8 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 
+#include <utility>
+
 namespace halab::app {
 
 PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
@@ -31,7 +33,8 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     connect(m_continueButton, &QPushButton::clicked, this, &PauseBar::onContinueClicked);
     connect(&controller, &LabController::pauseChanged, this, &PauseBar::refresh);
     connect(&controller, &LabController::snapshotChanged, this, [this] {
-        if (isHidden() == m_controller.isPaused()) // a restored run is paused from its first snapshot
+        // A restored run is paused from its first snapshot.
+        if (isHidden() == m_controller.isPaused() || isFinished() != m_wasFinished)
             refresh();
     });
     connect(run.rewind(), &RewindController::moved, this, &PauseBar::refresh);
@@ -39,36 +42,49 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     hide();
 }
 
+bool PauseBar::isFinished() const { return m_controller.snapshot() && m_controller.snapshot()->guide.finished; }
+
+bool PauseBar::offersGuide() const { return m_controller.waitsBeforeStep() || m_isResultUnseen; }
+
 /// Shows the bar if the lab is paused and no visible pane explains why. The guide explains a wait before a step, and
 /// the topology view explains a pause at an event. A manual pause needs the bar only in a small window, whose header
-/// shows just a symbol.
+/// shows just a symbol. The bar also announces the end of the exercise until the guide has been on screen.
 void PauseBar::refresh()
 {
     const auto* panes = m_run.panes();
     const auto reason = m_controller.pauseReason().text;
-    const bool waitsForGuide = m_controller.waitsBeforeStep();
+    const bool wasFinished = std::exchange(m_wasFinished, isFinished());
+    m_isResultUnseen = isFinished() && (m_isResultUnseen || !wasFinished) && !panes->showsGuide();
+    const bool waitsForGuide = offersGuide();
     const bool isShownElsewhere = waitsForGuide ? panes->showsGuide()
         : reason.empty()                        ? panes->collapseLevel() != LabPanes::CollapseLevel::Everything
                                                 : panes->showsTopology();
-    const bool isNeeded =
-        m_controller.isPaused() && m_controller.snapshot() && m_run.rewind()->isLive() && !isShownElsewhere;
+    const bool isNeeded = (m_controller.isPaused() || m_isResultUnseen) && m_controller.snapshot() &&
+        m_run.rewind()->isLive() && !isShownElsewhere;
     if (!isNeeded && m_continueButton->hasFocus())
         panes->focusStops().last()->setFocus(Qt::OtherFocusReason);
     setVisible(isNeeded);
     if (!isNeeded)
         return;
-    const auto sentence = !reason.empty()
-        ? reason
-        : (waitsForGuide ? tr("The step is done. The lab waits until you go on.") : tr("The lab is paused."))
-              .toStdString();
+    const auto sentence = describeState();
     showLabText(m_reasonLabel, sentence);
     m_reasonLabel->setAccessibleName(plainLabText(sentence));
     m_continueButton->setText(waitsForGuide ? tr("Show the guide") : tr("Continue"));
 }
 
+std::string PauseBar::describeState() const
+{
+    if (m_isResultUnseen)
+        return tr("The last step is done.").toStdString();
+    if (const auto& reason = m_controller.pauseReason(); !reason.text.empty())
+        return reason.text;
+    return (offersGuide() ? tr("The step is done. The lab waits until you go on.") : tr("The lab is paused."))
+        .toStdString();
+}
+
 void PauseBar::onContinueClicked()
 {
-    if (m_controller.waitsBeforeStep())
+    if (offersGuide())
         m_run.panes()->showPage(QStringLiteral("guide"));
     else
         m_controller.setPaused(false);

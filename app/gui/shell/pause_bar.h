@@ -2,6 +2,8 @@
 
 #include <QFrame>
 
+#include <string>
+
 class QPushButton;
 
 namespace halab::app {
@@ -11,7 +13,8 @@ class RunPanes;
 class WrapLabel;
 
 /// A bar below the panes that says why the lab is paused and has a button to continue. The bar appears only if no
-/// visible pane explains the pause, for example on a phone, where panes are behind tabs.
+/// visible pane explains the pause, for example on a phone, where panes are behind tabs. It also leads to
+/// a hidden guide when the last step is done.
 class PauseBar : public QFrame {
     Q_OBJECT
 
@@ -19,6 +22,9 @@ public:
     PauseBar(LabController& controller, RunPanes& run, QWidget* page);
 
 private:
+    bool isFinished() const;
+    bool offersGuide() const;
+    std::string describeState() const;
     void refresh();
     void onContinueClicked();
 
@@ -26,6 +32,8 @@ private:
     RunPanes& m_run;
     WrapLabel* m_reasonLabel;
     QPushButton* m_continueButton;
+    bool m_wasFinished = false; ///< Whether the exercise was finished at the last refresh().
+    bool m_isResultUnseen = false; ///< True if the guide has been hidden ever since the exercise finished.
 };
 
 } // namespace halab::app

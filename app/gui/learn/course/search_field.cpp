@@ -8,6 +8,8 @@
 #include <QMouseEvent>
 #include <QPainter>
 
+#include <algorithm>
+
 namespace halab::app {
 
 namespace {
@@ -59,6 +61,12 @@ QRect SearchField::clearButtonRect() const
     return {width() - side - scaledToFont(5), (height() - side) / 2, side, side};
 }
 
+bool SearchField::showsShortcut() const
+{
+    constexpr int phoneSideMax = 480;
+    return text().isEmpty() && std::min(window()->width(), window()->height()) > phoneSideMax;
+}
+
 QRect SearchField::hintRect() const
 {
     const QFontMetrics metrics(shortcutHintFont());
@@ -80,6 +88,8 @@ void SearchField::paintEvent(QPaintEvent* event)
         drawSymbol(painter, clearRect.adjusted(inset, inset, -inset, -inset), Symbol::Cross, colors.muted);
         return;
     }
+    if (!showsShortcut())
+        return;
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.window);
     painter.drawRoundedRect(QRectF(hintRect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);

@@ -13,6 +13,8 @@ public:
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
+    /// Returns true if the shortcut hint is painted. A window of a phone's size omits it, because a phone has no keys.
+    bool showsShortcut() const;
 
 Q_SIGNALS:
     /// Emitted on Enter or Down, to move the focus to the results.
