@@ -75,6 +75,9 @@ class LaneLayoutTest : public QObject {
             return "two items overlap";
         if (overlaps(placed.labelBox, other.labelBox))
             return "two labels overlap";
+        const qreal gap = placed.labelBox.isEmpty() ? 0 : LaneSizes(Theme::font()).textHeight;
+        if (overlaps(placed.labelBox.adjusted(-gap, 0, gap, 0), other.labelBox))
+            return "two labels run together";
         return placed.backgroundBar != &other.item() && overlaps(placed.labelBox, other.box) ? "a label hides an item"
                                                                                              : "";
     }
@@ -89,6 +92,25 @@ private Q_SLOTS:
         lanes.rows[0].items.push_back(
             {.shape = Shape::Mark, .from = start + 28s, .to = start + 28s, .labels = {QString(50, u'n'), "b"}});
         QCOMPARE(layOutLanes(lanes, {1000, 300}, LaneSizes(Theme::font())).items.at(0).label, "b");
+    }
+
+    /// One time could be hidden by a step's label, and would not show the scale anyway.
+    void narrowAxisHasTwoTimes()
+    {
+        for (auto length = 1s; length < 10min; length += 7s) {
+            const TimeScale scale{.from = start + 3s, .to = start + 3s + length, .left = 140, .right = 290};
+            QVERIFY2(computeRulerMarks(scale, start, 85).size() >= 2, qPrintable(QString::number(length.count())));
+        }
+    }
+
+    void headingIsWholeOnAPhone()
+    {
+        const Lanes lanes{
+            .labStart = start, .from = start, .to = start + 30s, .headings = {"samples of alertmanager-1"}};
+        const LaneSizes sizes(Theme::font());
+        const auto layout = layOutLanes(lanes, {390, 300}, sizes);
+        QVERIFY(layout.headingsRight - layout.columnEdges.first() >
+            QFontMetricsF(sizes.boldFont).horizontalAdvance(lanes.headings.first()));
     }
 
     void invariantsHoldForRandomContent()

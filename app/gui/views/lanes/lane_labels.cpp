@@ -54,7 +54,8 @@ private:
                 for (const auto* bar : m_bars)
                     if (bar->box.contains(box))
                         placed.backgroundBar = &bar->item();
-                m_occupied.push_back(box.adjusted(-m_sizes.padding, 0, m_sizes.padding, 0));
+                // Labels that are only a space apart would read as one sentence.
+                m_occupied.push_back(box.adjusted(-m_sizes.textHeight, 0, m_sizes.textHeight, 0));
                 return;
             }
         }

@@ -30,6 +30,9 @@ void placeLaneColumns(const Lanes& lanes, qreal width, const LaneSizes& sizes, L
         out.columnEdges << out.columnEdges.last() +
                 std::min(std::ceil(widest / sizes.textHeight + 0.5) * sizes.textHeight, 0.33 * width);
     }
+    const qreal lastHeadingWidth = metrics.horizontalAdvance(lanes.headings.value(lanes.headings.size() - 1));
+    out.headingsRight = std::max(
+        out.columnEdges.last(), std::min(width, out.columnEdges[out.columnEdges.size() - 2] + lastHeadingWidth + 2));
     out.hasCellsAbove = out.columnEdges.last() > 0.62 * width;
     const qreal left = (out.hasCellsAbove ? sizes.margin : out.columnEdges.last()) + sizes.padding;
     const qreal right = std::max(left + 1, width - (lanes.legend.empty() ? markShiftMax + 3 : 1.5) * sizes.markWidth);

@@ -51,6 +51,7 @@ struct LaneLayout {
 
     TimeScale scale;
     QList<qreal> columnEdges; ///< The left edge of each column, followed by the right edge of the last.
+    qreal headingsRight = 0; ///< Where the last heading ends. In a narrow view it extends over the axis.
     bool hasCellsAbove = false; ///< True in a narrow view, where the cells take the first line of their row.
     std::vector<Row> rows; ///< One entry for each row of the content.
     std::vector<PlacedLaneItem> items; ///< Ordered by line, and then from left to right.

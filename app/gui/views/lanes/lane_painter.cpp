@@ -117,7 +117,7 @@ private:
         const auto& scale = m_layout.scale;
         std::vector<QRectF> occupied;
         if (!m_layout.hasCellsAbove && !m_lanes.headings.isEmpty())
-            paintCells(m_lanes.headings, occupied.emplace_back(0, 0, m_layout.columnEdges.last(), m_sizes.axisHeight),
+            paintCells(m_lanes.headings, occupied.emplace_back(0, 0, m_layout.headingsRight, m_sizes.axisHeight),
                 colors.muted);
         m_painter.setFont(m_sizes.plainFont);
         const QFontMetricsF metrics(m_sizes.plainFont);

@@ -11,14 +11,22 @@ namespace halab::app {
 
 namespace {
 
+constexpr std::array rulerSteps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0,
+    60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0, 7200.0};
+
 /// Returns the smallest round interval, in seconds, that puts ticks at least `distance` pixels apart. The result is at
 /// most two hours.
 double rulerStep(double secondsPerPixel, double distance)
 {
-    constexpr std::array steps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0,
-        60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0};
-    const auto* found = std::ranges::lower_bound(steps, secondsPerPixel * distance);
-    return found == steps.end() ? 7200 : *found;
+    const auto* found = std::ranges::lower_bound(rulerSteps, secondsPerPixel * distance);
+    return found == rulerSteps.end() ? rulerSteps.back() : *found;
+}
+
+/// Returns the largest round interval that does not exceed `limit`, in seconds. The result is at least a millisecond.
+double rulerStepAtMost(double limit)
+{
+    const auto* found = std::ranges::upper_bound(rulerSteps, limit);
+    return found == rulerSteps.begin() ? rulerSteps.front() : *std::prev(found);
 }
 
 QString rulerText(double elapsedSeconds, double step)
@@ -69,7 +77,8 @@ std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qre
             out.push_back({.x = point.x, .text = laneTimeText(point.at, start)});
     if (!scale.points.empty() || isZero(start))
         return out;
-    const double step = rulerStep(seconds(scale.to - scale.from) / (scale.right - scale.left), distance);
+    const double length = seconds(scale.to - scale.from);
+    const double step = std::min(rulerStep(length / (scale.right - scale.left), distance), rulerStepAtMost(length / 2));
     const auto first = std::lround(std::ceil(std::max(0.0, seconds(scale.from - start)) / step - 1e-6));
     const auto last = std::lround(std::floor(seconds(scale.to - start) / step));
 

@@ -39,7 +39,7 @@ struct RulerMark {
 };
 
 /// Returns ticks at least `distance` pixels apart: at the points of a piecewise scale, or else at round times since
-/// `start`.
+/// `start`. If a linear scale would get fewer than two ticks, they are closer.
 std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qreal distance);
 
 /// Formats `at` as lab time. If `labStart` is zeroTime, as for log files, returns the time of day in UTC.
