@@ -137,6 +137,18 @@ private Q_SLOTS:
         QCOMPARE(expire->visibleRegion().boundingRect(), expire->rect());
     }
 
+    void firstLessonNeedsNoScrolling()
+    {
+        Fixture fixture({1280, 600}, "silence-sync", "create");
+        fixture.lab.window().controller().solveUntil(lab::RunUntil::Nothing);
+        QVERIFY2(fixture.student.waitFor([&] { return fixture.student.find("nextStep") != nullptr; }),
+            fixture.student.story());
+        fixture.student.rest();
+        fixture.lab.picture("layout-first-lesson");
+        const auto* card = fixture.student.find("step:create");
+        QCOMPARE(card->visibleRegion().boundingRect(), card->rect());
+    }
+
     void nextLabDoesNotOpenWithTheEditor()
     {
         Fixture fixture;
