@@ -23,8 +23,7 @@ GettingStartedCard::GettingStartedCard(QWidget* parent)
     column->setSpacing(14);
     m_stepsLayout->setSpacing(28);
     const std::array<std::pair<QString, QString>, 3> texts{{
-        {tr("Open an exercise"),
-            tr("A small cluster starts inside this window, with the configuration files of the workshop.")},
+        {tr("Open an exercise"), tr("A small cluster starts inside this window, with ordinary configuration files.")},
         {tr("Follow the guide"),
             tr("Create a silence or stop a server. The picture shows every packet, and the guide checks each step for "
                "you.")},

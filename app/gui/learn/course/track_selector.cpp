@@ -74,8 +74,9 @@ void TrackSelector::refresh()
         for (const auto& item : day)
             classMinutes += item.minutes;
     if (ids.isEmpty())
-        return m_description->setText(tr("Everything takes %1. Choose how much time you have.")
-                                          .arg(distanceText(std::chrono::minutes{selfStudyMinutes})));
+        return m_description->setText(
+            tr("The whole course takes %1 on your own. The other choices include time for discussion in a class.")
+                .arg(distanceText(std::chrono::minutes{selfStudyMinutes})));
     const auto durationSummary =
         tr("%1 on your own, %2 in a class. You have done %3 of %4.")
             .arg(distanceText(std::chrono::minutes{selfStudyMinutes}), distanceText(std::chrono::minutes{classMinutes}))

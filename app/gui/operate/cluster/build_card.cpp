@@ -68,7 +68,7 @@ BuildCard::BuildCard(QWidget* parent)
     header->setSpacing(3);
     m_title = new QLabel(tr("Build a cluster"), this);
     auto* description = new WrapLabel(this);
-    description->setText(tr("It uses the workshop's configuration. You can add and stop nodes while it runs."));
+    description->setText(tr("It comes with a working configuration. You can add and stop nodes while it runs."));
     description->setProperty("role", "muted");
     header->addWidget(m_title);
     header->addWidget(description);
