@@ -131,9 +131,8 @@ private Q_SLOTS:
             "a link again", "{fewest: 1}", "link goal other; link other goal; link goal other; stop goal; play", 3, "");
         addRow("lines", "{count: lines, fewest: 1}", "args.set other 1s; args.set other 2s; stop goal; play", 1, "");
         addRow("too many lines", "{count: lines, fewest: 1, most: 1}",
-            "args.set other 1s; args.set goal 1s; stop goal; play", 2, "the limit of this challenge is 1");
-        addRow(
-            "too many", "{fewest: 1, most: 1}", "reload other; stop goal; play", 2, "the limit of this challenge is 1");
+            "args.set other 1s; args.set goal 1s; stop goal; play", 2, "allows only 1 line.");
+        addRow("too many", "{fewest: 1, most: 1}", "reload other; stop goal; play", 2, "allows only 1 action.");
         addRow("not allowed", "{fewest: 1, only: stop}", "kill goal; play", 1, "“Kill (goal)” is against the rules");
         addRow("an edit is not allowed", "{fewest: 1, only: stop}", "args.set goal 1s; stop goal; play", 1, "against");
         addRow("a spared node", "{fewest: 1, spare: other}", "restart other; stop goal; play", 2, "Restart (other)");

@@ -72,6 +72,17 @@ int countNodeChanges(const NodeSpec& initial, const NodeSpec& current)
     return out;
 }
 
+std::string describeExceededLimit(const Challenge& rules)
+{
+    if (rules.countsLines)
+        return I18n::tr("You changed too many lines. This challenge allows only %n line.|"
+                        "You changed too many lines. This challenge allows only %n lines.",
+            nullptr, rules.most);
+    return I18n::tr("You took too many actions. This challenge allows only %n action.|"
+                    "You took too many actions. This challenge allows only %n actions.",
+        nullptr, rules.most);
+}
+
 } // namespace
 
 int countChangedLines(const std::string& before, const std::string& after)
@@ -167,8 +178,7 @@ void ChallengeTracker::evaluate(EventId since, Evidence& evidence)
             m_changedLineCount += countNodeChanges(initial, *m_exercise->node(initial.name));
     }
     if (m_rules->most > 0 && moveCount() > m_rules->most)
-        lose(formatText(
-            I18n::tr("That was too much: the limit of this challenge is %1."), {std::to_string(m_rules->most)}));
+        lose(describeExceededLimit(*m_rules));
     for (const auto& [when, message] : m_rules->lost) {
         if (since == 0 || !m_lossReason.empty())
             return;

@@ -39,7 +39,7 @@
   do: [{restart: prometheus-1}, {partition: {a: alertmanager-1, b: alertmanager-2}}, {play: {}}]
   for: 15s
   not: [twice]
-  says: the limit of this challenge is 1
+  says: This challenge allows only 1 action.
 - step: goal
   name: each Alertmanager gets an alert by hand
   do:

@@ -41,7 +41,7 @@
     - play: {}
   for: 16s
   not: [through]
-  says: the limit of this challenge is 2
+  says: This challenge allows only 2 actions.
 - step: goal
   name: the silences are expired
   do:
