@@ -10,6 +10,7 @@
 #include "support/registry.h"
 
 #include <QSignalSpy>
+#include <QVBoxLayout>
 
 using namespace halab;
 using namespace halab::app;
@@ -61,11 +62,39 @@ private Q_SLOTS:
         auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QCOMPARE(message->text(), QStringLiteral("1 of 2 found."));
         box.show(makeChecks({"one"}, {"three"}, "Not three."));
-        QCOMPARE(message->text(), QStringLiteral("Not three."));
+        QCOMPARE(box.findChildren<WrapLabel*>(QStringLiteral("told")).last()->text(), QStringLiteral("Not three."));
         QCOMPARE(one->accessibleDescription(), QStringLiteral("right"));
         QCOMPARE(three->accessibleDescription(), QStringLiteral("wrong"));
         one->click();
         QVERIFY(one->isChecked());
+    }
+
+    void feedbackDoesNotMoveChoices()
+    {
+        QWidget page;
+        auto* column = new QVBoxLayout(&page);
+        auto checks = makeChecks({}, {}, {});
+        checks.push_back(checks.front());
+        checks.back().questions.front().id = "next";
+        auto* box = new QuestionBox(checks, &page);
+        column->addWidget(box);
+        column->addStretch(1);
+        page.resize(300, 700);
+        page.show();
+        const auto positionsAfter = [&](const std::vector<lab::CheckView>& answered) {
+            box->show(answered);
+            test::waitForStableLayout();
+            QList<int> out;
+            for (const auto* choice : box->findChildren<ChoiceButton*>())
+                out << choice->y();
+            return out;
+        };
+        const auto initial = positionsAfter(checks);
+        QCOMPARE(positionsAfter(makeChecks({"two"}, {}, {})), initial);
+        const auto afterMistake = positionsAfter(makeChecks({"two"}, {"one"}, "Not one."));
+        QCOMPARE(afterMistake.first(), initial.first());
+        QCOMPARE(positionsAfter(makeChecks({"two", "three"}, {"one"}, {})), afterMistake);
+        QCOMPARE(positionsAfter(checks), initial);
     }
 
     /// A prediction is acknowledged with "Noted." and not marked right or wrong. That message must not move the next

@@ -14,6 +14,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -56,6 +57,26 @@ private:
 /// Left indent of an answer's feedback, in pixels. It aligns the feedback with the text of a choice.
 constexpr int feedbackIndent = 29;
 constexpr int feedbackBottomMargin = 2;
+constexpr int questionSpacing = 8;
+
+WrapLabel* makeFeedbackLabel(QWidget* parent)
+{
+    auto* label = new WrapLabel(parent);
+    label->setTextFormat(Qt::PlainText);
+    label->setObjectName(QStringLiteral("told"));
+    label->hide();
+    return label;
+}
+
+/// Keeps room for `lineCount` lines of `label` even while it is hidden, so that its text moves nothing.
+void reserveFeedbackLines(WrapLabel& label, int lineCount)
+{
+    auto policy = label.sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    label.setSizePolicy(policy);
+    label.ensurePolished(); // applies the font
+    label.setMinimumHeight(lineCount * label.fontMetrics().lineSpacing() + 2 * feedbackBottomMargin);
+}
 
 } // namespace
 
@@ -67,6 +88,8 @@ QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* par
     m_column->setSpacing(4);
     for (const auto& check : checks) {
         for (const auto& question : check.questions) {
+            if (!m_entries.empty())
+                separateFromNextQuestion(m_entries.back());
             if (question.choices.empty())
                 addNumber(question);
             else
@@ -81,6 +104,13 @@ QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* par
     button->setProperty("kind", "primary");
     connect(button, &QPushButton::clicked, this, &QuestionBox::answerNumbers);
     m_column->addWidget(button, 0, Qt::AlignLeft);
+}
+
+void QuestionBox::separateFromNextQuestion(const Entry& entry)
+{
+    if (!entry.number)
+        reserveFeedbackLines(*entry.message, 2);
+    m_column->addSpacing(questionSpacing);
 }
 
 void QuestionBox::addChoices(const lab::GuideQuestionView& question)
@@ -163,10 +193,7 @@ void QuestionBox::addNumber(const lab::GuideQuestionView& question)
 
 void QuestionBox::addMessage()
 {
-    auto* message = new WrapLabel(this);
-    message->setTextFormat(Qt::PlainText);
-    message->setObjectName(QStringLiteral("told"));
-    message->hide();
+    auto* message = makeFeedbackLabel(this);
     m_column->addWidget(message);
     m_entries.back().message = message;
 }
@@ -179,13 +206,8 @@ void QuestionBox::setPrediction()
     const bool hasChoices = std::ranges::any_of(m_entries, [](const Entry& entry) { return !entry.number; });
     if (m_entries.size() < 2 || !hasChoices)
         return; // a single submission finishes the step
-    for (const auto& entry : m_entries) {
-        auto policy = entry.message->sizePolicy();
-        policy.setRetainSizeWhenHidden(true);
-        entry.message->setSizePolicy(policy);
-        entry.message->ensurePolished(); // applies the font
-        entry.message->setMinimumHeight(entry.message->fontMetrics().height() + feedbackBottomMargin);
-    }
+    for (const auto& entry : m_entries)
+        reserveFeedbackLines(*entry.message, 1);
 }
 
 void QuestionBox::show(const std::vector<lab::CheckView>& checks)
@@ -221,9 +243,13 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
         if (isChosen && !button->isChecked())
             button->setChecked(true);
     }
-    const auto text = question.answer.empty()
+    auto text = question.answer.empty()
         ? QString()
         : sanitizeText(isRight || question.feedback.empty() ? check.text : question.feedback);
+    if (question.answer.empty())
+        qDeleteAll(std::exchange(entry.objections, {})); // the step has begun again
+    if (isWrong && !isRight && !m_isPrediction && showObjection(entry, question.answer, text))
+        text.clear();
     if (text == entry.message->text())
         return;
     entry.message->setText(text);
@@ -232,16 +258,32 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
     setLook(entry.message, "role", isGood ? QStringLiteral("muted") : QStringLiteral("error"));
     if (text.isEmpty())
         return;
-    const auto chosen =
-        std::ranges::find(entry.choices, question.answer, &std::pair<std::string, ChoiceButton*>::first);
-    if (chosen != entry.choices.end()) {
+    if (entry.number)
+        Q_EMIT told(entry.message);
+    else // scrolling to it would move the choices
         entry.message->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
-        if (!m_isPrediction) {
-            m_column->removeWidget(entry.message);
-            m_column->insertWidget(m_column->indexOf(chosen->second) + 1, entry.message);
-        }
+}
+
+/// Shows `text` directly below the wrong `choice`. It stays there, because removing it would move the choice that the
+/// student clicks next. Returns false if the question has no such choice.
+bool QuestionBox::showObjection(Entry& entry, const std::string& choice, const QString& text)
+{
+    const auto chosen = std::ranges::find(entry.choices, choice, &std::pair<std::string, ChoiceButton*>::first);
+    if (chosen == entry.choices.end() || text.isEmpty())
+        return false;
+    if (auto* shown = entry.objections.value(chosen->second)) {
+        shown->setText(text);
+        return true;
     }
-    Q_EMIT told(entry.message);
+    auto* label = makeFeedbackLabel(this);
+    label->setProperty("role", "error");
+    label->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
+    label->setText(text);
+    m_column->insertWidget(m_column->indexOf(chosen->second) + 1, label);
+    label->show();
+    entry.objections.insert(chosen->second, label);
+    Q_EMIT told(label);
+    return true;
 }
 
 void QuestionBox::answerNumbers()

@@ -2,6 +2,7 @@
 
 #include "exercise/guide_view.h"
 
+#include <QHash>
 #include <QWidget>
 
 #include <vector>
@@ -14,8 +15,8 @@ class ChoiceButton;
 class NumberField;
 class WrapLabel;
 
-/// The questions of a step. A choice is answered by choosing; numbers by "Answer" or Enter. What an answer is told stands
-/// below it; the others stay open.
+/// The questions of a step. A choice is answered by choosing; numbers by "Answer" or Enter. The feedback on a wrong
+/// choice opens below that choice. Other feedback has its place below the question. A clicked choice never moves.
 class QuestionBox : public QWidget {
     Q_OBJECT
 
@@ -38,13 +39,16 @@ private:
         std::vector<std::pair<std::string, ChoiceButton*>> choices;
         NumberField* number = nullptr;
         WrapLabel* message = nullptr;
+        QHash<const ChoiceButton*, WrapLabel*> objections; ///< The feedback on each wrong choice so far.
     };
 
+    void separateFromNextQuestion(const Entry& entry);
     void addChoices(const lab::GuideQuestionView& question);
     void addPlace(const lab::ChoiceLocationView& place);
     void addNumber(const lab::GuideQuestionView& question);
     void addMessage();
     void showMessage(Entry& entry, const lab::CheckView& check, const lab::GuideQuestionView& question);
+    bool showObjection(Entry& entry, const std::string& choice, const QString& text);
     void answerNumbers();
 
     QVBoxLayout* m_column = nullptr;
