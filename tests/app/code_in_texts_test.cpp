@@ -82,6 +82,8 @@ private Q_SLOTS:
         addRow(26, "min_over_time(¦up{¦job=¦\"app\"}[5m]) == 0");
         addRow(26, "/etc/¦prometheus/¦prometheus.yml");
         addRow(26, "prometheus_¦notifications_¦dropped_¦total"); // longer than any line
+        addRow(26, "topologySpreadConstraints:");
+        addRow(26, "required¦During¦Scheduling¦Ignored¦During¦Execution:");
     }
     void breaksOnlyOverlongIdentifiers()
     {

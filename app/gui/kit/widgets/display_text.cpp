@@ -79,7 +79,8 @@ QString preventLineBreaks(QString word)
 QString breakWordToFit(const QString& word, int charsMax, std::size_t level = 0)
 {
     static const std::array breakPatterns{QRegularExpression(QStringLiteral("(?<=[,=({])")),
-        QRegularExpression(QStringLiteral("(?<=\\w[/:])(?!/)")), QRegularExpression(QStringLiteral("(?<=\\w[_.-])"))};
+        QRegularExpression(QStringLiteral("(?<=\\w[/:])(?!/)")), QRegularExpression(QStringLiteral("(?<=\\w[_.-])")),
+        QRegularExpression(QStringLiteral("(?<=[a-z])(?=[A-Z])"))};
     if (word.size() <= charsMax || level == breakPatterns.size())
         return preventLineBreaks(word);
     QStringList pieces;

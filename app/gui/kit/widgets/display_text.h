@@ -40,7 +40,7 @@ inline constexpr int codeLineCharsMax = 26;
 
 /// Inserts invisible hints into `code` that control where lines wrap. A word of up to `charsMax` characters stays in
 /// one piece. A longer word may wrap after "=", ",", "(" or "{". Pieces that are still too long may wrap after "/" or
-/// ":", and as a last resort after "_", "." or "-". The hints are removed when the text is copied from a label.
+/// ":", then after "_", "." or "-", and finally within camelCase. Copying the text from a label removes the hints.
 QString addCodeBreakHints(const QString& code, int charsMax = codeLineCharsMax);
 
 /// Joins numbers to their units with no-break spaces, which become ordinary spaces when the text is copied from a
