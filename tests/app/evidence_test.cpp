@@ -3,6 +3,7 @@
 #include "app/lab_window.h"
 #include "app/played_lab.h"
 #include "base/json.h"
+#include "gui/inspector/figures/legend_label.h"
 #include "gui/inspector/query/range_chart.h"
 #include "gui/views/evidence/evidence_view.h"
 #include "gui/views/story/explanation_rows.h"
@@ -152,6 +153,22 @@ private Q_SLOTS:
         const double end = charts()[1]->answer()->question.end;
         QVERIFY(student.waitFor([&] { return charts()[1]->answer()->question.end > end; }));
         lab.pictures("evidence-charts");
+    }
+
+    void chartNamesItsLines()
+    {
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("rolling-upgrade");
+        QVERIFY2(student.getsSolvedUpTo("predict"), student.story());
+        lab.window().controller().answerQuestion("guess", "symptom"); // hurrying would skip the next step
+        QVERIFY2(student.reaches("arrow"), student.story());
+        const auto namesAlert = [](const LegendLabel* entry) {
+            return entry->isVisible() && entry->accessibleName().contains("AppDown");
+        };
+        QVERIFY(
+            student.waitFor([&] { return std::ranges::any_of(lab.page().findChildren<LegendLabel*>(), namesAlert); }));
+        lab.picture("evidence-legend");
     }
 
     void whyOnThePhoneOpensTheExplanation()

@@ -1,14 +1,23 @@
 #include "gui/workspace/panes/live_chart.h"
 
+#include "gui/inspector/figures/legend_label.h"
+#include "gui/inspector/query/chart_legend.h"
 #include "gui/inspector/query/range_chart.h"
 #include "gui/inspector/query/series_colors.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/flow_layout.h"
 
 #include <QVBoxLayout>
 
 namespace halab::app {
+
+namespace {
+
+constexpr int legendEntriesMax = 8; ///< More would leave no room for the chart.
+
+} // namespace
 
 LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
     : QWidget(parent)
@@ -16,6 +25,7 @@ LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
     , m_definition(std::move(chart))
     , m_title(new ElidedLabel(this))
     , m_chart(new RangeChart(this))
+    , m_legend(new QWidget(this))
 {
     m_title->setText(sanitizeLine(m_definition.title));
     m_chart->setObjectName(QStringLiteral("liveChart"));
@@ -32,6 +42,31 @@ LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
     column->setSpacing(0);
     column->addWidget(m_title);
     column->addWidget(m_chart, 1);
+    column->addWidget(m_legend);
+    auto* legendRow = new FlowLayout(m_legend, 12, 0);
+    for (int i = 0; i < legendEntriesMax; ++i) {
+        m_legendEntries << new LegendLabel(m_legend);
+        m_legendEntries.last()->hide();
+        legendRow->addWidget(m_legendEntries.last());
+    }
+    m_legend->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // a long name must not widen the pane
+    m_legend->hide();
+}
+
+/// Names the lines. The title already names a single line, unless the query groups by a label.
+void LiveChart::updateLegend()
+{
+    const auto& series = m_chart->answer()->series;
+    const auto names = distinguishingTexts(series, std::min(m_chart->seriesCount(), legendEntriesMax));
+    for (int i = 0; i < legendEntriesMax; ++i) {
+        m_legendEntries[i]->setVisible(i < names.size());
+        if (i >= names.size())
+            continue;
+        const auto pen = m_chart->penOf(i, 1);
+        const auto swatch = pen.style() == Qt::SolidLine ? LegendLabel::Swatch::Line : LegendLabel::Swatch::DashedLine;
+        m_legendEntries[i]->show(swatch, pen.color(), names[i]);
+    }
+    m_legend->setVisible(names.size() > 1 || (names.size() == 1 && series.first().labels.size() == 1));
 }
 
 void LiveChart::setTextScale(qreal scale)
@@ -74,6 +109,7 @@ void LiveChart::query()
             m_title->setText(
                 answer->error.isEmpty() ? title : QStringLiteral("%1: %2").arg(title, sanitizeLine(answer->error)));
             m_chart->show(answer, m_snapshot->startedAt, serverColorsOf(*answer, node, m_snapshot));
+            updateLegend();
             m_cooldown.start();
         });
 }

@@ -9,9 +9,10 @@
 namespace halab::app {
 
 class ElidedLabel;
+class LegendLabel;
 class RangeChart;
 
-/// Draws one of a step's charts with its title, and keeps it up to date.
+/// Draws one of a step's charts with its title and legend, and keeps it up to date.
 class LiveChart : public QWidget {
     Q_OBJECT
 
@@ -27,11 +28,14 @@ protected:
 
 private:
     void query();
+    void updateLegend();
 
     LabAccess& m_lab;
     lab::StepChart m_definition;
     ElidedLabel* m_title;
     RangeChart* m_chart;
+    QWidget* m_legend;
+    QList<LegendLabel*> m_legendEntries;
     lab::SnapshotPtr m_snapshot;
     Time m_stepStart = zeroTime, m_queriedUntil = zeroTime;
     bool m_isQuerying = false;
