@@ -356,6 +356,23 @@ private Q_SLOTS:
         window.saveScreenshots("wrong-answer");
     }
 
+    void hintIsNotHighlightedWhileOnlyTimePasses()
+    {
+        PanelFixture window;
+        auto guide = guideAtStep(1);
+        auto& step = guide.steps[1];
+        step.hints = {{.text = "Look at the peers.", .available = true, .due = true}};
+        for (auto& check : step.checks)
+            check.verdict = lab::ExerciseVerdict::Pass;
+        step.checks.back().verdict = lab::ExerciseVerdict::Unknown;
+        step.checks.back().points = 4;
+        for (const int secondsLeft : {0, 35}) {
+            step.checks.back().remaining = std::chrono::seconds{secondsLeft};
+            window.show(guide);
+            QCOMPARE(window.find<QPushButton>("hint")->property("kind") == "primary", secondsLeft == 0);
+        }
+    }
+
     void solvingNeedsConfirmation()
     {
         PanelFixture window({316, 860});

@@ -14,6 +14,24 @@
 
 namespace halab::app {
 
+namespace {
+
+/// Returns true if a countdown runs and the student has nothing to do. An open check without points does not count as
+/// work, because it only confirms the others, as a drill does.
+bool onlyWaitsForTime(const lab::StepView& step)
+{
+    const auto countsDown = [](const lab::CheckView& check) { return check.remaining > Duration::zero(); };
+    const auto needsStudent = [&](const lab::CheckView& check) {
+        if (check.verdict == lab::ExerciseVerdict::Pass || countsDown(check))
+            return false;
+        return check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake || check.points > 0 ||
+            !check.questions.empty();
+    };
+    return std::ranges::any_of(step.checks, countsDown) && std::ranges::none_of(step.checks, needsStudent);
+}
+
+} // namespace
+
 HelpButtons::HelpButtons(QWidget* parent)
     : QWidget(parent)
 {
@@ -77,7 +95,8 @@ void HelpButtons::updateButtons()
     m_hintButton->setVisible(hintHasFocus || !m_step.hints.empty());
     m_hintButton->setEnabled((hasNext && !m_isSuspended) || hintHasFocus);
     m_hintButton->setText(hasNext && next->cost > 0 ? tr("Hint (−%1)").arg(next->cost) : tr("Hint"));
-    setLook(m_hintButton, "kind", hasNext && next->due && !m_isSuspended ? QStringLiteral("primary") : QString());
+    const bool isOffered = hasNext && next->due && !m_isSuspended && !onlyWaitsForTime(m_step);
+    setLook(m_hintButton, "kind", isOffered ? QStringLiteral("primary") : QString());
     m_hintButton->setMinimumWidth(hintWidthWithCost());
     m_hintButton->setToolTip(hintsLeft > 1 ? tr("%1 hints left").arg(hintsLeft)
             : hintsLeft == 0               ? tr("There are no more hints for this step")
