@@ -55,7 +55,7 @@ private:
             for (const auto& check : step.checks)
                 texts.insert(texts.end(), {check.title, check.text});
         }
-        static const QRegularExpression unfilled(R"((^|[\s*“(])…|\{\{[a-z])");
+        static const QRegularExpression unfilled("(^|[*“(]|[^:] )…|\\{\\{[a-z]");
         QStringList out;
         for (const auto& text : texts)
             if (QString::fromStdString(text).contains(unfilled))

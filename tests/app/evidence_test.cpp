@@ -157,12 +157,12 @@ private Q_SLOTS:
 
     void chartNamesItsLines()
     {
+        QSettings().setValue("details", false);
         test::LabWindow lab({1366, 768});
         test::Student student(lab.window());
         lab.open("rolling-upgrade");
-        QVERIFY2(student.getsSolvedUpTo("predict"), student.story());
-        lab.window().controller().answerQuestion("guess", "symptom"); // hurrying would skip the next step
-        QVERIFY2(student.reaches("arrow"), student.story());
+        QVERIFY2(student.getsSolvedUpTo("arrow"), student.story());
+        lab.page().guide()->reviewStep(2); // the step may have passed already
         const auto namesAlert = [](const LegendLabel* entry) {
             return entry->isVisible() && entry->accessibleName().contains("AppDown");
         };

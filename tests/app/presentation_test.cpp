@@ -60,6 +60,7 @@ class PresentationTest : public QObject {
                     .title = node.name + " has the silence",
                     .verdict = node.silencesActive > 0 ? lab::ExerciseVerdict::Pass : lab::ExerciseVerdict::Unknown,
                     .text = {},
+                    .elapsed = std::chrono::milliseconds{checks.empty() ? 20 : 0}, // the first gets it by gossip
                     .questions = {}});
             presentation.addSnapshot(snapshot);
             poll();

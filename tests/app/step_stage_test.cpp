@@ -167,8 +167,8 @@ class StepStageTest : public QObject {
                 break;
             controller.runUntil(lab::RunUntil::Moment);
         }
-        controller.runUntil(controller.hasDelayedUpdates() ? lab::RunUntil::NextEvent : lab::RunUntil::Nothing);
-        controller.setPaused(true);
+        if (controller.hasDelayedUpdates())
+            controller.runUntil(lab::RunUntil::NextEvent); // only lets the messages arrive
         QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.currentStep != step; }), student.story());
         while (auto* next = student.find("nextStep"))
             student.click(next);

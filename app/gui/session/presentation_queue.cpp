@@ -38,19 +38,9 @@ bool isWorthReplaying(const MovingGlyph& glyph)
     return glyph.layer != lab::LinkLayer::Scrape && glyph.glyph != Glyph::Membership;
 }
 
-/// Returns true if `check` names a node of `snapshot` in its title, and none of the nodes in `held`.
-bool isAboutShownNodes(
-    const lab::CheckView& check, const lab::Snapshot& snapshot, const std::map<std::string, std::uint64_t>& held)
-{
-    const auto isNamed = [&](const std::string& node) { return check.title.find(node) != std::string::npos; };
-    return std::ranges::any_of(snapshot.nodes, isNamed, &lab::NodeView::name) &&
-        std::ranges::none_of(held, [&](const auto& entry) { return isNamed(entry.first); });
-}
-
-/// Copies into the current step of `guide` the checks that have passed in `newest`, unless they may depend on a node in
-/// `held`. A check passes a moment after its cause, so it can be queued behind a message that it does not depend on.
-void showChecksOfShownNodes(
-    lab::GuideView& guide, const lab::Snapshot& newest, const std::map<std::string, std::uint64_t>& held)
+/// Copies into the current step of `guide` the checks that passed in `newest` at the very moment of the step's action.
+/// They depend on no message, but their verdict comes a little later and may be queued behind one.
+void showImmediateChecks(lab::GuideView& guide, const lab::Snapshot& newest)
 {
     const auto step = std::size_t(guide.currentStep);
     if (step >= guide.steps.size() || step >= newest.guide.steps.size())
@@ -59,7 +49,7 @@ void showChecksOfShownNodes(
         auto& shownChecks = guide.steps[step].checks;
         const auto shown = std::ranges::find(shownChecks, check.id, &lab::CheckView::id);
         if (shown != shownChecks.end() && check.verdict == lab::ExerciseVerdict::Pass &&
-            isAboutShownNodes(check, newest, held))
+            check.elapsed == Duration::zero())
             *shown = check;
     }
 }
@@ -330,7 +320,8 @@ lab::SnapshotPtr PresentationQueue::composeSnapshot()
         m_snapshots.pop_front();
     auto out = *newest;
     out.guide = guideSnapshotBefore(first)->guide;
-    showChecksOfShownNodes(out.guide, *newest, waiting);
+    if (m_isPaused)
+        showImmediateChecks(out.guide, *newest);
     for (auto& node : out.nodes) {
         const auto held = waiting.find(node.name);
         if (held == waiting.end())

@@ -5,7 +5,7 @@
 //
 // Events are queued in trace order. The first event caused by an in-flight message blocks itself and all later events.
 // A node with queued events is shown in its state before them, and so is the guide. All other nodes show their current
-// state, as do the passed checks about them. Every view gets the same data, so the views stay consistent. The lab keeps
+// state. Every view gets the same data, so the views stay consistent. The lab keeps
 // running meanwhile. An event that has waited too long (at high speed, or after a chain of messages) is released
 // anyway, so the queue cannot build up.
 //

@@ -113,6 +113,8 @@ void NodePainter::paintAddress(QPainter& painter, const lab::NodeView& view) con
     const auto& theme = Theme::instance();
     const QRectF box = addressBox(view);
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), box.width());
+    if (fitted.text != addressTextOf(view)) // half an address is of no use; the tooltip has it
+        return;
     painter.setFont(fitted.font);
     painter.setPen(view.webUrl.empty() ? theme.colors().muted : theme.colors().accentText);
     painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
@@ -163,7 +165,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
     paintNameLine(painter, line, gap, view);
     if (hasRole) {
         const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
-        const auto fitted = fittedText(texts.role, m_cardStyle.roleFont(), role.width());
+        const auto fitted = fittedRole(view, m_cardStyle.roleFont(), role.width());
         painter.setPen(theme.readable(colors.muted, mark.strength > 0 ? highlightColorOf(mark) : colors.panel));
         painter.setFont(fitted.font);
         painter.drawText(role, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
@@ -225,7 +227,8 @@ void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) c
 void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const
 {
     const auto& colors = Theme::instance().colors();
-    if (m_cardStyle.showsIcon) {
+    const qreal nameWidth = QFontMetricsF(m_cardStyle.nameFont()).horizontalAdvance(sanitizeLine(view.shownName()));
+    if (m_cardStyle.showsIcon && nameWidth + gap + line.height() <= line.width()) {
         const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
         drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
         line.setRight(iconBox.left() - gap);

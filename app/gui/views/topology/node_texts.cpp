@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace halab::app {
 
@@ -101,6 +102,20 @@ FittedText fittedText(const QString& fullText, const QFont& font, qreal width)
     }
     out.text = QFontMetricsF(out.font).elidedText(out.text, Qt::ElideRight, width);
     return out;
+}
+
+FittedText fittedRole(const lab::NodeView& node, const QFont& font, qreal width)
+{
+    static const std::map<lab::NodeState, const char*> briefTexts{
+        {lab::NodeState::Stopped, QT_TRANSLATE_NOOP("CardText", "stopped")},
+        {lab::NodeState::Killed, QT_TRANSLATE_NOOP("CardText", "killed")},
+        {lab::NodeState::Paused, QT_TRANSLATE_NOOP("CardText", "paused")},
+        {lab::NodeState::Failed, QT_TRANSLATE_NOOP("CardText", "did not start")}};
+    const auto fitted = fittedText(nodeRoleText(node), font, width);
+    const auto brief = briefTexts.find(node.state);
+    return brief != briefTexts.end() && fitted.text.endsWith(u'…')
+        ? fittedText(CardText::tr(brief->second), font, width)
+        : fitted;
 }
 
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)

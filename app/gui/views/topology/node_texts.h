@@ -31,6 +31,8 @@ struct FittedText {
 };
 /// Fits `fullText` on one line: shrinks the font slightly, then drops trailing clauses, and finally elides.
 FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
+/// Fits the second line of a node's card into `width`. If it would be truncated, leaves out who stopped the node.
+FittedText fittedRole(const lab::NodeView& node, const QFont& font, qreal width);
 /// Fits the text of a card's status badge into `width`. Uses the short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
 /// Fits `fullText` into `width` by wrapping it onto at most `linesMax` lines. If it is too long, drops trailing

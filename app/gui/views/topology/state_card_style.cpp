@@ -143,7 +143,7 @@ void distributeSpareWidth(
         const auto* card = state.findCard(node.name);
         qreal widthMaxEm = card && card->phone ? phoneWidthMax : stateCardWidthMax;
         if (node.kind == lab::NodeKind::Target)
-            widthMaxEm = card ? targetCardWidthMax : 0;
+            widthMaxEm = card || out.cards.hasFooters ? targetCardWidthMax : 0;
         const auto column = plan.columnOf(node);
         needed[column] = std::max(needed[column], out.measures.cards[node.name].size.width);
         widest[column] = std::max({widest[column], needed[column], widthMaxEm * out.cards.em()});
