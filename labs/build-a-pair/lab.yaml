@@ -86,6 +86,7 @@ narration:
   - on: {kind: member.joined}
     say: The two Alertmanagers are one cluster now. They share silences and the notification log.
   - on: {kind: round.started, match: {round: network}}
+    when: {node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}}
     say: This is the last round. All four programs are running, but no packet gets from one machine to the other.
 
 steps:

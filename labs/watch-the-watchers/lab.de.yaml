@@ -13,8 +13,8 @@ texts:
     de: beide Prometheus-Server können alle vier Programme scrapen
   - en: All four programs still answer. Only the two Alertmanagers cannot reach each other.
     de: Alle vier Programme antworten noch. Nur die beiden Alertmanager erreichen einander nicht.
-  - en: Each Alertmanager publishes how many members it sees. This number is too small now.
-    de: Jeder Alertmanager veröffentlicht, wie viele Mitglieder er sieht. Diese Zahl ist jetzt zu klein.
+  - en: Each Alertmanager publishes how many members it sees. The alert fired because this number was too small.
+    de: Jeder Alertmanager veröffentlicht, wie viele Mitglieder er sieht. Der Alarm hat gefeuert, weil diese Zahl zu klein war.
   - en: Write four rules
     de: Vier Regeln schreiben
   - en: Four expressions

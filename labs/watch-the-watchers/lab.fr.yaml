@@ -13,8 +13,8 @@ texts:
     fr: les deux serveurs Prometheus peuvent collecter les quatre programmes
   - en: All four programs still answer. Only the two Alertmanagers cannot reach each other.
     fr: Les quatre programmes répondent encore. Seuls les deux Alertmanagers ne peuvent pas se joindre.
-  - en: Each Alertmanager publishes how many members it sees. This number is too small now.
-    fr: Chaque Alertmanager publie le nombre de membres qu'il voit. Ce nombre est maintenant trop petit.
+  - en: Each Alertmanager publishes how many members it sees. The alert fired because this number was too small.
+    fr: Chaque Alertmanager publie le nombre de membres qu'il voit. L'alerte s'est déclenchée parce que ce nombre était trop petit.
   - en: Write four rules
     fr: Écrire quatre règles
   - en: Four expressions

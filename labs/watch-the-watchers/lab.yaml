@@ -71,7 +71,7 @@ narration:
     say: All four programs still answer. Only the two Alertmanagers cannot reach each other.
   - on: {kind: alert.firing, match: {alertname: ClusterTooSmall}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
-    say: Each Alertmanager publishes how many members it sees. This number is too small now.
+    say: Each Alertmanager publishes how many members it sees. The alert fired because this number was too small.
 
 steps:
   - id: write

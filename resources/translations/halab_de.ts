@@ -654,6 +654,22 @@
         <comment>notifications</comment>
         <translation>%1 gesendet</translation>
     </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>abgeschossen</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>nicht gestartet</translation>
+    </message>
 </context>
 <context>
     <name>Certificate</name>
@@ -6610,10 +6626,6 @@
         <translation>seine Maschine ist aus</translation>
     </message>
     <message>
-        <source>replays its log</source>
-        <translation>liest sein Log ein</translation>
-    </message>
-    <message>
         <source>starting</source>
         <translation>startet</translation>
     </message>
@@ -6858,10 +6870,6 @@
     <message>
         <source>“%1” is against the rules of this challenge.</source>
         <translation>„%1“ verstößt gegen die Regeln dieser Challenge.</translation>
-    </message>
-    <message>
-        <source>That was too much: the limit of this challenge is %1.</source>
-        <translation>Das war zu viel: Die Grenze dieser Challenge ist %1.</translation>
     </message>
     <message>
         <source>Changed lines: %1. Fewest known: %2.</source>
@@ -7832,21 +7840,8 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>sends the alert again: %1 gets it</source>
-        <translation>sendet den Alarm erneut: %1 erhält ihn</translation>
-    </message>
-    <message>
-        <source>sent again</source>
-        <comment>an alert</comment>
-        <translation>erneut gesendet</translation>
-    </message>
-    <message>
         <source>new alert: %1</source>
         <translation>neuer Alarm: %1</translation>
-    </message>
-    <message>
-        <source>new alert</source>
-        <translation>neuer Alarm</translation>
     </message>
     <message>
         <source>waits</source>
@@ -9420,6 +9415,95 @@
             <numerusform>%n Prüfungen bestanden</numerusform>
         </translation>
     </message>
+    <message>
+        <source>node %1</source>
+        <comment>of Kubernetes</comment>
+        <translation>Node %1</translation>
+    </message>
+    <message>
+        <source>%1 had been stopped or killed.</source>
+        <translation>%1 war gestoppt oder abgeschossen worden.</translation>
+    </message>
+    <message>
+        <source>%1 had restarted, and its next report did not arrive in time.</source>
+        <translation>%1 war neu gestartet, und seine nächste Meldung kam nicht rechtzeitig an.</translation>
+    </message>
+    <message>
+        <source>Send the same alerts from two Prometheus servers, and restart one at a time. In between, wait for the longest “for” of your rules.</source>
+        <translation>Sende dieselben Alarme von zwei Prometheus-Servern, und starte immer nur einen neu. Warte dazwischen das längste „for“ deiner Regeln ab.</translation>
+    </message>
+    <message>
+        <source>%1 had already sent this notification itself.</source>
+        <translation>%1 hatte diese Benachrichtigung schon selbst gesendet.</translation>
+    </message>
+    <message>
+        <source>UDP between them was blocked.</source>
+        <translation>UDP war zwischen ihnen blockiert.</translation>
+    </message>
+    <message>
+        <source>sent a log entry to %1 over UDP, but it did not arrive</source>
+        <translation>sendete einen Eintrag über UDP an %1, aber er kam nicht an</translation>
+    </message>
+    <message>
+        <source>could no longer reach %1 over UDP</source>
+        <translation>konnte %1 nicht mehr über UDP erreichen</translation>
+    </message>
+    <message>
+        <source>wrong port %1</source>
+        <translation>falscher Port %1</translation>
+    </message>
+    <message>
+        <source>WAL replay</source>
+        <translation>WAL-Replay</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n join failed|%n joins failed</source>
+        <translation>
+            <numerusform>%n Beitritt gescheitert</numerusform>
+            <numerusform>%n Beitritte gescheitert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You changed too many lines. This challenge allows only %n line.|You changed too many lines. This challenge allows only %n lines.</source>
+        <translation>
+            <numerusform>Du hast zu viele Zeilen geändert. Diese Challenge erlaubt nur %n Zeile.</numerusform>
+            <numerusform>Du hast zu viele Zeilen geändert. Diese Challenge erlaubt nur %n Zeilen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You took too many actions. This challenge allows only %n action.|You took too many actions. This challenge allows only %n actions.</source>
+        <translation>
+            <numerusform>Du hast zu viele Aktionen ausgeführt. Diese Challenge erlaubt nur %n Aktion.</numerusform>
+            <numerusform>Du hast zu viele Aktionen ausgeführt. Diese Challenge erlaubt nur %n Aktionen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>join failed</source>
+        <translation>Beitritt gescheitert</translation>
+    </message>
+    <message>
+        <source>sends %1 as “resolved”</source>
+        <translation>sendet %1 als „resolved“</translation>
+    </message>
+    <message>
+        <source>sends %1</source>
+        <comment>an alert</comment>
+        <translation>sendet %1</translation>
+    </message>
+    <message>
+        <source>resends %1, and %2 gets it</source>
+        <translation>sendet %1 erneut, und %2 erhält ihn</translation>
+    </message>
+    <message>
+        <source>resends %1</source>
+        <comment>an alert</comment>
+        <translation>sendet %1 erneut</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <comment>an alert</comment>
+        <translation>erhält %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10418,6 +10502,15 @@
         <source>outage</source>
         <translation>Ausfall</translation>
     </message>
+    <message>
+        <source>eviction refused</source>
+        <translation>Räumung verweigert</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <comment>an eviction</comment>
+        <translation>verweigert</translation>
+    </message>
 </context>
 <context>
     <name>ProjectorContent</name>
@@ -11352,10 +11445,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>abgelaufen</translation>
     </message>
     <message>
-        <source>earlier steps</source>
-        <translation>frühere Schritte</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>Warum?</translation>
     </message>
@@ -11374,9 +11463,63 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>%1 firing / %2 resolved</translation>
     </message>
     <message>
-        <source>%1, from step %2</source>
-        <comment>a receiver</comment>
-        <translation>%1, ab Schritt %2</translation>
+        <source>last scrape failed</source>
+        <translation>letzter Scrape gescheitert</translation>
+    </message>
+    <message>
+        <source>Group keys in its log</source>
+        <translation>Gruppenschlüssel im Protokoll</translation>
+    </message>
+    <message>
+        <source>%1 in memory</source>
+        <comment>a number of silences</comment>
+        <translation>%1 im Speicher</translation>
+    </message>
+    <message>
+        <source>%1 in the snapshot on disk</source>
+        <comment>a number of silences</comment>
+        <translation>%1 im Snapshot auf Platte</translation>
+    </message>
+    <message>
+        <source>end of the silence for %1</source>
+        <translation>Ende der Silence für %1</translation>
+    </message>
+    <message>
+        <source>end of a silence</source>
+        <translation>Ende einer Silence</translation>
+    </message>
+    <message>
+        <source>silence for %1</source>
+        <translation>Silence für %1</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>Silence</translation>
+    </message>
+    <message>
+        <source>log entry: “resolved” was sent</source>
+        <translation>Protokolleintrag: „resolved“ gesendet</translation>
+    </message>
+    <message>
+        <source>log entry: %1 was sent</source>
+        <translation>Protokolleintrag: %1 gesendet</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>since step %1</source>
+        <translation>seit Schritt %1</translation>
+    </message>
+    <message>
+        <source>so far</source>
+        <translation>bisher</translation>
+    </message>
+    <message>
+        <source>earlier</source>
+        <comment>notifications</comment>
+        <translation>früher</translation>
     </message>
 </context>
 <context>
@@ -11488,6 +11631,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>a receiver</source>
         <translation>ein Empfänger</translation>
+    </message>
+    <message>
+        <source>UDP is blocked</source>
+        <translation>UDP ist blockiert</translation>
     </message>
 </context>
 <context>
@@ -11939,10 +12086,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Einen Cluster bauen</translation>
     </message>
     <message>
-        <source>It uses the workshop&apos;s configuration. You can add and stop nodes while it runs.</source>
-        <translation>Er benutzt die Konfiguration des Workshops. Während er läuft, kannst du Knoten hinzufügen und stoppen.</translation>
-    </message>
-    <message>
         <source>Start cluster</source>
         <translation>Cluster starten</translation>
     </message>
@@ -11969,6 +12112,45 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Zones</source>
         <translation>Zonen</translation>
+    </message>
+    <message>
+        <source>It comes with a working configuration. You can add and stop nodes while it runs.</source>
+        <translation>Er hat schon eine funktionierende Konfiguration. Während er läuft, kannst du Knoten hinzufügen und stoppen.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CaptionStrip</name>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Skip the wait</source>
+        <translation>Wartezeit überspringen</translation>
+    </message>
+    <message>
+        <source>Resume the lab (Ctrl+Space)</source>
+        <translation>Das Lab weiterlaufen lassen (Strg+Leertaste)</translation>
+    </message>
+    <message>
+        <source>Lab time runs faster until the step&apos;s checks are decided.</source>
+        <translation>Die Lab-Zeit läuft schneller, bis die Prüfungen des Schritts entschieden sind.</translation>
+    </message>
+    <message>
+        <source>The exercise pauses here: %1</source>
+        <translation>Die Übung hält hier an: %1</translation>
+    </message>
+    <message>
+        <source>The lab is paused: %1</source>
+        <translation>Das Lab ist angehalten: %1</translation>
+    </message>
+    <message>
+        <source>The lab is playing the exercise: %1 %</source>
+        <translation>Das Lab spielt die Übung ab: %1 %</translation>
+    </message>
+    <message>
+        <source>Restoring the run: %1 %</source>
+        <translation>Der Lauf wird wiederhergestellt: %1 %</translation>
     </message>
 </context>
 <context>
@@ -14246,10 +14428,6 @@ ausgefallen für %2</translation>
         <translation>Eine Übung öffnen</translation>
     </message>
     <message>
-        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
-        <translation>In diesem Fenster startet ein kleiner Cluster mit den Konfigurationsdateien des Workshops.</translation>
-    </message>
-    <message>
         <source>Follow the guide</source>
         <translation>Der Anleitung folgen</translation>
     </message>
@@ -14272,6 +14450,10 @@ ausgefallen für %2</translation>
     <message>
         <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
         <translation>heißt: Die Knoten benutzen die echten Protokolle in einem simulierten Netzwerk. Du kannst die Zeit anhalten oder beschleunigen.</translation>
+    </message>
+    <message>
+        <source>A small cluster starts inside this window, with ordinary configuration files.</source>
+        <translation>In diesem Fenster startet ein kleiner Cluster mit gewöhnlichen Konfigurationsdateien.</translation>
     </message>
 </context>
 <context>
@@ -15903,6 +16085,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Go back to live first</source>
         <translation>Geh zuerst zurück zu live</translation>
     </message>
+    <message>
+        <source>No browser could be started. Open %1 yourself.</source>
+        <translation>Es ließ sich kein Browser starten. Öffne %1 selbst.</translation>
+    </message>
+    <message>
+        <source>Open %1 in a browser</source>
+        <translation>%1 im Browser öffnen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NodeComparisonView</name>
@@ -16467,6 +16657,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Continue</source>
         <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>The last step is done.</source>
+        <translation>Der letzte Schritt ist erledigt.</translation>
     </message>
 </context>
 <context>
@@ -17537,33 +17731,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::SentenceBanner</name>
-    <message>
-        <source>Continue</source>
-        <translation>Weiter</translation>
-    </message>
-    <message>
-        <source>The exercise pauses here: %1</source>
-        <translation>Die Übung hält hier an: %1</translation>
-    </message>
-    <message>
-        <source>Resume the lab (Ctrl+Space)</source>
-        <translation>Das Lab weiterlaufen lassen (Strg+Leertaste)</translation>
-    </message>
-    <message>
-        <source>The lab is paused: %1</source>
-        <translation>Das Lab ist angehalten: %1</translation>
-    </message>
-    <message>
-        <source>The lab is playing the exercise: %1 %</source>
-        <translation>Das Lab spielt die Übung ab: %1 %</translation>
-    </message>
-    <message>
-        <source>Restoring the run: %1 %</source>
-        <translation>Der Lauf wird wiederhergestellt: %1 %</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::SequencePage</name>
     <message>
         <source>Which events to show</source>
@@ -17983,6 +18150,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>STEP %1</source>
         <translation>SCHRITT %1</translation>
+    </message>
+    <message>
+        <source>The lab replayed your finished steps. Silences, names and times can differ from those that you saw.</source>
+        <translation>Das Lab hat deine erledigten Schritte nachgespielt. Silences, Namen und Zeiten können von denen abweichen, die du gesehen hast.</translation>
     </message>
 </context>
 <context>
@@ -18641,6 +18812,11 @@ Zum Ansehen klicken</translation>
         <source>The picture shows its effects again. The lab keeps running.</source>
         <translation>Das Bild zeigt ihre Folgen noch einmal. Das Lab läuft weiter.</translation>
     </message>
+    <message>
+        <source>resolved</source>
+        <comment>an alert</comment>
+        <translation>resolved</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TopologyView</name>
@@ -18722,6 +18898,15 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <source>gossip</source>
         <translation>Gossip</translation>
     </message>
+    <message>
+        <source>scrapes</source>
+        <comment>a noun</comment>
+        <translation>Scrapes</translation>
+    </message>
+    <message>
+        <source>Open %1 in your browser</source>
+        <translation>%1 in deinem Browser öffnen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TopologyViewport</name>
@@ -18753,12 +18938,12 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Ganzer Kurs</translation>
     </message>
     <message>
-        <source>Everything takes %1. Choose how much time you have.</source>
-        <translation>Alles zusammen dauert %1. Wähle, wie viel Zeit du hast.</translation>
-    </message>
-    <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
         <translation>%1 allein, %2 in einer Klasse. Erledigt: %3 von %4.</translation>
+    </message>
+    <message>
+        <source>The whole course takes %1 on your own. The other choices include time for discussion in a class.</source>
+        <translation>Allein brauchst du für den ganzen Kurs %1. Die anderen Optionen enthalten Zeit für Diskussionen in einer Klasse.</translation>
     </message>
 </context>
 <context>
@@ -18785,6 +18970,10 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Watch it happen</source>
         <translation>Ablauf ansehen</translation>
+    </message>
+    <message>
+        <source>Close the explanation</source>
+        <translation>Erklärung schließen</translation>
     </message>
 </context>
 <context>

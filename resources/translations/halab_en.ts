@@ -321,6 +321,27 @@
             <numerusform>%n checks passed</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n join failed|%n joins failed</source>
+        <translation>
+            <numerusform>%n join failed</numerusform>
+            <numerusform>%n joins failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You changed too many lines. This challenge allows only %n line.|You changed too many lines. This challenge allows only %n lines.</source>
+        <translation>
+            <numerusform>You changed too many lines. This challenge allows only %n line.</numerusform>
+            <numerusform>You changed too many lines. This challenge allows only %n lines.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You took too many actions. This challenge allows only %n action.|You took too many actions. This challenge allows only %n actions.</source>
+        <translation>
+            <numerusform>You took too many actions. This challenge allows only %n action.</numerusform>
+            <numerusform>You took too many actions. This challenge allows only %n actions.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

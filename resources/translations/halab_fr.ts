@@ -654,6 +654,22 @@
         <comment>notifications</comment>
         <translation>envoi : %1</translation>
     </message>
+    <message>
+        <source>stopped</source>
+        <translation>arrêté</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>tué</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>n&apos;a pas démarré</translation>
+    </message>
 </context>
 <context>
     <name>Certificate</name>
@@ -6610,10 +6626,6 @@
         <translation>sa machine est éteinte</translation>
     </message>
     <message>
-        <source>replays its log</source>
-        <translation>relit son journal</translation>
-    </message>
-    <message>
         <source>starting</source>
         <translation>démarre</translation>
     </message>
@@ -6858,10 +6870,6 @@
     <message>
         <source>“%1” is against the rules of this challenge.</source>
         <translation>« %1 » est contraire aux règles de ce défi.</translation>
-    </message>
-    <message>
-        <source>That was too much: the limit of this challenge is %1.</source>
-        <translation>C&apos;est trop : la limite de ce défi est %1.</translation>
     </message>
     <message>
         <source>Changed lines: %1. Fewest known: %2.</source>
@@ -7832,21 +7840,8 @@
         <translation>%1 : %2</translation>
     </message>
     <message>
-        <source>sends the alert again: %1 gets it</source>
-        <translation>renvoie l&apos;alerte : %1 la reçoit</translation>
-    </message>
-    <message>
-        <source>sent again</source>
-        <comment>an alert</comment>
-        <translation>renvoyée</translation>
-    </message>
-    <message>
         <source>new alert: %1</source>
         <translation>nouvelle alerte : %1</translation>
-    </message>
-    <message>
-        <source>new alert</source>
-        <translation>nouvelle alerte</translation>
     </message>
     <message>
         <source>waits</source>
@@ -9420,6 +9415,95 @@
             <numerusform>%n vérifications réussies</numerusform>
         </translation>
     </message>
+    <message>
+        <source>node %1</source>
+        <comment>of Kubernetes</comment>
+        <translation>nœud %1</translation>
+    </message>
+    <message>
+        <source>%1 had been stopped or killed.</source>
+        <translation>%1 avait été arrêté ou tué.</translation>
+    </message>
+    <message>
+        <source>%1 had restarted, and its next report did not arrive in time.</source>
+        <translation>%1 avait redémarré, et son signalement suivant n&apos;est pas arrivé à temps.</translation>
+    </message>
+    <message>
+        <source>Send the same alerts from two Prometheus servers, and restart one at a time. In between, wait for the longest “for” of your rules.</source>
+        <translation>Envoyez les mêmes alertes depuis deux serveurs Prometheus, et redémarrez-les un par un. Entre les deux, attendez le plus long « for » de vos règles.</translation>
+    </message>
+    <message>
+        <source>%1 had already sent this notification itself.</source>
+        <translation>%1 avait déjà envoyé cette notification lui-même.</translation>
+    </message>
+    <message>
+        <source>UDP between them was blocked.</source>
+        <translation>UDP était bloqué entre eux.</translation>
+    </message>
+    <message>
+        <source>sent a log entry to %1 over UDP, but it did not arrive</source>
+        <translation>a envoyé une entrée à %1 en UDP, mais elle n&apos;est pas arrivée</translation>
+    </message>
+    <message>
+        <source>could no longer reach %1 over UDP</source>
+        <translation>ne pouvait plus joindre %1 en UDP</translation>
+    </message>
+    <message>
+        <source>wrong port %1</source>
+        <translation>mauvais port %1</translation>
+    </message>
+    <message>
+        <source>WAL replay</source>
+        <translation>relecture du WAL</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n join failed|%n joins failed</source>
+        <translation>
+            <numerusform>%n jonction échouée</numerusform>
+            <numerusform>%n jonctions échouées</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You changed too many lines. This challenge allows only %n line.|You changed too many lines. This challenge allows only %n lines.</source>
+        <translation>
+            <numerusform>Vous avez modifié trop de lignes. Ce défi n'autorise que %n ligne.</numerusform>
+            <numerusform>Vous avez modifié trop de lignes. Ce défi n'autorise que %n lignes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You took too many actions. This challenge allows only %n action.|You took too many actions. This challenge allows only %n actions.</source>
+        <translation>
+            <numerusform>Vous avez effectué trop d'actions. Ce défi n'autorise que %n action.</numerusform>
+            <numerusform>Vous avez effectué trop d'actions. Ce défi n'autorise que %n actions.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>join failed</source>
+        <translation>jonction échouée</translation>
+    </message>
+    <message>
+        <source>sends %1 as “resolved”</source>
+        <translation>envoie %1 comme «&#xa0;resolved&#xa0;»</translation>
+    </message>
+    <message>
+        <source>sends %1</source>
+        <comment>an alert</comment>
+        <translation>envoie %1</translation>
+    </message>
+    <message>
+        <source>resends %1, and %2 gets it</source>
+        <translation>renvoie %1, et %2 la reçoit</translation>
+    </message>
+    <message>
+        <source>resends %1</source>
+        <comment>an alert</comment>
+        <translation>renvoie %1</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <comment>an alert</comment>
+        <translation>reçoit %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10418,6 +10502,15 @@
         <source>outage</source>
         <translation>panne</translation>
     </message>
+    <message>
+        <source>eviction refused</source>
+        <translation>éviction refusée</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <comment>an eviction</comment>
+        <translation>refusée</translation>
+    </message>
 </context>
 <context>
     <name>ProjectorContent</name>
@@ -11352,10 +11445,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>expiré</translation>
     </message>
     <message>
-        <source>earlier steps</source>
-        <translation>étapes précédentes</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>Pourquoi ?</translation>
     </message>
@@ -11374,9 +11463,63 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>%1 firing / %2 resolved</translation>
     </message>
     <message>
-        <source>%1, from step %2</source>
-        <comment>a receiver</comment>
-        <translation>%1, dès l&apos;étape %2</translation>
+        <source>last scrape failed</source>
+        <translation>dernière collecte échouée</translation>
+    </message>
+    <message>
+        <source>Group keys in its log</source>
+        <translation>Clés de groupe du journal</translation>
+    </message>
+    <message>
+        <source>%1 in memory</source>
+        <comment>a number of silences</comment>
+        <translation>%1 en mémoire</translation>
+    </message>
+    <message>
+        <source>%1 in the snapshot on disk</source>
+        <comment>a number of silences</comment>
+        <translation>%1 dans l&apos;instantané sur disque</translation>
+    </message>
+    <message>
+        <source>end of the silence for %1</source>
+        <translation>fin du silence pour %1</translation>
+    </message>
+    <message>
+        <source>end of a silence</source>
+        <translation>fin d&apos;un silence</translation>
+    </message>
+    <message>
+        <source>silence for %1</source>
+        <translation>silence pour %1</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>silence</translation>
+    </message>
+    <message>
+        <source>log entry: “resolved” was sent</source>
+        <translation>entrée du journal&#xa0;: «&#xa0;resolved&#xa0;» envoyé</translation>
+    </message>
+    <message>
+        <source>log entry: %1 was sent</source>
+        <translation>entrée du journal&#xa0;: %1 envoyée</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>entrée du journal</translation>
+    </message>
+    <message>
+        <source>since step %1</source>
+        <translation>depuis l&apos;étape %1</translation>
+    </message>
+    <message>
+        <source>so far</source>
+        <translation>jusqu&apos;ici</translation>
+    </message>
+    <message>
+        <source>earlier</source>
+        <comment>notifications</comment>
+        <translation>plus tôt</translation>
     </message>
 </context>
 <context>
@@ -11488,6 +11631,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>a receiver</source>
         <translation>un destinataire</translation>
+    </message>
+    <message>
+        <source>UDP is blocked</source>
+        <translation>UDP est bloqué</translation>
     </message>
 </context>
 <context>
@@ -11939,10 +12086,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Construire un cluster</translation>
     </message>
     <message>
-        <source>It uses the workshop&apos;s configuration. You can add and stop nodes while it runs.</source>
-        <translation>Il utilise la configuration de l&apos;atelier. Pendant qu&apos;il tourne, vous pouvez ajouter et arrêter des nœuds.</translation>
-    </message>
-    <message>
         <source>Start cluster</source>
         <translation>Démarrer le cluster</translation>
     </message>
@@ -11969,6 +12112,45 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Zones</source>
         <translation>Zones</translation>
+    </message>
+    <message>
+        <source>It comes with a working configuration. You can add and stop nodes while it runs.</source>
+        <translation>Il a déjà une configuration qui fonctionne. Pendant qu&apos;il tourne, vous pouvez ajouter et arrêter des nœuds.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CaptionStrip</name>
+    <message>
+        <source>Continue</source>
+        <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>Skip the wait</source>
+        <translation>Passer l&apos;attente</translation>
+    </message>
+    <message>
+        <source>Resume the lab (Ctrl+Space)</source>
+        <translation>Reprendre le lab (Ctrl+Espace)</translation>
+    </message>
+    <message>
+        <source>Lab time runs faster until the step&apos;s checks are decided.</source>
+        <translation>Le temps du lab s&apos;accélère jusqu&apos;à ce que les vérifications de l&apos;étape soient décidées.</translation>
+    </message>
+    <message>
+        <source>The exercise pauses here: %1</source>
+        <translation>L&apos;exercice fait une pause ici : %1</translation>
+    </message>
+    <message>
+        <source>The lab is paused: %1</source>
+        <translation>Le lab est en pause : %1</translation>
+    </message>
+    <message>
+        <source>The lab is playing the exercise: %1 %</source>
+        <translation>Le lab joue l&apos;exercice : %1 %</translation>
+    </message>
+    <message>
+        <source>Restoring the run: %1 %</source>
+        <translation>Restauration de l&apos;exécution : %1 %</translation>
     </message>
 </context>
 <context>
@@ -14246,10 +14428,6 @@ arrêté pendant %2</translation>
         <translation>Ouvrez un exercice</translation>
     </message>
     <message>
-        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
-        <translation>Un petit cluster démarre dans cette fenêtre, avec les fichiers de configuration de l&apos;atelier.</translation>
-    </message>
-    <message>
         <source>Follow the guide</source>
         <translation>Suivez le guide</translation>
     </message>
@@ -14272,6 +14450,10 @@ arrêté pendant %2</translation>
     <message>
         <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
         <translation>veut dire : les nœuds utilisent les vrais protocoles sur un réseau simulé. Vous pouvez suspendre le temps ou l’accélérer.</translation>
+    </message>
+    <message>
+        <source>A small cluster starts inside this window, with ordinary configuration files.</source>
+        <translation>Un petit cluster démarre dans cette fenêtre, avec des fichiers de configuration ordinaires.</translation>
     </message>
 </context>
 <context>
@@ -15903,6 +16085,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Go back to live first</source>
         <translation>Revenez d&apos;abord au direct</translation>
     </message>
+    <message>
+        <source>No browser could be started. Open %1 yourself.</source>
+        <translation>Aucun navigateur n&apos;a pu être lancé. Ouvrez %1 vous-même.</translation>
+    </message>
+    <message>
+        <source>Open %1 in a browser</source>
+        <translation>Ouvrir %1 dans un navigateur</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NodeComparisonView</name>
@@ -16467,6 +16657,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Continue</source>
         <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>The last step is done.</source>
+        <translation>La dernière étape est terminée.</translation>
     </message>
 </context>
 <context>
@@ -17537,33 +17731,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::SentenceBanner</name>
-    <message>
-        <source>Continue</source>
-        <translation>Continuer</translation>
-    </message>
-    <message>
-        <source>The exercise pauses here: %1</source>
-        <translation>L&apos;exercice fait une pause ici : %1</translation>
-    </message>
-    <message>
-        <source>Resume the lab (Ctrl+Space)</source>
-        <translation>Reprendre le lab (Ctrl+Espace)</translation>
-    </message>
-    <message>
-        <source>The lab is paused: %1</source>
-        <translation>Le lab est en pause : %1</translation>
-    </message>
-    <message>
-        <source>The lab is playing the exercise: %1 %</source>
-        <translation>Le lab joue l&apos;exercice : %1 %</translation>
-    </message>
-    <message>
-        <source>Restoring the run: %1 %</source>
-        <translation>Restauration de l&apos;exécution : %1 %</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::SequencePage</name>
     <message>
         <source>Which events to show</source>
@@ -17983,6 +18150,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>STEP %1</source>
         <translation>ÉTAPE %1</translation>
+    </message>
+    <message>
+        <source>The lab replayed your finished steps. Silences, names and times can differ from those that you saw.</source>
+        <translation>Le lab a rejoué vos étapes terminées. Les silences, les noms et les durées peuvent différer de ceux que vous avez vus.</translation>
     </message>
 </context>
 <context>
@@ -18641,6 +18812,11 @@ Cliquez pour revoir</translation>
         <source>The picture shows its effects again. The lab keeps running.</source>
         <translation>L&apos;image montre à nouveau ses effets. Le lab continue de tourner.</translation>
     </message>
+    <message>
+        <source>resolved</source>
+        <comment>an alert</comment>
+        <translation>resolved</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TopologyView</name>
@@ -18722,6 +18898,15 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <source>gossip</source>
         <translation>gossip</translation>
     </message>
+    <message>
+        <source>scrapes</source>
+        <comment>a noun</comment>
+        <translation>collectes</translation>
+    </message>
+    <message>
+        <source>Open %1 in your browser</source>
+        <translation>Ouvrir %1 dans votre navigateur</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TopologyViewport</name>
@@ -18753,12 +18938,12 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Tout le cours</translation>
     </message>
     <message>
-        <source>Everything takes %1. Choose how much time you have.</source>
-        <translation>L&apos;ensemble prend %1. Choisissez le temps dont vous disposez.</translation>
-    </message>
-    <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
         <translation>%1 en autonomie, %2 en classe. Terminés : %3 sur %4.</translation>
+    </message>
+    <message>
+        <source>The whole course takes %1 on your own. The other choices include time for discussion in a class.</source>
+        <translation>Le cours complet prend %1 en autonomie. Les autres choix incluent du temps de discussion en classe.</translation>
     </message>
 </context>
 <context>
@@ -18785,6 +18970,10 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Watch it happen</source>
         <translation>Voir le déroulement</translation>
+    </message>
+    <message>
+        <source>Close the explanation</source>
+        <translation>Fermer l&apos;explication</translation>
     </message>
 </context>
 <context>

@@ -129,7 +129,7 @@ private:
             {"(\\S+) knows that the silence has expired", [this](Name node) { return hasSilence(node, "expired"); }},
             {"are one cluster now|have found each other again|still believes that its peer is there",
                 [this](Name) { return !anyNode(Alertmanager, [&](Name node) { return memberCount(node) < 2; }); }},
-            {"has given up on its peer|This number is too small now",
+            {"has given up on its peer",
                 [this](Name) { return anyNode(Alertmanager, [&](Name node) { return memberCount(node) == 1; }); }},
             {"so they stay in one cluster", [this](Name) { return memberCount("alertmanager-2") > 1; }},
             {"(\\S+) is frozen", [this](Name node) { return isIn(node, Paused); }},

@@ -48,7 +48,7 @@ class StepStageTest : public QObject {
         TopologyView& topology() const { return *m_lab.page().topology(); }
         bool names(const QString& control) const
         {
-            return QString::fromStdString(m_view.text).contains('*' + control + '*');
+            return !control.isEmpty() && QString::fromStdString(m_view.text).contains('*' + control + '*');
         }
 
         void checkPicture()
@@ -72,7 +72,7 @@ class StepStageTest : public QObject {
         {
             auto* guide = m_lab.page().guide();
             for (const auto* button : guide->findChildren<QPushButton*>("play"))
-                if (button->isVisible() && names(button->accessibleName()) && !isInSight(button))
+                if (button->isVisible() && !isInSight(button))
                     m_problems << "out of sight: " + button->accessibleName();
             test::TextRecordingDevice recorder(*guide);
             guide->render(&recorder);

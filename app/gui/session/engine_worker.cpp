@@ -15,7 +15,7 @@ namespace {
 /// publishAfterEventMs: after an event.
 /// publishIntervalMs: without events, to keep the displayed clocks moving.
 /// idlePublishIntervalMs: without events, if all moving clocks show only whole seconds.
-constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 200;
+constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 500;
 /// Upper limit for the enforced delay between two snapshots, in milliseconds. The delay is one millisecond per link
 /// between nodes, because each link makes a snapshot more expensive.
 constexpr std::size_t snapshotSpacingMsMax = 400;
@@ -29,11 +29,17 @@ bool isRoutine(const Event& event)
     return std::ranges::find(routineKinds, event.kind) != routineKinds.end();
 }
 
-/// Returns true if infrequent snapshots suffice: the lab runs at normal speed or slower, and no node shows a wait
+/// Returns true if infrequent snapshots suffice: the lab runs at normal speed or slower, and no node or check shows a
 /// countdown.
 bool showsOnlySeconds(const lab::Snapshot& snapshot)
 {
-    return snapshot.speed <= 1 &&
+    const auto& guide = snapshot.guide;
+    const auto countsDown = [](const lab::CheckView& check) {
+        return check.running && check.windowTo < lab::Temporal::studentWindowMin;
+    };
+    const bool hasCountdown =
+        guide.currentStep >= 0 && std::ranges::any_of(guide.steps[std::size_t(guide.currentStep)].checks, countsDown);
+    return snapshot.speed <= 1 && !hasCountdown &&
         std::ranges::none_of(snapshot.nodes, [](const lab::NodeView& node) { return node.waitFraction >= 0; });
 }
 

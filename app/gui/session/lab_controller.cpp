@@ -17,6 +17,8 @@ namespace halab::app {
 namespace {
 
 constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about half the cost of 60 fps
+/// Scrapes never end, so their animation is most of what an idle lab costs.
+constexpr int scrapeFrameIntervalMs = 50;
 constexpr double skippingSpeed = 10;
 
 /// Returns true if the engine is at a later step than the one shown, which can happen while a message is being
@@ -92,7 +94,6 @@ LabController::LabController(QObject* parent)
             enterPausedState(tr("No such event occurred in the next 30 minutes of lab time."));
     });
     m_frameTimer.setTimerType(Qt::PreciseTimer);
-    m_frameTimer.setInterval(frameIntervalMs);
     connect(&m_frameTimer, &QTimer::timeout, this, &LabController::updateViews);
     connectWorker(&EngineWorker::opened, [this](quint64 generation) {
         if (generation != m_generation)
@@ -262,8 +263,10 @@ void LabController::updateViews()
         Q_EMIT messagesMoved(messages);
     m_lastFrameHadMessages = !messages.empty();
     const bool isMoving = m_presentation.animator().isMoving();
-    if (isMoving && !m_frameTimer.isActive())
-        m_frameTimer.start();
+    const auto isScrape = [](const MovingGlyph& message) { return message.glyph == Glyph::Scrape; };
+    const int interval = std::ranges::all_of(messages, isScrape) ? scrapeFrameIntervalMs : frameIntervalMs;
+    if (isMoving && (!m_frameTimer.isActive() || m_frameTimer.interval() != interval))
+        m_frameTimer.start(interval);
     else if (!isMoving)
         m_frameTimer.stop();
 }

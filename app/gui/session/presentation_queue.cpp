@@ -19,15 +19,17 @@ constexpr std::chrono::milliseconds waitTimeoutMargin{300};
 /// Events that arrive this soon after a pause began were already in progress, and are not user actions.
 constexpr std::chrono::milliseconds pauseSettleTime{500};
 
-/// Returns true if `event` is a successful scrape of one server by another. The topology view normally draws no line
-/// for such a scrape. Always returns false if the current step shows samples, because the line is then drawn.
+/// Returns true if `event` is a successful scrape of one server by another, and not worth an animation. A step that
+/// shows samples does animate the scrapes of a Prometheus.
 bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
     const auto& steps = snapshot.guide.steps;
     const auto step = std::size_t(snapshot.guide.currentStep);
-    if (event.kind != kind::scrapeOk || (step < steps.size() && steps[step].topologyOptions.samples))
+    if (event.kind != kind::scrapeOk)
         return false;
     const auto target = std::ranges::find(snapshot.nodes, event.fieldText("to"), &lab::NodeView::name);
+    if (target != snapshot.nodes.end() && target->kind == lab::NodeKind::Prometheus)
+        return step >= steps.size() || !steps[step].topologyOptions.samples;
     // An application is represented by a target or a receiver.
     return target != snapshot.nodes.end() && target->kind != lab::NodeKind::Target &&
         target->kind != lab::NodeKind::Receiver;

@@ -25,6 +25,9 @@ namespace halab::lab {
 namespace session_detail {
 
 constexpr auto lookEvery = std::chrono::milliseconds{100};
+/// On loopback, the checks are evaluated less often once nothing has happened for `restAfter` and no clock runs.
+constexpr auto lookEveryAtRest = std::chrono::milliseconds{500};
+constexpr auto restAfter = std::chrono::seconds{3};
 constexpr auto lookAfterEvent = std::chrono::milliseconds{10};
 constexpr Duration startDistance = std::chrono::milliseconds{2};
 constexpr Duration programStartDistance = std::chrono::milliseconds{300}; ///< a process takes its time to begin
@@ -210,6 +213,10 @@ void LabSession::noteEvent(const Event& event)
         return;
     m_isIdle = false;
     m_poller->touch(event.node);
+    const bool wasAtRest = isAtRest();
+    m_lastNewsAt = event.at;
+    if (wasAtRest)
+        armTick();
     lookSoon();
 }
 
@@ -229,11 +236,18 @@ void LabSession::lookSoon()
         m_soon = m_student->clock().after(session_detail::lookAfterEvent, [this] { tick(); });
 }
 
+bool LabSession::isAtRest() const
+{
+    return m_world->kind() == "loopback" && m_runner->isReady() && m_autopilot->mode() == LabMode::Student &&
+        !m_runner->dependsOnTime() && m_world->now() - m_lastNewsAt > session_detail::restAfter;
+}
+
 void LabSession::armTick()
 {
     // As often in real time whatever the speed: more often shows nothing that the trace does not date anyway.
     const auto pace = m_world->kind() == "loopback" ? std::max(1.0, m_world->speed()) : 1.0;
-    const auto wait = Duration{static_cast<Duration::rep>(static_cast<double>(Duration{session_detail::lookEvery}.count()) * pace)};
+    const Duration every = isAtRest() ? session_detail::lookEveryAtRest : session_detail::lookEvery;
+    const auto wait = Duration{static_cast<Duration::rep>(static_cast<double>(every.count()) * pace)};
     m_tick = m_student->clock().after(wait, [this] {
         tick();
         armTick();

@@ -83,6 +83,7 @@ private:
 
     void noteEvent(const Event& event);
     void lookSoon();
+    bool isAtRest() const;
     void tick();
     void lookWhileItStands();
     void previewNewSilence(Snapshot& out);
@@ -126,6 +127,7 @@ private:
     std::map<std::uint64_t, Call> m_calls;
     std::uint64_t m_nextCall = 1;
     Timer m_tick, m_soon;
+    Time m_lastNewsAt = zeroTime; ///< The time of the last event that may have changed a check or a response.
     /// A node, and the list of silences that replaces its polled one. Set only during previewNewSilence().
     std::optional<std::pair<std::string, ApiResponse>> m_silencePreview;
     bool m_isIdle = false; ///< nothing has happened since the last recorded picture, and no node waits for its turn

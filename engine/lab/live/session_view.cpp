@@ -251,9 +251,12 @@ void SessionView::rebuildLinksFrom(const std::string& node)
 
 const ApiResponse* SessionView::latestResponse(const std::string& node, const std::string& path) const
 {
-    constexpr auto pollInterval = std::chrono::seconds{2}; // applies while the lab is idle and no check needs the path
+    // These intervals apply while the lab is idle and no check needs the path. An event of the node causes a poll at
+    // once. Alerts and silences can end without an event, and real programs report few events.
+    constexpr std::chrono::seconds shortInterval{2}, longInterval{10};
+    const bool changesSilently = path == "/api/v2/alerts" || path == "/api/v2/silences" || m_world.programs();
     if (!isSimulated())
-        m_poller.keep(node, path, pollInterval);
+        m_poller.keep(node, path, changesSilently ? shortInterval : longInterval);
     return m_poller.known(node, path);
 }
 

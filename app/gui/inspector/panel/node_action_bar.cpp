@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int actionButtonGap = 3;
+constexpr int actionButtonGap = 2;
 
 QString labelOfFault(const lab::FaultDefinition& fault) { return sanitizeText(I18n::tr(fault.label.data())); }
 
@@ -107,7 +107,7 @@ void NodeActionBar::setCompact(bool isCompact)
 
 int NodeActionBar::widthFor(const QString& label) const
 {
-    const int padding = m_isCompact ? Theme::letter() * 3 / 4 : Theme::letter() * 3 / 2;
+    const int padding = m_isCompact ? Theme::letter() * 5 / 8 : Theme::letter() * 3 / 2;
     return std::max(QFontMetrics(m_inspectButton->font()).horizontalAdvance(label) + padding, buttonHeight());
 }
 
@@ -119,10 +119,12 @@ int NodeActionBar::labelledWidth(const ActionSlot& slot) const
 
 int NodeActionBar::buttonHeight() const { return m_isCompact ? height() : Theme::target(Theme::letter() * 7 / 3); }
 
+int NodeActionBar::menuButtonWidth() const { return m_isCompact ? Theme::letter() * 3 / 2 : buttonHeight(); }
+
 QSize NodeActionBar::sizeHint() const
 {
     int width =
-        buttonHeight() + (m_inspectButton->isHidden() ? 0 : widthFor(m_inspectButton->text()) + actionButtonGap);
+        menuButtonWidth() + (m_inspectButton->isHidden() ? 0 : widthFor(m_inspectButton->text()) + actionButtonGap);
     for (const auto& slot : m_slots)
         width += labelledWidth(slot) + actionButtonGap;
     return {width, buttonHeight()};
@@ -159,7 +161,7 @@ void NodeActionBar::placeButtons()
     }
     if (!m_inspectButton->isHidden())
         place(m_inspectButton, widthFor(m_inspectButton->text()));
-    place(m_menuButton, side);
+    place(m_menuButton, menuButtonWidth());
 }
 
 void NodeActionBar::setRules(const lab::MoveRules& rules)

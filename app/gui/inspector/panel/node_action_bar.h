@@ -63,6 +63,7 @@ private:
     int labelledWidth(const ActionSlot& slot) const;
     int widthFor(const QString& label) const;
     int buttonHeight() const;
+    int menuButtonWidth() const;
     void placeButtons();
     void applyTheme();
 

@@ -111,7 +111,7 @@ lab::picture::DiagramMetrics::Card measureCard(
     constexpr qreal circleDiameter = 3.5, heightScaleMin = 0.72, chipMargin = 30;
     const auto* job = plan.jobOf(node.name);
     if (!job && node.kind == lab::NodeKind::Target && style.hasFooters) {
-        constexpr qreal widthMinEm = 6.8; // fits two buttons
+        constexpr qreal widthMinEm = 6; // fits two buttons
         const QFontMetricsF name(style.nameFont());
         const qreal width = name.horizontalAdvance(sanitizeLine(node.shownName())) + 2 * style.padding() + 1;
         return {.size = {std::max(width, widthMinEm * style.em()),

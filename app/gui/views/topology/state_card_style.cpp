@@ -137,7 +137,7 @@ qreal stateCardHeight(
 void distributeSpareWidth(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, qreal spare, StateCardStyle& out)
 {
-    constexpr qreal cardFraction = 0.55;
+    const qreal cardFraction = out.cards.hasFooters ? 0.9 : 0.55; // a footer needs room for its buttons
     std::array<qreal, lab::columnCount> needed{}, widest{};
     for (const auto& node : plan.nodes) {
         const auto* card = state.findCard(node.name);

@@ -186,7 +186,8 @@ void StateHistory::addGossipNotes(const lab::Snapshot& snapshot, TopologyState& 
 {
     for (const bool isSilence : {true, false})
         for (const auto& node : snapshot.nodes)
-            if (const auto record = m_gossip.recentArrival(node.name, isSilence, snapshot.now))
+            if (const auto record = m_gossip.recentArrival(node.name, isSilence, snapshot.now);
+                record && !isProcessDown(node))
                 out.linkNotes.push_back({.kind = isSilence ? LinkNote::Kind::Silence : LinkNote::Kind::LogEntry,
                     .from = record->peer,
                     .to = node.name,

@@ -26,8 +26,8 @@ constexpr double defaultGuideWidth = 27.5, guideMin = 22;
 constexpr double narrowGuideBelow = 92;
 /// Default pane heights, in em. The topology view gets topologyHeightPreferred, which fits full-size node cards. The
 /// bottom pane gets the remaining height, clamped to bottomPaneDefaultMin and bottomPaneDefaultMax.
-constexpr double topologyHeightPreferred = 40, bottomPaneDefaultMin = 15, bottomPaneDefaultMax = 28;
-/// What a step's low pane gives to the topology view. A tall pane takes as much, unless the window is short.
+constexpr double topologyHeightPreferred = 40, bottomPaneDefaultMin = 12.5, bottomPaneDefaultMax = 28;
+/// What a step's low pane gives to the topology view, and what a tall pane takes from it, within the limits above.
 constexpr double paneHeightStep = 4;
 constexpr double topologyHeightMin = 13, bottomPaneMin = 8;
 constexpr double savedPaneSizeMax = 200;
@@ -312,8 +312,8 @@ int LabPanes::bottomPaneHeight() const
     const double change = paneHeightStep * (int(m_paneHeight) - int(lab::PaneHeight::Normal));
     const int normal = m_bottomPaneHeightEm > 0
         ? emToPixels(std::max(m_bottomPaneHeightEm, bottomPaneMin))
-        : std::clamp(height() - emToPixels(topologyHeightPreferred - change),
-              emToPixels(bottomPaneDefaultMin + std::min(change, 0.0)), emToPixels(bottomPaneDefaultMax));
+        : std::clamp(height() - emToPixels(topologyHeightPreferred - change), emToPixels(bottomPaneDefaultMin),
+              emToPixels(bottomPaneDefaultMax));
     return std::min(std::max(normal, m_bottomPane->requestedHeight()), height() - emToPixels(topologyHeightMin));
 }
 
